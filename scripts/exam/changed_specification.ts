@@ -1,32 +1,52 @@
-/** Follows docs/changed_specification.md with the real ports: two are changed, and the third is forgotten. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** Runs the commands of docs/changed_specification.md with the real ports: two are changed, and the C++ port is forgotten. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import {
+  appendFileSync,
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
-import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { buildPlanted } from "../support/planted_builds.ts";
 import { type Edit, run } from "./broken_ports.ts";
-import { runJob } from "./curl_job.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { folderOf, PORTS, type Port, programOf } from "./ports.ts";
 import { formatScore, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
+import { TEST_PROJECTS } from "./test_projects.ts";
 
 const ZAB = findLab("zab");
-const OWN_LAB = { id: "myzab" };
+const MANUAL = readFileSync(join(ROOT, "docs/changed_specification.md"), "utf8");
+const ENVIRONMENT = `export PATH=${shellWord(join(ROOT, "bin"))}:"$PATH" TMPDIR="$PWD/tmp" CTEST_OUTPUT_ON_FAILURE=1`;
+
+/** The groups of a pattern's first match in the manual. */
+function inManual(pattern: string): string[] {
+  const found = new RegExp(pattern, "m").exec(MANUAL);
+  if (found === null) throw new Error(`the manual has no ${pattern}`);
+  return found.slice(1);
+}
+
+/** The manual's line that begins with these words. */
+const printed = (start: string): string => inManual(`^(${start}.*)`).join("");
 
 interface Change {
   readonly name: string;
-  readonly suite: string;
   /** The source edits, keyed by port name. */
   readonly edits: Readonly<Record<string, Edit>>;
   readonly layout?: Edit;
-  readonly forgotten: string;
-  /** The expected output for the forgotten port, from `--cross` and from the team's own oracle. */
+  /** The expected output for the forgotten port, from `--cross` and from every check against the team's own lab. */
   readonly crossOutput: RegExp;
-  readonly oracleOutput: RegExp;
+  readonly labOutput: RegExp;
 }
 
 const insertion = (file: string, from: string, added: string): Edit => ({
@@ -36,10 +56,11 @@ const insertion = (file: string, from: string, added: string): Edit => ({
 });
 const longerTimer = (file: string): Edit => ({ file, from: " = 150", to: " = 400" });
 
+const [ADDED_LINE = "", NEXT_LINE = ""] = inManual("^```diff\n\\+(.*\n) (.*\n)");
+
 const CHANGES: readonly Change[] = [
   {
     name: "a new field",
-    suite: "published",
     edits: {
       rust: insertion("src/zab/dump.rs", "put_zxid(out, node.history", "put_u32(out, 7); "),
       go: insertion(
@@ -53,23 +74,19 @@ const CHANGES: readonly Change[] = [
         "append_little_endian(out, 7U); ",
       ),
     },
-    layout: insertion("layout.ksy", "- id: last_zxid\n", "- {id: weight, type: u4}\n      "),
-    forgotten: "cpp",
+    layout: insertion("myzab/layout.ksy", NEXT_LINE, ADDED_LINE),
     crossOutput: /rust and go agree; cpp differs at 0x19: 4 bytes are missing/,
-    oracleOutput: /nodes\[0?\]\.weight/,
+    labOutput: /nodes\[0?\]\.weight/,
   },
   {
     name: "a timer",
-    // A longer timeout changes no published scenario.
-    suite: "catalogue",
     edits: {
       rust: longerTimer("src/zab/node.rs"),
       go: longerTimer("internal/zab/node.go"),
       cpp: longerTimer("src/zab/node.cpp"),
     },
-    forgotten: "rust",
-    crossOutput: /go and cpp agree; rust differs/,
-    oracleOutput: /^ +hint /m,
+    crossOutput: /rust and go agree; cpp differs/,
+    labOutput: /^ *hint /m,
   },
 ];
 
@@ -93,55 +110,108 @@ async function buildChanged(port: Port, edit: Edit): Promise<string> {
   return (await buildPlanted({ port: port.name, diff }, ZAB)).program;
 }
 
-async function examineChange(tally: Tally, change: Change, folder: string): Promise<void> {
-  const check = (what: string, isCorrect: boolean, log: string) =>
-    tally.check(isCorrect, `${change.name}: ${what}\n${log}`);
-  const assay = async (words: readonly string[], code = 0, pattern = /./) => {
-    const { status, stdout, stderr } = await run(
-      process.execPath,
-      [join(ROOT, "src/cli/start.js"), ...words],
-      ROOT,
+/** Runs a command in the team's folder, checks its exit code and output, and returns its standard output. */
+type Shell = (command: string, code?: number, output?: RegExp) => Promise<string>;
+
+/** The exit codes of a failed test. */
+const TEST_FAILURES: Readonly<Record<string, number>> = { go: 1, rust: 101, cpp: 8 };
+const CURL_FAILURE = 22;
+
+/** A way to check bin/cpp, and its exit code for a mismatch. */
+type Route = readonly [command: string, failure: number];
+
+async function exportTests(shell: Shell, folder: string): Promise<Route[]> {
+  const routes: Route[] = [];
+  for (const { language, buildFile, test, fillIn, build } of TEST_PROJECTS) {
+    const [runs, writes = ""] = inManual(
+      `^\\| \`(.+?)\`.*\`(assay export .* --test ${language} .*)\``,
     );
-    check(`assay ${words.join(" ")}`, status === code && pattern.test(stdout), stdout + stderr);
-  };
-  const option = (program: string) => `--program=${shellWord(program)}`;
-  const names = PORTS.map(({ name }) => name);
-  const updated = await Promise.all(
-    PORTS.map((port) => buildChanged(port, change.edits[port.name] as Edit)),
-  );
-  const forgotten = names.indexOf(change.forgotten);
-  const old = programOf(PORTS[forgotten] as Port, ZAB.program);
-
-  const suite = ["--lab=zab", `--suite=${change.suite}`];
-  const cross = ["exam", "--cross", ...suite, `--names=${names}`];
-  await assay([...cross, ...updated.with(forgotten, old).map(option)], 1, change.crossOutput);
-  await assay([...cross, ...updated.map(option)], 0, /differs from the/);
-
-  const lab = join(folder, OWN_LAB.id);
-  await assay(["export", ...suite, lab]);
-  const record = ["record", `--lab=${lab}`];
-  // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
-  await assay([...record, option(old)]);
-  if (change.layout)
-    writeFileSync(join(lab, change.layout.file), beforeAndAfter(lab, change.layout)[1]);
-  await assay([...record, option(updated[0] as string), "--update=*"], 0, /^updated/m);
-
-  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
-  try {
-    for (const program of [...updated, old]) {
-      const { code, log } = await runJob(
-        oracle.url,
-        OWN_LAB,
-        dirname(program),
-        `./${basename(program)}`,
-        "",
-      );
-      const isCorrect = program === old ? code === 1 && change.oracleOutput.test(log) : code === 0;
-      check(`the curl job with ${program}`, isCorrect, log);
-    }
-  } finally {
-    await oracle.stop();
+    const path = (file: string) => join(folder, language, file);
+    mkdirSync(path("."));
+    writeFileSync(path(buildFile[0]), buildFile[1]);
+    const buildLines = (await shell(writes)).match(/^ {2}.*\n/gm) ?? [];
+    appendFileSync(path(buildFile[0]), buildLines.join(""));
+    writeFileSync(path(test), fillIn(readFileSync(path(test), "utf8")));
+    if (build !== undefined) await shell(`cd ${language} && ${build}`);
+    routes.push([`cd ${language} && ${runs}`, TEST_FAILURES[language] as number]);
   }
+  return routes;
+}
+
+function oracleRoutes(origin: string, folder: string): Route[] {
+  const { cases } = JSON.parse(readFileSync(join(folder, "myzab/golden/manifest.json"), "utf8"));
+  const changed = listedScenarios(ZAB).find(({ id, sha256 }) => cases[id].sha256 !== sha256);
+  if (changed === undefined) throw new Error("the recording has changed no dump");
+  const { flags, query } = scenarioOfSuite(ZAB, changed);
+  const dump = `bin/cpp ${flags} --dump > dump.bin`;
+  const byParameters = `labs/myzab/verify?${query.map((pair) => pair.join("=")).join("&")}&`;
+  const routes: Route[] = [
+    [printed("assay exam --lab"), 1],
+    [`${printed("assay exam --lab")} --suite thorough --endpoint "$ORACLE"`, 1],
+    [`${dump} && assay verify --lab myzab --scenario ${changed.id} dump.bin`, 1],
+    [printed("LAB="), 1],
+    [`${dump} && ${printed("curl")}`, CURL_FAILURE],
+    [`${dump} && ${printed("curl").replace("verify?", byParameters)}`, CURL_FAILURE],
+  ];
+  return routes.map(([command, code]) => [`export ORACLE=${origin}; ${command}`, code]);
+}
+
+/** Serves the lab while `work` runs. The default port may be taken. */
+async function withOracle(cwd: string, work: (origin: string) => Promise<void>): Promise<void> {
+  const command = `${ENVIRONMENT}; exec ${printed("assay serve")} --port 0`;
+  const server = spawn("bash", ["-c", command], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  const ended = once(server, "exit");
+  try {
+    for await (const line of createInterface(server.stdout)) {
+      const [origin] = /http:\S+/.exec(line) ?? [];
+      if (origin !== undefined) return await work(origin);
+    }
+    throw new Error("assay serve has printed no URL");
+  } finally {
+    server.kill();
+    await ended;
+  }
+}
+
+async function examineChange(tally: Tally, change: Change, folder: string): Promise<void> {
+  const shell: Shell = async (command, code = 0, output = /^/) => {
+    const { status, stdout, stderr } = await run(
+      "bash",
+      ["-c", `${ENVIRONMENT}; ${command}`],
+      folder,
+    );
+    const log = `${change.name}: ${command} ended with ${status}; expected ${code} and ${output}\n${stdout}${stderr}`;
+    tally.check(status === code && output.test(stdout), log);
+    return stdout;
+  };
+  const install = (port: Port, program: string) =>
+    copyFileSync(program, join(folder, "bin", port.name));
+  const update = async (port: Port) =>
+    install(port, await buildChanged(port, change.edits[port.name] as Edit));
+  const forgotten = PORTS.find(({ name }) => name === "cpp") as Port;
+  for (const name of ["bin", "tmp"]) mkdirSync(join(folder, name));
+  copyFileSync(join(ROOT, "conformance/examples/post_dumps.sh"), join(folder, "post_dumps.sh"));
+  install(forgotten, programOf(forgotten, ZAB.program));
+  await Promise.all(PORTS.filter((port) => port !== forgotten).map(update));
+
+  await shell(printed("assay exam --cross"), 1, change.crossOutput);
+  await shell(printed("assay export"));
+  // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
+  await shell("assay record --lab myzab --program bin/cpp");
+  const tests = await exportTests(shell, folder);
+  // Go caches this pass.
+  for (const [command] of tests) await shell(command);
+  if (change.layout)
+    writeFileSync(join(folder, change.layout.file), beforeAndAfter(folder, change.layout)[1]);
+  await shell(printed("assay record"), 0, /^updated/m);
+
+  await withOracle(folder, async (origin) => {
+    const routes = [...tests, ...oracleRoutes(origin, folder)];
+    for (const [command, failure] of routes) await shell(command, failure, change.labOutput);
+    await update(forgotten);
+    for (const [command] of routes) await shell(command);
+  });
+  await shell(printed("assay exam --cross"), 0, /differs from the/);
 }
 
 export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {

@@ -53,6 +53,12 @@ function similarity(a: DumpChunks, b: DumpChunks): number {
   return inThousandths(common, a.total, b.total);
 }
 
+/** Returns a function that gives the {@link similarity} of other dumps to this one. */
+export function similarityTo(dump: Uint8Array): (other: Uint8Array) => number {
+  const chunks = chunksOf(dump);
+  return (other) => similarity(chunks, chunksOf(other));
+}
+
 /** An upper bound on the similarity of dumps with `a` and `b` chunks. */
 function maxSimilarity(a: number, b: number): number {
   return inThousandths(Math.min(a, b), a, b);
@@ -138,15 +144,24 @@ export async function recognise(
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Recognition | null> {
+  const found = await recogniseLab(dump, registry);
+  return found && recogniseInLab(found.lab, found.original, found.is_certain, runContext);
+}
+
+/** The lab of a dump, and the dump as it was before any damage in transport. */
+export async function recogniseLab(
+  dump: Uint8Array,
+  registry: Registry,
+): Promise<{ lab: Lab; original: Uint8Array; is_certain: boolean } | null> {
   const exact = findLabByMagic(registry, dump);
-  if (exact !== null) return recogniseInLab(await exact.load(), dump, true, runContext);
+  if (exact !== null) return { lab: await exact.load(), original: dump, is_certain: true };
   for (const sent of await possibleOriginals(dump, registry)) {
     const entry = findLabByMagic(registry, sent);
-    if (entry !== null) return recogniseInLab(await entry.load(), sent, true, runContext);
+    if (entry !== null) return { lab: await entry.load(), original: sent, is_certain: true };
   }
   const closest = labByClosestMagic(registry, dump);
   const lab = closest === null ? await labByLayout(registry, dump) : await closest.load();
-  return lab && recogniseInLab(lab, dump, false, runContext);
+  return lab && { lab, original: dump, is_certain: false };
 }
 
 /** Finds the scenario, in any lab, whose expected dump has this hash. */

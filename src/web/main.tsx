@@ -8,7 +8,9 @@ options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 const first = document.getElementById("first")?.textContent;
 const page = document.getElementById("page");
-if (page !== null && first) {
+// The static file lacks the served labs, which the Worker adds at "/".
+if (location.pathname === "/index.html") location.replace(`/${location.hash}`);
+else if (page !== null && first) {
   const data: ComponentProps<typeof App> = JSON.parse(first);
   render(<App {...data} />, page);
   markReady();

@@ -68,6 +68,30 @@ test("no file is overwritten, but a test can be added", async () => {
   expect(readdirSync(lab).sort()).toEqual(["assay_test.go", "cases.tsv", "golden", "layout.ksy"]);
 });
 
+test("a second lab's test is named after it", async () => {
+  const cwd = temporaryFolder();
+  const assay = (words: string) => runCli(["export", ...words.split(" ")], { cwd });
+  for (const lab of ["one", "My-kv", "old/my.kv"]) {
+    await assay(`--lab kv --suite catalogue ${lab}`);
+    expect((await assay(`--lab ${lab} --test rust tests`)).code).toBe(0);
+  }
+  expect((await assay("--lab My-kv --test rust tests")).code).toBe(2);
+  expect(readdirSync(join(cwd, "tests")).sort()).toEqual([
+    "assay_test.rs",
+    "my_kv2_assay_test.rs",
+    "my_kv_assay_test.rs",
+  ]);
+});
+
+test("the name of a built-in lab doesn't hide a folder in silence", async () => {
+  const cwd = temporaryFolder();
+  await runCli(["export", "--lab=kv", "--suite=catalogue", "kv"], { cwd });
+  expect(await runCli(["expected", "--lab=kv", "--scenario=K01"], { cwd })).toMatchObject({
+    code: 0,
+    stderr: "assay: kv means the built-in lab. For your lab in the folder ./kv, write --lab ./kv\n",
+  });
+});
+
 test("assay record renews the table, and empties it while a case isn't recorded", async () => {
   const folder = temporaryFolder();
   const lab = join(folder, "store");

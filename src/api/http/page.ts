@@ -32,6 +32,12 @@ export async function pageFile(
   return response;
 }
 
+/** The text of a file of the web UI, whatever the client has cached; null if it can't be read. */
+export async function pageText(c: AppContext, path: string): Promise<string | null> {
+  const assetResponse = await asset(c, path, new Headers());
+  return assetResponse?.ok ? assetResponse.text() : null;
+}
+
 /** Serves a document that is built with the web UI. Throws `not-found` if the Worker runs without these assets. */
 export async function builtDocument(c: AppContext, path: string, type: string): Promise<Response> {
   const assetResponse = await asset(c, path, new Headers());

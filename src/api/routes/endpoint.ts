@@ -126,7 +126,7 @@ async function offeredLab(
   const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
   if ("load" in found) return offerSimulated(c, registry, await found.load(), runContext);
   const { offerRecorded } = await import("./offer_recorded.ts");
-  return offerRecorded(c, found, runContext);
+  return offerRecorded(c, registry, found, runContext);
 }
 
 function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
@@ -152,7 +152,10 @@ async function parseRequest(
   readScenario: ReadScenario | undefined,
 ) {
   const takesScenario = lab !== null && (takes === "run" || takes === "state");
-  const others = takesScenario ? lab.parameters(takes) : [];
+  // A recorded lab may have a flag such as --format.
+  const others = takesScenario
+    ? lab.parameters(takes).filter((name) => !(name in declaration))
+    : [];
   const body = readScenario === undefined ? null : String(await readScenario(runContext));
   if (body !== null) await runContext.beforeParsing(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);

@@ -28,14 +28,18 @@ export const home = defineEndpoint({
   },
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
+    const served = await servedLabs(c);
     if (hasWebUi(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {
-      const page = await pageFile(c, "/index.html", headers);
+      const page =
+        served.length === 0
+          ? await pageFile(c, "/index.html", headers)
+          : await (await import("./served_page.ts")).servedPage(c, served, registry);
       if (page !== null) return page;
     }
     // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
     const own = { ...headers, "Cache-Control": "no-store" };
     return textResponse(
-      renderHomeText(await loadLabs(registry), await servedLabs(c), originOf(c.req.url)),
+      renderHomeText(await loadLabs(registry), served, originOf(c.req.url)),
       200,
       own,
     );
@@ -44,12 +48,12 @@ export const home = defineEndpoint({
 
 function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const list = [
+    ...served.map(
+      ({ id }) => `  ${id.padEnd(4)} recorded dumps: ${origin}/v1/labs/${id}/scenarios`,
+    ),
     ...labs.map(
       ({ id, title, scenarios }) =>
         `  ${id.padEnd(4)} ${title}; scenarios ${scenarios.map((scenario) => scenario.id).join(" ")}`,
-    ),
-    ...served.map(
-      ({ id }) => `  ${id.padEnd(4)} recorded dumps: ${origin}/v1/labs/${id}/scenarios`,
     ),
   ];
   const [lab] = labs;

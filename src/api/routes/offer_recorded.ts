@@ -1,9 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import { describeFileName, hashInsteadOf } from "../../base/text/sent_instead.ts";
-import { readDigests } from "../../diagnose/recorded/digest_list.ts";
-import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
+import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import {
   CONFIG_FILE,
   FILE_LIST,
@@ -22,17 +20,14 @@ import {
   readGoldenDump,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
-import {
-  checkRecorded,
-  checkRecordedHash,
-  recordedVersions,
-} from "../../front_door/check_recorded.ts";
-import { labSettings } from "../../front_door/lab_settings.ts";
+import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
+import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
+import { recordedVersions } from "../../front_door/check_recorded.ts";
+import { caseUrl, checkServed, commandOf } from "../../front_door/check_served.ts";
 import { recordedDigestsReport } from "../../front_door/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
-import { recordedDigestsText } from "../../report/runs/digests_report.ts";
-import type { Report } from "../../report/schema.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
@@ -43,14 +38,15 @@ import { readHash, readText, readWholeBody } from "../http/whole_body.ts";
 import { findOrThrow } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
+import { rangeOf } from "./range.ts";
 import {
-  commandOf,
   recordedLabDocument,
   recordedScenarios,
-  recordedSuite,
+  recordedSuites,
   recordedSummary,
   summaryOf,
 } from "./recorded_documents.ts";
+import { readSubmittedPart } from "./recorded_part.ts";
 
 /** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
 export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]) {
@@ -101,16 +97,26 @@ export function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
   });
 }
 
+/** Opens a served lab, within the limits of a server. */
+export async function openOfferedLab(
+  c: AppContext,
+  registry: Registry,
+  served: ServedLab,
+): Promise<LabWithSource> {
+  const lab = await withLabFileErrors(served.id, openServedLab(c, served));
+  const layout = lab.layout && { ...lab.layout, max_steps: LIMITS.served_layout_steps };
+  return withLabFileErrors(lab.id, withSource({ ...lab, layout }, registry));
+}
+
 /** A lab with recorded dumps, for one request. */
 export async function offerRecorded(
   c: AppContext,
+  registry: Registry,
   served: ServedLab,
   runContext: RequestRunContext,
 ): Promise<OfferedLab> {
   const { id } = served;
-  const opened = await withLabFileErrors(id, openServedLab(c, served));
-  const layout = opened.layout && { ...opened.layout, max_steps: LIMITS.served_layout_steps };
-  const lab = { ...opened, layout };
+  const lab = await openOfferedLab(c, registry, served);
   return {
     id,
     simulation: null,
@@ -120,15 +126,15 @@ export async function offerRecorded(
     scenarios: () => allScenarios(lab),
     scenario: (name) =>
       findOrThrow(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
-    suites: async () => [recordedSuite(lab)],
+    suites: async () => recordedSuites(lab),
     suite: async (name) => ({
-      summary: findOrThrow([recordedSuite(lab)], name, "suite", `${id} has no suite`),
+      summary: findOrThrow(recordedSuites(lab), name, "suite", `${id} has no suite`),
       scenarios: allScenarios(lab),
     }),
     ...(lab.hasInputs && { inputs: lab.cases }),
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
-    parameters: () => ["scenario", "after"],
+    parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
     runOf: (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
   };
 }
@@ -156,10 +162,16 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   throw new Problem("lab-file", [{ detail }]);
 }
 
-function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedCase {
+function caseOf(lab: LabWithSource, given: ReadonlyMap<string, string>): RecordedCase {
   if (given.has("after")) {
     const detail = `after needs a simulation; ${lab.id} has only final dumps`;
     throw new Problem("needs-simulation", [{ parameter: "after", detail }]);
+  }
+  if ([...given.keys()].some((name) => name !== "scenario")) {
+    const found = caseOfParameters(lab, given);
+    if (found !== null) return found;
+    const detail = `no case of ${lab.id} has these parameters; /v1/labs/${lab.id}/scenarios lists those that are recorded`;
+    throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
   }
   const name = given.get("scenario");
   if (name !== undefined) return recordedCase(lab, name);
@@ -188,8 +200,7 @@ function recordedRun(
 ): OfferedRun {
   const { id, ignored } = lab;
   const command = commandOf(one);
-  const urlOf = (path: string): string =>
-    `${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}`;
+  const served = { origin: originOf(c.req.url), lab, one };
   const dump = () => withLabFileErrors(id, readGoldenDump(lab, one));
   const expectedDigests = async (): Promise<DigestList> => {
     const digests = await withLabFileErrors(id, readGoldenDigests(lab, one));
@@ -215,71 +226,31 @@ function recordedRun(
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
     async check(kind) {
-      const reproduce = {
-        program: one.input
-          ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
-          : one.printsHash
-            ? `${command} > dump.bin`
-            : dumpToFileCommand(command),
-        curl: postCommand("dump.bin", urlOf("verify")),
-        expected_dump: `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
-        page: null,
-      };
-      const answer = (report: Report) => ({
-        report,
-        command: reproduce.program,
-        cacheableDump: null,
-      });
-      if (kind === "hash") {
-        const sha256 = await readHash(c.req.raw, runContext);
-        return answer(checkRecordedHash(lab, one, await dump(), sha256, reproduce));
-      }
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
-      const body = await readWholeBody(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
-      await runContext.queue();
+      const body = await (kind === "hash"
+        ? readHash(c.req.raw, runContext)
+        : readWholeBody(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy));
+      const isBytes = typeof body !== "string";
+      if (isBytes) await runContext.queue();
       const expected = await dump();
-      const sha256 = kind === "untyped" ? hashInsteadOf(expected.dump, body) : null;
-      if (sha256 !== null) return answer(checkRecordedHash(lab, one, expected, sha256, reproduce));
-      const settings = await withLabFileErrors(id, labSettings(lab, runContext));
-      const report = await checkRecorded(
-        lab,
-        one,
-        expected,
-        body,
-        "dump.bin",
-        reproduce,
-        runContext,
-        settings,
+      const sha256 = isBytes && kind === "untyped" ? hashInsteadOf(expected.dump, body) : null;
+      const report = await withLabFileErrors(
+        id,
+        checkServed(served, expected, sha256 ?? body, runContext),
       );
-      // A program may print a file name on purpose.
-      const slip = describeFileName(expected.dump) === null ? describeFileName(body) : null;
-      if (slip !== null) report.files?.notes.unshift(slip);
-      return answer(report);
+      return { report, command: report.reproduce.program, cacheableDump: null };
     },
-    async checkDigests() {
+    async checkDigests(range) {
       const expected = await expectedDigests();
+      const run = { steps: expected.first + expected.words.length, lab: { step_name: "step" } };
+      const asked = rangeOf(run, range);
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
-      const report = recordedDigestsReport(
-        lab,
-        one,
-        expected,
-        parseSubmittedDigests(text, expected),
-        {
-          program: `${command} --digests > digests.txt`,
-          curl: postCommand("digests.txt", urlOf("digests/verify")),
-        },
-      );
+      const { actual, part } = readSubmittedPart(text, expected, asked);
+      const report = recordedDigestsReport(lab, one, expected, actual, part, {
+        program: `${command} --digests${partFilter(run, asked)} > digests.txt`,
+        curl: postCommand("digests.txt", caseUrl(served, "digests/verify") + partQuery(run, asked)),
+      });
       return { report, text: () => recordedDigestsText(report) };
     },
   };
-}
-
-/** Parses submitted digests. Throws a Problem if they are invalid or cover no step of the run. */
-function parseSubmittedDigests(text: string, { first, words }: DigestList): DigestList {
-  const actual = readDigests(text);
-  if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.parseError }]);
-  const last = first + words.length - 1;
-  if (actual.first <= last && actual.first + actual.words.length > first) return actual;
-  const detail = `the run has none of these steps; expected steps from ${first} to ${last}`;
-  throw new Problem("invalid-body", [{ detail }]);
 }

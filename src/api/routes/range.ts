@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
-import type { Scenario } from "../../labs/lab.ts";
+import type { Lab } from "../../labs/lab.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
 import type { QueryParameter } from "../http/query.ts";
 
@@ -28,7 +28,7 @@ export interface RangeQuery {
 
 /** The range that a query asks for. Missing bounds come from `fallback`. Throws a Problem if the range isn't within the run. */
 export function rangeOf(
-  { steps, lab }: Scenario,
+  { steps, lab }: { readonly steps: number; readonly lab: Pick<Lab, "step_name"> },
   query: RangeQuery,
   fallback: { readonly from?: number; readonly until?: number } = {},
 ): StepRange {

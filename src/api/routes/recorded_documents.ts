@@ -1,10 +1,11 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
-import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
 import { type RecordedLab, readGoldenDump } from "../../diagnose/recorded/recorded_lab.ts";
+import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { readDump } from "../../formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
+import { commandOf } from "../../front_door/check_served.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
@@ -17,7 +18,7 @@ import type {
 /** The documents that describe a lab with recorded dumps, in the same form as for simulated labs. */
 
 /** The id of the suite with all cases. The GitHub action uses it. */
-const SUITE_ID = "published";
+export const SUITE_ID = "published";
 
 export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySchema> {
   const { id } = lab;
@@ -34,10 +35,6 @@ export function summaryOf(
   scenarios: string[],
 ): z.infer<typeof labSummarySchema> {
   return { id, title: id, summary, kind: "recorded", scenarios, href: `/v1/labs/${id}` };
-}
-
-export function commandOf({ flags, input }: RecordedCase): string {
-  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${flags}`.trimEnd();
 }
 
 /** The cases that have a recorded dump. */
@@ -64,7 +61,7 @@ export function recordedScenarios({ id: lab, cases, manifest }: RecordedLab): Sc
   });
 }
 
-export function recordedSuite(lab: RecordedLab): SuiteDocument {
+function recordedSuite(lab: RecordedLab): SuiteDocument {
   const rejected = lab.cases.flatMap(({ name, input, isRejected }) =>
     input && isRejected ? { id: name, input: inputHref(lab.id, input) } : [],
   );
@@ -79,6 +76,14 @@ export function recordedSuite(lab: RecordedLab): SuiteDocument {
     mutation: null,
     href: `/v1/labs/${lab.id}/suites/${SUITE_ID}`,
   };
+}
+
+/** An exported lab also answers to the name of the suite that it was made from, so that CI jobs keep their settings. */
+export function recordedSuites(lab: LabWithSource): SuiteDocument[] {
+  const all = recordedSuite(lab);
+  const id = lab.source?.suite?.id ?? SUITE_ID;
+  const alias = { ...all, id, alias_of: SUITE_ID, href: `/v1/labs/${lab.id}/suites/${id}` };
+  return id === SUITE_ID ? [all] : [all, alias];
 }
 
 export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument> {

@@ -16,6 +16,7 @@ import {
 import { expectedOf } from "../http/expected_store.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
+import { servedLabs } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { readHash, readWholeBody } from "../http/whole_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
@@ -92,7 +93,7 @@ export const verifyAny = defineEndpoint({
   summary: "Check a dump or a hash without naming its scenario",
   description:
     "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a correct dump. " +
-    "The report names them. A wrong dump may look like another scenario's, so a CI job should name the scenario: " +
+    "The report names them. Served labs come first. A wrong dump may look like another scenario's, so a CI job should name the scenario: " +
     "POST /v1/labs/{lab}/verify.",
   query: REPORT_QUERY,
   takes: "nothing",
@@ -101,6 +102,13 @@ export const verifyAny = defineEndpoint({
   async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
     const { sha256, dump } = await readDumpOrHash(c.req.raw, bodyKindOf(bodyType), runContext);
+    const served = await servedLabs(c);
+    if (served.length > 0) {
+      const { verifyInServedLabs } = await import("./verify_served.ts");
+      const own = await verifyInServedLabs(c, registry, served, dump ?? sha256 ?? "", runContext);
+      if (own)
+        return reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program]);
+    }
     // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
     const found =

@@ -6,6 +6,7 @@ import { type ExportedLab, exportLab } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
 import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
 import { OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
+import { testFile } from "../export/test_file.ts";
 import type { TestLanguage } from "../export/test_language.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, withLabFileErrors } from "../lab_folder/open_folder.ts";
@@ -16,14 +17,14 @@ export const help = `assay export --lab LAB [--suite NAME] [--test go|rust|cpp] 
 assay export --lab LAB_FOLDER [--test go|rust|cpp [FOLDER]]
 
 Writes a built-in lab into FOLDER: cases.tsv, golden/, and a layout.ksy with the runbook as its hints. If your
-specification changes, edit the layout and run assay record --update '*'. No file is ever overwritten.
+specification changes, edit the layout and run assay record --update '*'. Only golden/offsets.tsv is ever overwritten.
 
   --suite NAME      one of the lab's suites, or a suite file (default: the lab's first suite)
   --test LANGUAGE   add a test for go test, cargo test or ctest, which runs offline and without Node. You fill in one
                     function, from flags to bytes. The test reads golden/offsets.tsv, which assay record renews.
 
 The second form adds a test to any lab in a folder that compares exact bytes. It goes into FOLDER, or else into the lab.
-Without --test, it writes only golden/offsets.tsv.
+Without --test, it only renews golden/offsets.tsv.
 `;
 
 export async function run(call: Invocation): Promise<number> {
@@ -41,15 +42,16 @@ export async function run(call: Invocation): Promise<number> {
     `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
   ];
   for (const language of languages) {
-    const file = join(folder, language.file);
-    all.set(file, language.head(folder, labFolder) + language.body);
-    lines.push(`Wrote ${file}. ${language.nextStep(file)}`);
+    const { path, source, nextStep } = testFile(language, folder, labFolder);
+    all.set(path, source);
+    lines.push(`Wrote ${path}. ${nextStep}`);
   }
+  const renewed: NewFiles = new Map();
   if (languages.length > 0 || existing !== null) {
-    all.set(table, await withLabFileErrors(labFolder, offsetTable(recorded)));
+    renewed.set(table, await withLabFileErrors(labFolder, offsetTable(recorded)));
   }
   for (const [path, content] of files) all.set(join(labFolder, path), content);
-  writeNewFiles(all);
+  writeNewFiles(all, renewed);
   process.stdout.write(`${lines.join("\n")}\n`);
   if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
     notice(

@@ -1,23 +1,26 @@
-import { dirname } from "node:path";
+import { basename, dirname } from "node:path";
 import { BODY_MARK, pathLiteral, projectOf, type TestLanguage } from "./test_language.ts";
 
 const BUILD_FILE = "CMakeLists.txt";
 
 export const cpp: TestLanguage = {
   file: "assay_test.cpp",
-  nextStep: (
-    file,
-  ) => `Fill in dump, add these lines to ${BUILD_FILE}, link your code, and run ctest:
+  nextStep(file) {
+    const name = basename(file, "_test.cpp");
+    return `Fill in dump, add these lines to ${BUILD_FILE}, link your code, and run ctest:
   enable_testing()
-  add_executable(assay_test ${pathLiteral(projectOf(dirname(file), BUILD_FILE), file)})
-  target_compile_features(assay_test PRIVATE cxx_std_17)
-  add_test(NAME assay COMMAND assay_test WORKING_DIRECTORY \${CMAKE_CURRENT_SOURCE_DIR})`,
-  head: (folder, labFolder) => `#include <algorithm>
+  add_executable(${name}_test ${pathLiteral(projectOf(dirname(file), BUILD_FILE), file)})
+  target_compile_features(${name}_test PRIVATE cxx_std_17)
+  add_test(NAME ${name} COMMAND ${name}_test WORKING_DIRECTORY \${CMAKE_CURRENT_SOURCE_DIR})`;
+  },
+  workingFolder: (folder) => projectOf(folder, BUILD_FILE),
+  head: (_, lab) => `#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <set>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -33,7 +36,7 @@ static std::string dump([[maybe_unused]] const Words& flags) {
 }
 
 // The lab's folder is relative to the working directory.
-int main(int argc, char* argv[]) { return check(argc > 1 ? argv[1] : ${pathLiteral(projectOf(folder, BUILD_FILE), labFolder)}, dump); }
+int main(int argc, char* argv[]) { return check(argc > 1 ? argv[1] : ${lab}, dump); }
 
 `,
   body: String.raw`${BODY_MARK}
@@ -90,6 +93,46 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
     return out.str();
 }
 
+static bool matches(const char* part, const char* name) {
+    if (*part == '*') return matches(part + 1, name) || (*name && matches(part, name + 1));
+    return *part == *name && (!*part || matches(part + 1, name + 1));
+}
+
+// Adds the files that match a pattern, each part of which ends with a slash. Follows no link to a folder above.
+static void find_files(const std::string& path, const std::string& pattern, std::set<std::filesystem::path> above, Words& found) {
+    const bool is_folder = std::filesystem::is_directory(path);
+    if (!is_folder && pattern.empty()) found.push_back(path);
+    if (!is_folder || pattern.empty()) return;
+    const std::string part = pattern.substr(0, pattern.find('/')), rest = pattern.substr(part.size() + 1);
+    if (part == "**") find_files(path, rest, above, found);
+    if (!above.insert(std::filesystem::canonical(path)).second) return;
+    for (const auto& entry : std::filesystem::directory_iterator(path)) {
+        const std::string name = entry.path().filename().string();
+        if (name[0] == '.' && (part == "*" || part == "**")) continue;
+        if (matches(part.c_str(), name.c_str())) find_files(path + '/' + name, part == "**" ? pattern : rest, above, found);
+    }
+}
+
+// Fails if the table is cut short, or the lab has changed since it was written.
+static void require_current(const std::string& lab, const std::vector<Words>& rows) {
+    const auto cases = std::count_if(rows.begin(), rows.end(), [](const Words& row) { return row[0] == "case"; });
+    require(cases > 0, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
+    require(std::count(rows.begin(), rows.end(), Words{"total", std::to_string(cases)}) > 0,
+            lab + "/golden/offsets.tsv is incomplete; run assay export --lab " + lab);
+    std::set<std::string> known;
+    for (const Words& row : rows) {
+        if (row[0] == "file" || row[0] == "unused") known.insert(lab + '/' + row.at(1));
+        if (row[0] == "file") {
+            const std::string path = lab + '/' + row[1];
+            require(checksum(read_file(path)) == row.at(2), path + " has changed; restore it, or " + row.at(3));
+        } else if (row[0] == "pattern") {
+            Words found;
+            find_files(lab, row.at(1) + '/', {}, found);
+            for (const std::string& path : found) require(known.count(path) > 0, path + " is new; " + row.at(2));
+        }
+    }
+}
+
 static int check(const std::string& lab, std::string (*run)(const Words&)) {
     std::vector<Words> rows{{""}};
     const std::string table = read_file(lab + "/golden/offsets.tsv");
@@ -98,28 +141,26 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
         else if (c == '\t') rows.back().emplace_back();
         else if (c != '\r') rows.back().back() += c;
     }
-    require(table.find("\ncase\t") != table.npos, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
+    require_current(lab, rows);
     int exit_code = 0;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const Words& row = rows[i];
-        if (row[0] == "file") {
-            const std::string path = lab + '/' + row.at(1);
-            require(checksum(read_file(path)) == row.at(2), path + " has changed; restore it, or " + row.at(3));
-        }
+        if (row[0] == "note") std::cout << row.at(1) << '\n';
         if (row[0] != "case") continue;
         require(row.size() >= 5, lab + "/golden/offsets.tsv is damaged");
         const std::string &name = row[1], &file = row[2], &input = row[3];
         Words flags(row.begin() + 5, row.end());
         if (!input.empty()) flags.push_back(lab + '/' + input);
         std::cout << name << ": " << std::flush;
-        std::string failure;
+        std::string failure, success = "ok";
         try {
             const std::string actual = run(flags);
             failure = file.empty() ? "accepted, but it must be rejected" : describe(rows, i, actual, read_file(lab + '/' + file));
         } catch (const std::exception& error) {
             if (!file.empty()) failure = std::string("threw ") + error.what();
+            else success = std::string("rejected: ") + error.what();
         }
-        std::cout << (failure.empty() ? "ok" : failure) << '\n';
+        std::cout << (failure.empty() ? success : failure) << '\n';
         if (!failure.empty()) exit_code = 1;
     }
     return exit_code;

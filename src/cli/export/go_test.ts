@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { BODY_MARK, pathLiteral, type TestLanguage } from "./test_language.ts";
+import { capitalise } from "../../labs/parts/narration.ts";
+import { BODY_MARK, type TestLanguage } from "./test_language.ts";
 
 /** All files of a folder must be in one package. */
 function packageIn(folder: string): string {
@@ -14,14 +15,20 @@ function packageIn(folder: string): string {
 export const go: TestLanguage = {
   file: "assay_test.go",
   nextStep: () => "Fill in assayDump, and run go test in that folder.",
-  head: (folder, labFolder) => `package ${packageIn(folder)}
+  workingFolder: (folder) => folder,
+  qualify: (text, name) =>
+    text.replaceAll(/\b(assay(?=[A-Z])|TestAssay)/g, `$&${capitalise(name)}`),
+  head: (folder, lab) => `package ${packageIn(folder)}
 
 import (
 	"fmt"
 	"os"
+	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -32,7 +39,7 @@ func assayDump(flags []string) ([]byte, error) {
 }
 
 // The lab's folder is relative to this file.
-func TestAssay(t *testing.T) { assayCheck(t, ${pathLiteral(folder, labFolder)}, assayDump) }
+func TestAssay(t *testing.T) { assayCheck(t, ${lab}, assayDump) }
 
 `,
   body: String.raw`${BODY_MARK}
@@ -42,25 +49,56 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	for _, line := range strings.Split(string(assayRead(t, lab+"/golden/offsets.tsv")), "\n") {
 		rows = append(rows, strings.Split(strings.TrimSuffix(line, "\r"), "\t"))
 	}
-	if !slices.ContainsFunc(rows, func(row []string) bool { return row[0] == "case" }) {
-		t.Fatalf("%s/golden/offsets.tsv has no cases %s", lab, rows[0][0])
+	rowsOf := func(kind string) [][]string {
+		return slices.DeleteFunc(slices.Clone(rows), func(row []string) bool { return row[0] != kind })
 	}
+	has := func(row ...string) bool {
+		return slices.ContainsFunc(rows, func(other []string) bool { return slices.Equal(row, other) })
+	}
+	cases := rowsOf("case")
+	if len(cases) == 0 {
+		t.Fatalf("%s/golden/offsets.tsv has no cases %s", lab, rows[0][0])
+	} else if !has("total", fmt.Sprint(len(cases))) {
+		t.Fatalf("%s/golden/offsets.tsv is incomplete; run assay export --lab %[1]s", lab)
+	}
+	assayRequireCurrent(t, lab, rows)
+	for _, row := range rowsOf("note") {
+		t.Log(row[1])
+	}
+	run := func(row []string) (actual []byte, isCrash bool, err error) {
+		defer func() {
+			if reason := recover(); reason != nil {
+				// A panic ends a Go program with the exit code 2.
+				isCrash, err = !has("rejection-code", "2"), fmt.Errorf("panicked: %v\n%s", reason, debug.Stack())
+			}
+		}()
+		flags := slices.Clone(row[5:])
+		if row[3] != "" {
+			flags = append(flags, lab+"/"+row[3])
+		}
+		actual, err = dump(flags)
+		return actual, false, err
+	}
+	// With -run, the valid inputs may not be tested.
+	rejectsAll := sync.OnceValue(func() bool {
+		valid := slices.DeleteFunc(cases, func(row []string) bool { return row[2] == "" })
+		return len(valid) > 0 && !slices.ContainsFunc(valid, func(row []string) bool { _, _, err := run(row); return err == nil })
+	})
 	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
 	for i, row := range rows {
-		if row[0] == "file" && fmt.Sprint(assayChecksum(assayRead(t, lab+"/"+row[1]))) != row[2] {
-			t.Fatalf("%s/%s has changed; restore it, or %s", lab, row[1], row[3])
-		} else if row[0] != "case" {
+		if row[0] != "case" {
 			continue
 		}
-		name, file, input, url, flags := row[1], row[2], row[3], row[4], row[5:]
-		if input != "" {
-			flags = append(flags, lab+"/"+input)
-		}
+		name, file, url := row[1], row[2], row[4]
 		t.Run(name, func(t *testing.T) {
-			actual, err := dump(flags)
-			if file == "" && err != nil {
+			actual, isCrash, err := run(row)
+			if file == "" && err != nil && !isCrash {
+				t.Logf("%s: rejected: %v", name, err)
+				if rejectsAll() {
+					t.Error("but no valid input is accepted")
+				}
 				return
-			} else if file == "" {
+			} else if file == "" && err == nil {
 				t.Fatalf("%s: accepted, but it must be rejected", name)
 			} else if err != nil {
 				t.Fatalf("%s: %v", name, err)
@@ -82,6 +120,73 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 				t.Error(err)
 			}
 		})
+	}
+}
+
+// assayRequireCurrent fails if the lab has changed since its table was written.
+func assayRequireCurrent(t *testing.T, lab string, rows [][]string) {
+	known := map[string]bool{}
+	for _, row := range rows {
+		switch row[0] {
+		case "file", "unused":
+			known[lab+"/"+row[1]] = true
+			if row[0] == "file" && fmt.Sprint(assayChecksum(assayRead(t, lab+"/"+row[1]))) != row[2] {
+				t.Fatalf("%s/%s has changed; restore it, or %s", lab, row[1], row[3])
+			}
+		case "pattern":
+			for _, path := range assayFind(t, lab, strings.Split(row[1], "/"), nil) {
+				if !known[path] {
+					t.Fatalf("%s is new; %s", path, row[2])
+				}
+			}
+		}
+	}
+}
+
+// assayFind lists the files that match a pattern's parts. It follows no link to a folder above.
+func assayFind(t *testing.T, path string, parts, above []string) (found []string) {
+	info, err := os.Stat(path)
+	isFolder := err == nil && info.IsDir()
+	if !isFolder && len(parts) == 0 {
+		return []string{path}
+	}
+	target, _ := filepath.EvalSymlinks(path)
+	if !isFolder || len(parts) == 0 || slices.Contains(above, target) {
+		return nil
+	}
+	part, rest := parts[0], parts[1:]
+	if part == "**" {
+		found, part, rest = assayFind(t, path, rest, above), "*", parts
+	}
+	assayWatch(path)
+	entries, err := os.ReadDir(path)
+	if err != nil {
+		t.Fatalf("can't read %s: %v", path, err)
+	}
+	for _, entry := range entries {
+		if name := entry.Name(); assayMatches(part, name) && (part != "*" || name[0] != '.') {
+			found = append(found, assayFind(t, path+"/"+name, rest, append(above, target))...)
+		}
+	}
+	return found
+}
+
+func assayMatches(part, name string) bool {
+	if strings.HasPrefix(part, "*") {
+		return assayMatches(part[1:], name) || name != "" && assayMatches(part, name[1:])
+	}
+	return part == name || part != "" && name != "" && part[0] == name[0] && assayMatches(part[1:], name[1:])
+}
+
+// assayWatch keeps go test from repeating a cached pass after a file has changed. Go only watches
+// paths that begin with the module's folder, so the ".." in this one must stay.
+func assayWatch(path string) {
+	folder, _ := os.Getwd()
+	if relative, err := filepath.Rel(folder, path); err == nil {
+		path = relative
+	}
+	if file, err := os.Open(folder + "/" + path); err == nil {
+		file.Close()
 	}
 }
 
@@ -111,6 +216,7 @@ func assayChecksum(bytes []byte) uint32 {
 }
 
 func assayRead(t *testing.T, path string) []byte {
+	assayWatch(path)
 	bytes, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatalf("can't read %s: %v", path, err)

@@ -9,9 +9,9 @@ export type NewFiles = Map<string, string | Uint8Array>;
 
 /**
  * Writes files, or none if one would replace another. Files that are already there with the same bytes are fine, so that a test can
- * be added later; but at least one must be new.
+ * be added later; but at least one must be new. `renewed` has generated files, which replace their earlier versions.
  */
-export function writeNewFiles(files: NewFiles): void {
+export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
   const missing = [...files].filter(([path]) => isAbsent(path));
   for (const [path, content] of files) {
     if (isAbsent(path)) continue;
@@ -21,7 +21,7 @@ export function writeNewFiles(files: NewFiles): void {
       `${blockingPath(path)} exists already, so nothing was written; remove it to export it again`,
     );
   }
-  writeFiles(missing);
+  writeFiles([...renewed, ...missing]);
 }
 
 /** The path itself, or the file that stands where one of its folders should be. */

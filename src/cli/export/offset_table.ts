@@ -1,12 +1,20 @@
 /**
  * The table that exported tests read. Users keep their copies of those tests, so its rows can never change their meaning:
  *
- *     hint   TEXT
- *     file   PATH  CHECKSUM  REMEDY                a file that the table was made from
- *     case   NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
- *     field  START  END  TYPE  PATH  HINT          of the case above; HINT is the index of a row
+ *     hint            TEXT
+ *     file            PATH  CHECKSUM  REMEDY                a file that the table was made from
+ *     unused          PATH                                  a file that no case needs
+ *     pattern         GLOB  REMEDY                          each file that matches must have a row above
+ *     note            TEXT                                  for the test's log
+ *     rejection-code  CODE                                  from lab.yaml
+ *     case            NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
+ *     field           START  END  TYPE  PATH  HINT          of the case above; HINT is the index of a row
+ *     total           CASES                                 the last row
+ *
+ * Tests skip the kinds of rows that they don't know.
  */
 import { areEqual } from "../../base/bytes.ts";
+import { plural } from "../../base/text/plural.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import {
   CONFIG_FILE,
@@ -19,7 +27,6 @@ import {
   CASES_FILE,
   goldenFile,
   ignoredBy,
-  needsRecording,
   type RecordedLab,
   readGoldenDump,
 } from "../../diagnose/recorded/recorded_lab.ts";
@@ -34,6 +41,7 @@ import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
 import { type FieldSpan, fieldSpans } from "./field_spans.ts";
+import { watchedFileRows } from "./watched_files.ts";
 
 export const OFFSET_TABLE = "golden/offsets.tsv";
 
@@ -66,11 +74,17 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
     ),
     ...(one.isRejected ? [] : fieldSpans(lab.layout, one.dump).map(fieldRow)),
   ]);
+  const used = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
   const rows = [
     [HEADING],
     ...[...hints.keys()].map((hint) => ["hint", oneLine(hint) || "none"]),
-    ...(await fileRows(lab, cases)),
+    ...(await watchedFileRows(lab, used, OFFSET_TABLE)),
+    ...(lab.leftOut > 0
+      ? [["note", `${CONFIG_FILE} leaves out ${plural(lab.leftOut, "case")}`]]
+      : []),
+    ...(cases[0]?.rejectionCodes ?? []).map((code) => ["rejection-code", code]),
     ...caseRows,
+    ["total", cases.length],
   ];
   return rows.map((row) => `${row.join("\t")}\n`).join("");
 }
@@ -148,28 +162,6 @@ function knownScenario(lab: Lab, flags: string): Scenario | null {
     // A changed specification may have flags of its own.
     return null;
   }
-}
-
-/** Checksums that let a test notice an unrecorded line of cases.tsv, or a damaged dump. */
-async function fileRows({ files }: RecordedLab, cases: readonly TestCase[]): Promise<Row[]> {
-  const remedy = cases.some(needsRecording)
-    ? "run assay record"
-    : `delete ${OFFSET_TABLE} and run assay export --lab FOLDER`;
-  const paths = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
-  const rows: Row[] = [];
-  for (const path of [CASES_FILE, CONFIG_FILE, LAYOUT_FILE, ...paths]) {
-    const bytes = await files.read(path);
-    if (bytes !== null) rows.push(["file", path, checksum(bytes), remedy]);
-  }
-  return rows;
-}
-
-/** Simple to reimplement in each test language: Rust and C++ have no standard hash. Skips carriage returns, which git may add. */
-function checksum(bytes: Uint8Array): number {
-  return bytes.reduce(
-    (sum, byte) => (byte === 0x0d ? sum : (Math.imul(sum, 65599) + byte) >>> 0),
-    1,
-  );
 }
 
 function oneLine(text: string): string {

@@ -4,10 +4,14 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 /** An exported test. Its source is a string here, so that every bundle of the command line has it. */
 export interface TestLanguage {
   readonly file: string;
-  /** The part that the user edits, for a test in `folder` of the lab in `labFolder`. */
-  head(folder: string, labFolder: string): string;
+  /** The folder in which a test in `folder` runs. */
+  workingFolder(folder: string): string;
+  /** The part that the user edits, for a test in `folder`. `lab` is a string literal with the lab's path. */
+  head(folder: string, lab: string): string;
   /** The rest, which is the same for every lab. It reads the table of offset_table.ts. */
   readonly body: string;
+  /** Puts `name` into the identifiers of a text, if the tests of a folder share them. */
+  qualify?(text: string, name: string): string;
   /** The instructions to print after the file is written. */
   nextStep(file: string): string;
 }

@@ -7,12 +7,14 @@ import {
   type RecordedLab,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
+import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
 import { checkLabOptions, labSettingsWith } from "../../front_door/lab_settings.ts";
+import { REGISTRY } from "../../labs/registry.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
-import { readText } from "../files.ts";
+import { isAbsent, readText } from "../files.ts";
 import {
   type CommandLine,
   type CommandSyntax,
@@ -115,7 +117,7 @@ export async function readLabContext(
   }
   const lab = await openLabFolder(
     folder,
-    isAdHocCase ? () => [caseOfFlags(flags)] : selectedSuite(line),
+    isAdHocCase ? () => [caseOfFlags(flags)] : await selectedSuite(line, folder),
   );
   return createLabContext(line, folder, lab, isAdHocCase);
 }
@@ -160,9 +162,19 @@ export function folderInfoOf({
 }
 
 /** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
-function selectedSuite(line: CommandLine): CasesOverride | undefined {
+async function selectedSuite(
+  line: CommandLine,
+  folder: string,
+): Promise<CasesOverride | undefined> {
   const suite = line.text("suite");
   if (suite === undefined || suite === "published") return undefined;
+  if (isAbsent(suite)) {
+    const { source } = await withLabFileErrors(
+      folder,
+      withSource(await openLabFolder(folder), REGISTRY),
+    );
+    if (suite === source?.suite?.id) return undefined;
+  }
   const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
   return (recorded) => {
     try {

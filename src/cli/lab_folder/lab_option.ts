@@ -1,16 +1,33 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { REGISTRY } from "../../labs/registry.ts";
-import { isFolder } from "../files.ts";
+import { isFile, isFolder } from "../files.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
-import { UsageError } from "../usage.ts";
+import { notice, UsageError } from "../usage.ts";
 
 /** The folder that `--lab` names; null for anything else. A name without a slash means a built-in lab if there is one. */
 export function labFolderOf(lab: string | undefined): string | null {
-  if (lab === undefined || lab === "" || REGISTRY.some(({ id }) => id === lab)) return null;
+  if (lab === undefined || lab === "") return null;
+  if (REGISTRY.some(({ id }) => id === lab)) {
+    warnOfHiddenFolder(lab);
+    return null;
+  }
   if (isFolder(lab)) return lab;
   if (!/[\\/]/.test(lab)) return null;
   const issue = existsSync(lab) ? "a file; expected the lab's folder" : "no such folder";
   throw new UsageError(`--lab ${lab}: ${issue}`);
+}
+
+/** A command reads `--lab` several times, but warns once. */
+const warned = new Set<string>();
+
+/** Says so if the name of a built-in lab is also that of a lab's folder here. */
+export function warnOfHiddenFolder(id: string): void {
+  if (warned.has(id) || !["cases.tsv", "lab.yaml"].some((file) => isFile(join(id, file)))) return;
+  warned.add(id);
+  notice(
+    `assay: ${id} means the built-in lab. For your lab in the folder ./${id}, write --lab ./${id}`,
+  );
 }
 
 /**

@@ -41,10 +41,11 @@ export class StepLineCounter {
   }
 }
 
-/** Parses the digests of consecutive steps, ignoring empty lines. `steps` is the expected count, if it is known. */
+/** Parses the digests of steps that are `stride` apart, ignoring empty lines. `steps` is the expected count, if it is known. */
 export function readDigests(
   text: string,
   steps: number | null = null,
+  stride = 1,
 ): DigestList | UnparsedDigests {
   const words: string[] = [];
   const count = new StepLineCounter();
@@ -56,7 +57,7 @@ export function readDigests(
     if (line !== null) read++;
     if (parseError !== null) continue;
     if (words.length === 0 && line !== null) first = line.step;
-    const next = first + words.length;
+    const next = first + words.length * stride;
     if (line?.step === next) words.push(line.word);
     else {
       const [found, expected] =

@@ -15,6 +15,18 @@ export interface LabPreview {
   readonly scenarios: readonly ScenarioPreview[];
 }
 
+/** A lab with recorded dumps. The Worker adds these to the HTML, because the build doesn't know them. */
+export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program" | "scenarios"> {
+  /** The id of the built-in lab that it was exported from. */
+  readonly replaces: string | null;
+  readonly suite: string;
+  readonly printsHash?: boolean;
+  /** The number of cases with a dump. `scenarios` may have only the first of them. */
+  readonly total: number;
+  /** Why the lab can't be used. */
+  readonly error: string | null;
+}
+
 export interface ScenarioPreview {
   readonly id: string;
   readonly title: string;

@@ -140,7 +140,10 @@ export function digestsReport(
 }
 
 /** The query parameters for a step range, each with a leading `&`; empty for the whole run. */
-function partQuery({ steps }: Scenario, { from, until, stride }: StepRange): string {
+export function partQuery(
+  { steps }: Pick<Scenario, "steps">,
+  { from, until, stride }: StepRange,
+): string {
   return [
     from === 0 ? "" : `&from=${from}`,
     until === steps ? "" : `&until=${until}`,
@@ -149,7 +152,10 @@ function partQuery({ steps }: Scenario, { from, until, stride }: StepRange): str
 }
 
 /** A shell filter that selects this range of digests, because programs always print all of them. */
-function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): string {
+export function partFilter(
+  { steps }: Pick<Scenario, "steps">,
+  { from, until, stride }: StepRange,
+): string {
   const conditions = [
     ...(from === 0 ? [] : [`$1 >= ${from}`]),
     ...(until === steps ? [] : [`$1 < ${until}`]),

@@ -78,6 +78,12 @@ export const HANDLERS = {
 
   dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),
 
+  recognise_served: lazyHandler(async () => (await import("./served_labs.ts")).recogniseServedRun),
+
+  served_set: lazyHandler(async () => (await import("./served_labs.ts")).recogniseServedSet),
+
+  verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
+
   /** The report without its diagnosis, which takes longer. */
   async verify(input: VerifyInput): Promise<VerifyResult> {
     const [{ report, findings }, { sidesOf }] = await Promise.all([

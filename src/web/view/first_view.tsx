@@ -15,6 +15,7 @@ export function firstScreen(labs: readonly LabPreview[]): VNode {
     <Frame tab="verify" sharedState={{ subject }} theme={<Button>Theme: auto</Button>}>
       <Welcome
         labs={labs}
+        served={[]}
         chosen={subject.lab}
         origin={DEFAULT_ORIGIN}
         error={null}

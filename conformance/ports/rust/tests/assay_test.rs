@@ -50,21 +50,39 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     };
     let table = String::from_utf8(read("golden/offsets.tsv")).unwrap();
     let rows: Vec<Vec<&str>> = table.lines().map(|row| row.split('\t').collect()).collect();
-    let has_cases = rows.iter().any(|row| row[0] == "case");
-    assert!(has_cases, "{lab}/golden/offsets.tsv has no cases {table}");
-    for row in rows.iter().filter(|row| row[0] == "file") {
+    let rows_of = |kind: &'static str| rows.iter().filter(move |row| row[0] == kind);
+    let cases = rows_of("case").count();
+    assert!(cases > 0, "{lab}/golden/offsets.tsv has no cases {table}");
+    if !rows.contains(&vec!["total", &cases.to_string()]) {
+        panic!("{lab}/golden/offsets.tsv is incomplete; run assay export --lab {lab}");
+    }
+    for row in rows_of("file") {
         if checksum(&read(row[1])).to_string() != row[2] {
             let (file, remedy) = (row[1], row[3]);
             panic!("{lab}/{file} has changed; restore it, or {remedy}");
         }
     }
+    let files = rows_of("file").chain(rows_of("unused"));
+    let known: std::collections::HashSet<_> = files.map(|row| [lab, row[1]].join("/")).collect();
+    for row in rows_of("pattern") {
+        for path in find(lab, &row[1].split('/').collect::<Vec<_>>(), &[]) {
+            assert!(known.contains(&path), "{path} is new; {}", row[2]);
+        }
+    }
+    rows_of("note").for_each(|row| println!("{}", row[1]));
+    // A panic ends a Rust program with the exit code 101.
+    let may_panic = rows.contains(&vec!["rejection-code", "101"]);
     let mut failures = String::new();
     for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
         let (name, file, input) = (row[1], row[2], row[3]);
         let mut flags: Vec<String> = row[5..].iter().map(|flag| flag.to_string()).collect();
         flags.extend((!input.is_empty()).then(|| format!("{lab}/{input}")));
         let failure = match std::panic::catch_unwind(|| dump(&flags)) {
-            Ok(Err(_)) if file.is_empty() => continue,
+            Ok(Err(error)) if file.is_empty() => {
+                println!("{name}: rejected: {error}");
+                continue;
+            }
+            Err(_) if file.is_empty() && may_panic => continue,
             Ok(Ok(_)) if file.is_empty() => "accepted, but it must be rejected".into(),
             Ok(Ok(actual)) if actual == read(file) => continue,
             Ok(Ok(actual)) => describe(&rows, i, &actual, &read(file)),
@@ -74,6 +92,35 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
         failures += &format!("{name}: {failure}\n");
     }
     assert!(failures.is_empty(), "{}", failures);
+}
+
+/// Lists the files that match a pattern's parts. Follows no link to a folder above.
+fn find(path: &str, parts: &[&str], above: &[&std::path::Path]) -> Vec<String> {
+    let target = std::fs::canonicalize(path).unwrap_or_default();
+    let (mut found, part, rest) = match parts {
+        [] if target.is_dir() => return vec![],
+        [] => return vec![path.into()],
+        _ if !target.is_dir() || above.contains(&target.as_path()) => return vec![],
+        ["**", rest @ ..] => (find(path, rest, above), "*", parts),
+        [part, rest @ ..] => (vec![], *part, rest),
+    };
+    let above = [above, &[&target]].concat();
+    for entry in std::fs::read_dir(path).expect(path) {
+        let name = entry.expect(path).file_name();
+        let name = name.to_string_lossy();
+        if matches(part.as_bytes(), name.as_bytes()) && (part != "*" || !name.starts_with('.')) {
+            found.extend(find(&format!("{path}/{name}"), rest, &above));
+        }
+    }
+    found
+}
+
+fn matches(part: &[u8], name: &[u8]) -> bool {
+    match part {
+        [] => name.is_empty(),
+        [b'*', rest @ ..] => (0..=name.len()).any(|i| matches(rest, &name[i..])),
+        [first, rest @ ..] => name.first() == Some(first) && matches(rest, &name[1..]),
+    }
 }
 
 fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> String {

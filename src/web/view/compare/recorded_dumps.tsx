@@ -55,7 +55,7 @@ export function RecordedDumps({ put, setError }: FilesState) {
 }
 
 /** Fetches the expected dump of a scenario, the lab's layout with its imports, and its options. */
-async function fetchRecordedDump(lab: string, scenario: string) {
+export async function fetchRecordedDump(lab: string, scenario: string) {
   const query = new URLSearchParams({ scenario, format: "dump" });
   const dump = await fetchOrThrow(`/v1/labs/${lab}/expected?${query}`);
   const { layout_files = [], options = [] }: LabDetails = await (

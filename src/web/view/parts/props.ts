@@ -1,3 +1,4 @@
+import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { PageState, Subject } from "../../../report/page_url.ts";
 import type { LabName, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
@@ -5,6 +6,7 @@ import type { Timeline } from "../../model/timeline.ts";
 /** The props of every view. */
 export interface ViewProps {
   readonly labs: readonly LabName[];
+  readonly served: readonly ServedPreview[];
   /** The lab of the subject. */
   readonly lab: LabSummary;
   readonly state: PageState;

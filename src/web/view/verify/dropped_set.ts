@@ -22,8 +22,12 @@ const MAX_DUMPS = 100;
  * Finds a set of dumps among the files, and names the files left out. Files are only left out if at least three others have names
  * from dumps.sh, because fewer may be meant for Compare.
  */
-export async function findDumpSet(all: readonly File[], labs: readonly LabPreview[]) {
-  const whole = await readDumpSet(all, labs);
+export async function findDumpSet(
+  all: readonly File[],
+  labs: readonly LabPreview[],
+  served: readonly string[],
+) {
+  const whole = await readDumpSet(all, labs, served);
   if (whole.length > 0) return { set: whole, others: [] };
   const [named = []] = labs
     .map(({ id }) =>
@@ -32,13 +36,14 @@ export async function findDumpSet(all: readonly File[], labs: readonly LabPrevie
     .sort((a, b) => b.length - a.length);
   const others = all.filter((file) => !named.includes(file)).map(({ name }) => name);
   const isMajority = named.length >= 3 && others.length > 0 && others.length < named.length;
-  return { set: isMajority ? await readDumpSet(named, labs) : [], others };
+  return { set: isMajority ? await readDumpSet(named, labs, served) : [], others };
 }
 
 /** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
 async function readDumpSet(
   all: readonly File[],
   labs: readonly LabPreview[],
+  served: readonly string[],
 ): Promise<DumpInSet[]> {
   const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
@@ -51,6 +56,13 @@ async function readDumpSet(
     const content = await readSubmittedFile(file);
     if (!("dump" in content)) return [];
     given.push({ name: content.name, bytes: content.dump, events: await eventsOf(file, all) });
+  }
+  const own = served.length > 0 && (await runJob("served_set", { labs: served, files: given }));
+  if (own) {
+    return given.flatMap(({ bytes }, i) => {
+      const one = own.dumps?.[i];
+      return one ? { ...one, lab: own.lab, dump: bytes, events: null } : [];
+    });
   }
   const lab = labs.find(({ id, magic }) =>
     given.some((one) => startsWithMagic(one.bytes, magic) || one.name.startsWith(`${id}-`)),

@@ -14,7 +14,11 @@ export function DumpSet({
   set,
   open,
   shown,
-}: Pick<SubmissionState, "set" | "open"> & { shown: DumpInSet | undefined }) {
+  checksEvents = true,
+}: Pick<SubmissionState, "set" | "open"> & {
+  shown: DumpInSet | undefined;
+  checksEvents?: boolean;
+}) {
   if (set.length === 0) return null;
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
@@ -34,7 +38,7 @@ export function DumpSet({
         {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
       </b>
       {others.length > 0 && label}
-      {isAllCorrect && eventLogCount === 0 && "No events came with them."}
+      {isAllCorrect && checksEvents && eventLogCount === 0 && "No events came with them."}
       {isAllCorrect &&
         eventLogCount > 0 &&
         others.length === 0 &&

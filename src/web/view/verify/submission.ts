@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { areEqual } from "../../../base/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import {
   defaultSubject,
   EMPTY_STATE,
@@ -22,6 +22,7 @@ import { readSubmittedFile } from "../parts/drop.tsx";
 import type { ChangeState, DumpFile } from "../parts/props.ts";
 import { type DumpInSet, dumpToOpenFirst, findDumpSet, startsWithMagic } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
+import { inServedLab, recogniseSubmission } from "./recognise_submission.ts";
 
 /** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
 export interface SubmissionState {
@@ -77,6 +78,7 @@ const NO_DUMP = {
 /** `shown` is the default subject of the first screen. */
 export function useSubmission(
   labs: readonly LabPreview[],
+  served: readonly ServedPreview[],
   shown: Subject,
   state: PageState,
   change: ChangeState,
@@ -129,7 +131,9 @@ export function useSubmission(
     },
     [change],
   );
-  const chosenSubject = isSameRun(subject, chosen.current) ? subject : null;
+  // A served lab has no default scenario, so one has to be recognised.
+  const isWholeLab = served.some(({ id }) => isSameRun(subject, defaultSubject(id)));
+  const chosenSubject = isSameRun(subject, chosen.current) && !isWholeLab ? subject : null;
   const takeHash = useCallback(
     (text: string) => {
       const hash = hashInText(text);
@@ -144,7 +148,7 @@ export function useSubmission(
       const { readCommand } = await import("./command_field.tsx");
       const { subject: named, errors } = await readCommand(text, labs, null);
       if (named === null) setError(errors.join(" "));
-      else choose(named);
+      else choose(inServedLab(named, served));
       return named !== null;
     },
     [labs, choose],
@@ -162,7 +166,9 @@ export function useSubmission(
         );
       }
       const labByMagic = labs.find(({ magic }) => startsWithMagic(dump, magic));
-      const isOtherLab = labByMagic !== undefined && labByMagic.id !== chosenSubject?.lab;
+      const own = served.find(({ id }) => id === chosenSubject?.lab);
+      const isOtherLab =
+        labByMagic !== undefined && labByMagic.id !== (own?.replaces ?? chosenSubject?.lab);
       const address = { subject: isOtherLab ? null : chosenSubject, dump: dumpForLink(dump) };
       put({ name, dump, sha256: null }, null, address);
     },
@@ -178,8 +184,10 @@ export function useSubmission(
       chosen.current = subject;
       if (content !== null && "runLog" in content) put(null, content, { subject });
       else {
+        // Only a simulation can diagnose dumps together.
+        const isSimulated = labs.some(({ id }) => id === lab);
         const beside = formatOtherDumps(
-          all.filter((other) => other !== one && other.dump.length > 0),
+          all.filter((other) => isSimulated && other !== one && other.dump.length > 0),
         );
         put({ name, dump, sha256: null }, null, {
           subject,
@@ -207,9 +215,15 @@ export function useSubmission(
       } else {
         const turn = ++submissions.current;
         setCheckingFiles(files.length > 2);
-        const { set: all, others } = await findDumpSet(files, labs);
+        const found = await findDumpSet(
+          files,
+          labs,
+          served.map(({ id }) => id),
+        ).catch(({ message }: EngineError) => message);
         if (turn !== submissions.current) return;
         setCheckingFiles(false);
+        if (typeof found === "string") return setError(found);
+        const { set: all, others } = found;
         const first = dumpToOpenFirst(all);
         if (first !== undefined) {
           await open(first, all);
@@ -233,15 +247,16 @@ export function useSubmission(
   useEffect(() => {
     if (!needsRecognition) return;
     let isCurrent = true;
-    runJob("recognise", { dump, sha256, runLog, likely: lastSubject.current }).then(
-      (found) => {
+    recogniseSubmission({ dump, sha256, runLog, likely: lastSubject.current }, served).then(
+      ({ subject: run, found }) => {
         if (!isCurrent) return;
-        if (found === null && held !== null) return openInCompare(held, change);
+        if (run === null && held !== null) return openInCompare(held, change);
         setRecognised(found ?? "unknown");
         // Unrecognised hashes, digests and event logs are checked against the default run.
-        const id = found?.subject.scenario;
+        const id = run?.scenario;
         const guess = id == null ? null : { id, others: found?.others ?? [] };
-        change({ subject: found?.subject ?? shown, guess });
+        const fallback = served[0] ? defaultSubject(served[0].id) : shown;
+        change({ subject: run ?? fallback, guess });
       },
       ({ message }: EngineError) => isCurrent && setError(message),
     );
@@ -269,7 +284,8 @@ export function useSubmission(
       else if (text !== "") takeFile(new File([text], "the pasted text"));
     },
     submitDump(name, bytes, of) {
-      chosen.current = of;
+      // The next dump is the user's own, and belongs to the served lab if that replaces the example's.
+      chosen.current = inServedLab(of, served);
       put({ name, dump: bytes, sha256: null }, null, { subject: of, dump: dumpForLink(bytes) });
     },
     choose,

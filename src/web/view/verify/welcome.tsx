@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
@@ -10,6 +10,7 @@ type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 /** The first screen: a place for files, the expected hashes, and the CI job. It has no state, because the build writes it into the HTML. */
 export function Welcome({
   labs,
+  served,
   chosen,
   origin,
   error,
@@ -21,6 +22,7 @@ export function Welcome({
   onTwoFiles,
 }: Pick<ComponentProps<typeof FileDropPanel>, "error" | "onFiles"> & {
   labs: readonly LabPreview[];
+  served: readonly ServedPreview[];
   /** The id of the lab whose scenarios are shown. */
   chosen: string;
   /** The address of the oracle, for the curl commands. */
@@ -33,8 +35,10 @@ export function Welcome({
   /** Opens the example with two files. */
   onTwoFiles(): void;
 }) {
-  const example = exampleOf(labs);
-  const lab = labs.find(({ id }) => id === chosen) as LabPreview;
+  const own = served.find(({ id }) => id === chosen);
+  const lab = own ?? (labs.find(({ id }) => id === chosen) as LabPreview);
+  const scenario = encodeURIComponent(lab.scenarios[0]?.id ?? "").replaceAll("'", "%27");
+  const example = own ? { lab: own.id, scenario } : exampleOf(labs);
   const curl = (label: string, options: string, path: string) => {
     const text = `curl ${options}'${origin}/v1/${path}format=text'`;
     return (
@@ -80,18 +84,18 @@ export function Welcome({
         <section class="door" aria-labelledby="hashes">
           <h2 id="hashes">Get an expected hash</h2>
           <p class="actions labs">
-            {labs.map(({ id, name }) => (
+            {[...served, ...labs].map(({ id, name }) => (
               <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
                 {name}
               </button>
             ))}
-            <a href={specificationOf(lab.id)}>Specification</a>
+            {!own && <a href={specificationOf(lab.id)}>Specification</a>}
           </p>
           <Hashes {...{ lab, Copy }} />
-          {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${lab.scenarios[0]?.id}&`)}
-          <DumpScriptHint {...{ lab, onScript }} />
+          {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${scenario}&`)}
+          {own ? <ServedHint lab={own} /> : <DumpScriptHint {...{ lab, onScript }} />}
         </section>
-        <CiJob {...{ lab, origin, Copy }} suite="thorough" />
+        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? "thorough"} />
       </div>
     </div>
   );
@@ -151,22 +155,37 @@ export function DumpScriptHint({
   );
 }
 
-/** The published scenarios of a lab. Each links to its command. */
-function Hashes({ lab, Copy }: { lab: LabPreview; Copy: CopyButton }) {
+function ServedHint({ lab: { id, total, replaces, error } }: { lab: ServedPreview }) {
+  if (error !== null) return <p class="error">{error}</p>;
+  return (
+    <p class="hint">
+      <a href={`/v1/labs/${id}/scenarios`}>All {total} recorded hashes</a>.
+      {replaces !== null && ` Dumps of ${replaces} are checked against ${id}.`}
+    </p>
+  );
+}
+
+/** As many as a built-in lab has published. More would push the rest off the first screen. */
+const SHOWN_HASHES = 6;
+
+/** The first scenarios of a lab. Each links to its command. */
+function Hashes({ lab, Copy }: { lab: LabPreview | ServedPreview; Copy: CopyButton }) {
   const addressOf = (scenario: string) =>
     fragmentOf({ ...EMPTY_STATE, subject: { ...defaultSubject(lab.id), scenario } });
   return (
     <ul class="hashes" aria-label={`Scenarios of ${lab.name}`}>
-      {lab.scenarios.map(({ id, title, flags, sha256 }) => (
-        <li key={id}>
-          <a href={addressOf(id)}>
-            <b>{id}</b> {title}
-          </a>
-          <span class="flags">{flags}</span>
-          <code>{sha256}</code>
-          <Copy text={sha256} label={`the hash of ${id}`} />
-        </li>
-      ))}
+      {lab.scenarios
+        .slice(0, "total" in lab ? SHOWN_HASHES : undefined)
+        .map(({ id, title, flags, sha256 }) => (
+          <li key={id}>
+            <a href={addressOf(id)}>
+              <b>{id}</b> {title}
+            </a>
+            <span class="flags">{flags}</span>
+            <code>{sha256}</code>
+            <Copy text={sha256} label={`the hash of ${id}`} />
+          </li>
+        ))}
     </ul>
   );
 }

@@ -1,0 +1,71 @@
+import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
+import { recordedCase } from "../../diagnose/recorded/recorded_lab.ts";
+import { withSource } from "../../diagnose/served/lab_source.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import type { ServedPreview } from "../../report/exam/lab_previews.ts";
+import type { AppContext } from "../http/app_env.ts";
+import { pageText } from "../http/page.ts";
+import { openServedLab } from "../http/recorded_labs.ts";
+import { recordedScenarios, SUITE_ID } from "./recorded_documents.ts";
+
+/** Keeps the page small for a lab with thousands of cases. */
+const MAX_PREVIEWED_CASES = 200;
+
+/** The web UI with the served labs in its data; null if there is no web UI. */
+export async function servedPage(
+  c: AppContext,
+  served: readonly ServedLab[],
+  registry: Registry,
+): Promise<Response | null> {
+  const built = await pageText(c, "/index.html");
+  if (built === null) return null;
+  const previews = await Promise.all(served.map((one) => previewOf(c, one, registry)));
+  const data = JSON.stringify(previews).replaceAll("<", "\\u003c");
+  const html = built
+    // Hides the built first screen, which has the hashes of the built-in labs, until the script has replaced it.
+    .replace("<html", "$& data-linked")
+    .replace('id="first">{', (start) => `${start}"served":${data},`);
+  return new Response(html, {
+    headers: {
+      "Content-Type": "text/html; charset=utf-8",
+      "Cache-Control": "no-store",
+      Vary: "Accept",
+    },
+  });
+}
+
+async function previewOf(
+  c: AppContext,
+  served: ServedLab,
+  registry: Registry,
+): Promise<ServedPreview> {
+  const { id } = served;
+  const empty = {
+    id,
+    name: id,
+    program: "PROGRAM",
+    suite: SUITE_ID,
+    replaces: null,
+    scenarios: [],
+    total: 0,
+    error: null,
+  };
+  try {
+    const lab = await withSource(await openServedLab(c, served), registry);
+    const { source } = lab;
+    const all = recordedScenarios(lab);
+    return {
+      ...empty,
+      ...(source && { replaces: source.lab.id, program: source.lab.program }),
+      ...(source?.suite && { suite: source.suite.id }),
+      printsHash: lab.printsHash,
+      total: all.length,
+      scenarios: all
+        .slice(0, MAX_PREVIEWED_CASES)
+        .map(({ id, sha256 }) => ({ id, title: "", flags: recordedCase(lab, id).flags, sha256 })),
+    };
+  } catch (error) {
+    if (!(error instanceof LabFileError)) throw error;
+    return { ...empty, error: `${id}/${error.message}` };
+  }
+}

@@ -1,0 +1,46 @@
+import { Problem } from "../../base/errors.ts";
+import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
+import { readGoldenDump } from "../../diagnose/recorded/recorded_lab.ts";
+import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
+import { checkServed } from "../../front_door/check_served.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { withGuess } from "../../report/guessed_report.ts";
+import type { Report } from "../../report/schema.ts";
+import type { AppContext } from "../http/app_env.ts";
+import { originOf } from "../http/origin.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
+import { openOfferedLab, withLabFileErrors } from "./offer_recorded.ts";
+
+/**
+ * Checks a dump or a hash against the served lab that it belongs to; null if there is none. A lab that can't be read is an error,
+ * because it may be the one that replaces the dump's built-in lab.
+ */
+export async function verifyInServedLabs(
+  c: AppContext,
+  registry: Registry,
+  served: readonly ServedLab[],
+  submission: Uint8Array | string,
+  runContext: RequestRunContext,
+): Promise<Report | null> {
+  const labs = await Promise.all(served.map((one) => openOfferedLab(c, registry, one)));
+  const found = await recogniseServed(labs, submission, registry).catch((error) => {
+    throw error instanceof LabFileError
+      ? new Problem("lab-file", [{ detail: error.message }])
+      : error;
+  });
+  if (found === null) return null;
+  const { lab, one } = found;
+  if (one === null) {
+    const detail = `the body identifies no case of ${lab.id}, which replaces ${lab.source?.lab.id} here; name yours with POST /v1/labs/${lab.id}/verify?scenario=ID`;
+    throw new Problem("invalid-body", [{ detail }]);
+  }
+  await runContext.queue();
+  const expected = await withLabFileErrors(lab.id, readGoldenDump(lab, one));
+  const checking = checkServed(
+    { origin: originOf(c.req.url), lab, one },
+    expected,
+    submission,
+    runContext,
+  );
+  return withGuess(await withLabFileErrors(lab.id, checking), { others: [] });
+}

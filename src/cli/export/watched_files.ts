@@ -1,0 +1,43 @@
+import { searchedPatterns } from "../../diagnose/recorded/choose_inputs.ts";
+import { readConfig } from "../../diagnose/recorded/lab_config.ts";
+import { CONFIG_FILE, LAYOUT_FILE, readLabText } from "../../diagnose/recorded/lab_files.ts";
+import {
+  CASES_FILE,
+  needsRecording,
+  type RecordedLab,
+} from "../../diagnose/recorded/recorded_lab.ts";
+
+/** The rows of the table at `table` by which a test notices a changed file or a new input. `used` has the files of the cases. */
+export async function watchedFileRows(
+  { files, cases }: RecordedLab,
+  used: readonly string[],
+  table: string,
+): Promise<string[][]> {
+  const remedy = cases.some(needsRecording) ? "run assay record" : "run assay export --lab FOLDER";
+  const { patterns } = readConfig(await readLabText(files, CONFIG_FILE));
+  const list = patterns?.list ? [patterns.list] : [];
+  const checked = new Set([CASES_FILE, CONFIG_FILE, LAYOUT_FILE, ...list, ...used]);
+  const rows: string[][] = [];
+  for (const path of checked) {
+    const bytes = await files.read(path);
+    if (bytes !== null) rows.push(["file", path, String(checksum(bytes)), remedy]);
+  }
+  // With a list, a new input changes that file.
+  if (patterns === null || patterns.list !== null) return rows;
+  const searched = searchedPatterns(patterns);
+  const found = new Set([table, ...(files.list?.(searched).paths ?? [])]);
+  const unused = [...found].filter((path) => !checked.has(path) && !/[\t\r\n]/.test(path));
+  return [
+    ...rows,
+    ...unused.sort().map((path) => ["unused", path]),
+    ...searched.map(({ text }) => ["pattern", text, remedy]),
+  ];
+}
+
+/** Simple to reimplement in each test language: Rust and C++ have no standard hash. Skips carriage returns, which git may add. */
+function checksum(bytes: Uint8Array): number {
+  return bytes.reduce(
+    (sum, byte) => (byte === 0x0d ? sum : (Math.imul(sum, 65599) + byte) >>> 0),
+    1,
+  );
+}

@@ -1,0 +1,64 @@
+import { splitWords } from "../../base/text/split_words.ts";
+import { scenarioOfFlags } from "../../labs/define.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { RecordedCase } from "../recorded/read_cases.ts";
+import type { LabWithSource } from "./lab_source.ts";
+
+/** An exported lab's cases can be named by their parameters, like the scenarios of the built-in lab. */
+
+type Parameters = ReadonlyMap<string, string>;
+
+/** Every request needs the names. */
+const namesByCases = new WeakMap<LabWithSource["cases"], string[]>();
+
+/** The parameters of the built-in lab, and the flags that the team has added. */
+export function parameterNames({ source, cases }: LabWithSource): string[] {
+  if (source === null) return [];
+  const known = namesByCases.get(cases);
+  if (known !== undefined) return known;
+  const own = cases.flatMap((one) => [...(parametersOf(one)?.keys() ?? [])]);
+  const names = [...new Set([...Object.keys(source.lab.parameters), ...own])];
+  namesByCases.set(cases, names);
+  return names;
+}
+
+/** The case that runs with these parameters; null if there is none. */
+export function caseOfParameters(
+  { source, cases }: LabWithSource,
+  given: Parameters,
+): RecordedCase | null {
+  if (source === null) return null;
+  const literal = cases.find((one) => {
+    const own = parametersOf(one);
+    return own?.size === given.size && [...own].every(([name, text]) => given.get(name) === text);
+  });
+  if (literal !== undefined) return literal;
+  // The built-in lab knows the defaults, and other spellings of a value.
+  const { lab } = source;
+  if ([...given.keys()].some((name) => !Object.hasOwn(lab.parameters, name))) return null;
+  const wanted = normalFlags(() => lab.scenario(given));
+  if (wanted === null) return null;
+  return (
+    cases.find(({ flags }) => normalFlags(() => scenarioOfFlags(lab, flags)) === wanted) ?? null
+  );
+}
+
+/** Null unless the flags are pairs, `--name VALUE`, with different names. */
+function parametersOf({ flags }: RecordedCase): Parameters | null {
+  const words = splitWords(flags);
+  const parameters = new Map<string, string>();
+  for (let i = 0; i + 1 < words.length; i += 2) {
+    const name = /^--(\w[\w-]*)$/.exec(words[i] as string)?.[1];
+    if (name !== undefined) parameters.set(name.replaceAll("-", "_"), words[i + 1] as string);
+  }
+  return 2 * parameters.size === words.length ? parameters : null;
+}
+
+/** Null for flags or values that only the changed specification has. */
+function normalFlags(read: () => Scenario): string | null {
+  try {
+    return read().flags;
+  } catch {
+    return null;
+  }
+}

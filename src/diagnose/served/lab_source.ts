@@ -1,0 +1,48 @@
+import type { Lab } from "../../labs/lab.ts";
+import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
+import type { Suite } from "../../labs/parts/suite.ts";
+import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
+
+/** The built-in lab that a recorded lab was exported from, and replaces in an oracle that serves both. */
+export interface LabSource {
+  readonly lab: Lab;
+  /** Null if the cases resemble none of its suites. */
+  readonly suite: Suite | null;
+}
+
+export interface LabWithSource extends RecordedLab {
+  readonly source: LabSource | null;
+}
+
+/** Keyed by the cases, which all copies of an opened lab share. */
+const sources = new WeakMap<RecordedLab["cases"], LabSource | null>();
+
+/** A folder doesn't store its source. The id of its layout and the names of its cases show it, or else the magic of a dump. */
+export async function withSource(lab: RecordedLab, registry: Registry): Promise<LabWithSource> {
+  if (!sources.has(lab.cases)) sources.set(lab.cases, await findSource(lab, registry));
+  return { ...lab, source: sources.get(lab.cases) ?? null };
+}
+
+async function findSource(recorded: RecordedLab, registry: Registry): Promise<LabSource | null> {
+  const { hasInputs, layoutId, manifest, files } = recorded;
+  if (hasInputs) return null;
+  const named = await registry.find(({ id }) => id === layoutId)?.load();
+  const suite = named && closestSuite(named, recorded);
+  if (suite) return { lab: named, suite };
+  const [smallest] = [...(manifest?.cases ?? [])].sort(
+    ([, a], [, b]) => (a.size_bytes ?? 0) - (b.size_bytes ?? 0),
+  );
+  const dump = smallest && (await files.read(goldenFile(smallest[0])));
+  const lab = dump && (await findLabByMagic(registry, dump)?.load());
+  return lab ? { lab, suite: closestSuite(lab, recorded) } : null;
+}
+
+/** Teams remove cases, and suites grow, so a lab needs only most scenarios of its suite. */
+function closestSuite({ suites }: Lab, { cases }: RecordedLab): Suite | null {
+  const names = new Set(cases.map(({ name }) => name));
+  const scoreOf = ({ scenarios }: Suite) =>
+    scenarios.reduce((score, { id }) => score + (names.has(id) ? 1 : -1), 0);
+  return (
+    suites.filter((one) => scoreOf(one) > 0).sort((a, b) => scoreOf(b) - scoreOf(a))[0] ?? null
+  );
+}

@@ -1,0 +1,76 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import { offeredScenarios } from "../../labs/define.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { recogniseLab, similarityTo } from "../recognise.ts";
+import type { RecordedCase } from "../recorded/read_cases.ts";
+import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
+import type { LabWithSource } from "./lab_source.ts";
+
+export interface ServedRecognition {
+  readonly lab: LabWithSource;
+  /** The likeliest case; null if the submission identifies none. */
+  readonly one: RecordedCase | null;
+}
+
+/**
+ * Recognises a dump or a hash among the labs that an oracle serves. Null leaves it to the built-in labs, so the result is never null
+ * for a dump or an expected hash of a lab that one of these replaces.
+ */
+export async function recogniseServed(
+  labs: readonly LabWithSource[],
+  submission: Uint8Array | string,
+  registry: Registry,
+): Promise<ServedRecognition | null> {
+  const sha256 = typeof submission === "string" ? submission : await sha256Hex(submission);
+  const found = labs.map((lab) => {
+    const expectsIt = (one: RecordedCase) => recordingOf(lab, one)?.sha256 === sha256;
+    const former = (lab.source === null ? [] : offeredScenarios(lab.source.lab))
+      .filter((scenario) => scenario.sha256 === sha256)
+      .map(({ id }) => id);
+    const changed = lab.cases.find((one) => former.includes(one.name) && !expectsIt(one));
+    return { lab, former, changed, current: lab.cases.find(expectsIt) };
+  });
+  for (const { lab, former, changed, current } of found) {
+    if (current === undefined) continue;
+    // A program that wasn't updated, or one with a known bug, may write these bytes in another case.
+    const isAmbiguous =
+      changed !== undefined ||
+      lab.source?.lab.suites.some(
+        ({ ambiguous }) => former.length > 0 && former.every((id) => ambiguous?.includes(id)),
+      );
+    return { lab, one: isAmbiguous ? null : current };
+  }
+  const outdated =
+    found.find(({ changed }) => changed) ?? found.find(({ former }) => former.length > 0);
+  if (outdated !== undefined) return { lab: outdated.lab, one: outdated.changed ?? null };
+  if (typeof submission === "string") return null;
+  const builtIn = await recogniseLab(submission, registry);
+  const lab = builtIn && labs.find(({ source }) => source?.lab.id === builtIn.lab.id);
+  return lab ? { lab, one: await mostSimilarCase(lab, builtIn.original) } : null;
+}
+
+function recordingOf({ manifest }: RecordedLab, one: RecordedCase) {
+  return one.isRejected ? undefined : (one.expected ?? manifest?.cases.get(one.name));
+}
+
+/** Each dump that is read costs the Worker a subrequest. */
+const MAX_COMPARED_CASES = 8;
+
+async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<RecordedCase | null> {
+  const nearest = lab.cases
+    .flatMap((one) => {
+      const size = recordingOf(lab, one)?.size_bytes;
+      return size == null
+        ? []
+        : { one, distance: Math.max(size - dump.length, dump.length - size) };
+    })
+    .sort((a, b) => a.distance - b.distance)
+    .slice(0, MAX_COMPARED_CASES);
+  const similarity = similarityTo(dump);
+  let best: { one: RecordedCase | null; score: number } = { one: null, score: 0 };
+  for (const { one } of nearest) {
+    const score = similarity((await readGoldenDump(lab, one)).dump);
+    if (score > best.score) best = { one, score };
+  }
+  return best.one;
+}

@@ -1,0 +1,69 @@
+import type { RunContext } from "../base/run_context.ts";
+import { describeFileName } from "../base/text/sent_instead.ts";
+import { copyName, inputHref, queryValue } from "../diagnose/recorded/input_cases.ts";
+import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
+import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import type { ExpectedDump } from "../labs/any_lab.ts";
+import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
+import type { Report } from "../report/schema.ts";
+import { postCommand } from "../report/words/curl_command.ts";
+import { checkRecorded, checkRecordedHash } from "./check_recorded.ts";
+import { labSettings } from "./lab_settings.ts";
+
+/** A case of a lab that the oracle at `origin` serves. */
+export interface ServedCase {
+  readonly origin: string;
+  readonly lab: RecordedLab;
+  readonly one: RecordedCase;
+}
+
+export function commandOf({ flags, input }: RecordedCase): string {
+  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${flags}`.trimEnd();
+}
+
+/** The URL of a case's endpoint, such as `verify`. */
+export function caseUrl({ origin, lab, one }: ServedCase, endpoint: string): string {
+  return `${origin}/v1/labs/${lab.id}/${endpoint}?scenario=${queryValue(one.name)}`;
+}
+
+/** Checks a dump or a hash, for the API and the web UI alike. Throws a LabFileError if the lab's options are invalid. */
+export async function checkServed(
+  served: ServedCase,
+  expected: ExpectedDump,
+  submission: Uint8Array | string,
+  runContext?: RunContext,
+): Promise<Report> {
+  const { lab, one } = served;
+  const reproduce = commandsFor(served);
+  if (typeof submission === "string")
+    return checkRecordedHash(lab, one, expected, submission, reproduce);
+  const settings = await labSettings(lab, runContext);
+  const report = await checkRecorded(
+    lab,
+    one,
+    expected,
+    submission,
+    "dump.bin",
+    reproduce,
+    runContext,
+    settings,
+  );
+  // A program may print a file name on purpose.
+  const slip = describeFileName(expected.dump) === null ? describeFileName(submission) : null;
+  if (slip !== null) report.files?.notes.unshift(slip);
+  return report;
+}
+
+function commandsFor(served: ServedCase): Report["reproduce"] {
+  const { origin, lab, one } = served;
+  const command = commandOf(one);
+  const toFile = one.printsHash ? `${command} > dump.bin` : dumpToFileCommand(command);
+  return {
+    program: one.input
+      ? `curl -fsS -o ${copyName(one.input)} '${origin}${inputHref(lab.id, one.input)}' && ${command} > dump.bin`
+      : toFile,
+    curl: postCommand("dump.bin", caseUrl(served, "verify")),
+    expected_dump: `curl -sS -o expected.bin '${caseUrl(served, "expected")}&format=dump'`,
+    page: null,
+  };
+}

@@ -1,0 +1,113 @@
+import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import {
+  openRecordedLab,
+  type RecordedLab,
+  readGoldenDump,
+  recordedCase,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
+import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
+import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
+import { checkServed } from "../../front_door/check_served.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import type { Report } from "../../report/schema.ts";
+import { fileOfScenario } from "../model/dump_script.ts";
+import type { InputFile, SetDump } from "./protocol.ts";
+
+/** The jobs for labs that the oracle serves. They download the lab's files, so the user's dumps stay in the browser. */
+
+type Submission = Uint8Array | string;
+
+/** Every job opens the lab anew, because it may have been recorded again since the page was loaded. */
+async function openLab(id: string): Promise<LabWithSource> {
+  const read = async (path: string) => {
+    const response = await fetch(`/v1/lab-files?${new URLSearchParams({ lab: id, path })}`);
+    if (response.ok) return new Uint8Array(await response.arrayBuffer());
+    const { detail } = await response.json().catch(() => ({}));
+    if (response.status === 404) return null;
+    throw new LabFileError(detail ?? `${id}/${path}: the oracle answered with ${response.status}`);
+  };
+  return withSource(await openRecordedLab(id, { read }), REGISTRY);
+}
+
+async function check(lab: RecordedLab, one: RecordedCase, submission: Submission): Promise<Report> {
+  return checkServed(
+    { origin: location.origin, lab, one },
+    await readGoldenDump(lab, one),
+    submission,
+  );
+}
+
+/** Null if the submission belongs to none of `labs`. */
+export async function recogniseServedRun(input: {
+  readonly labs: readonly string[];
+  readonly submission: Submission;
+}): Promise<Subject | null> {
+  const labs = await Promise.all(input.labs.map(openLab));
+  const found = await recogniseServed(labs, input.submission, REGISTRY);
+  return found && { ...defaultSubject(found.lab.id), scenario: found.one?.name ?? null };
+}
+
+export async function verifyServedRun(input: {
+  readonly subject: Subject;
+  readonly submission: Submission;
+}): Promise<Report> {
+  const { lab: id, scenario, parameters, after } = input.subject;
+  if (after !== null) throw new Error(`${id} has only final dumps`);
+  const lab = await openLab(id);
+  const one =
+    scenario === null
+      ? caseOfParameters(lab, new Map(Object.entries(parameters)))
+      : recordedCase(lab, scenario);
+  if (one === null) throw new Error(`no case of ${id} has these parameters`);
+  return check(lab, one, input.submission);
+}
+
+/** Checks the dumps of several cases. Null if none belongs to `labs`. `dumps` is null if they are to be compared with each other. */
+export async function recogniseServedSet(input: {
+  readonly labs: readonly string[];
+  readonly files: readonly InputFile[];
+}): Promise<{ lab: string; dumps: SetDump[] | null } | null> {
+  const lab = await labOfFiles(await Promise.all(input.labs.map(openLab)), input.files);
+  if (lab === null) return null;
+  const dumps: SetDump[] = [];
+  for (const { name, bytes } of input.files) {
+    const named = caseOfFile(lab, name) ?? lab.cases.find((one) => name === `${one.name}.bin`);
+    const one = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.one;
+    if (!one || dumps.some(({ scenario }) => scenario === one.name))
+      return { lab: lab.id, dumps: null };
+    const { verdict, actual } = await check(lab, one, bytes);
+    const [isNamed, isCorrect] = [named !== undefined, verdict === "match"];
+    dumps.push({
+      name,
+      scenario: one.name,
+      sha256: actual.sha256,
+      isCorrect,
+      isNamed,
+      isSure: isNamed || isCorrect,
+    });
+  }
+  return { lab: lab.id, dumps: dumps.filter(({ isSure }) => isSure).length < 2 ? null : dumps };
+}
+
+async function labOfFiles(
+  labs: readonly LabWithSource[],
+  files: readonly InputFile[],
+): Promise<LabWithSource | null> {
+  for (const { name, bytes } of files) {
+    const lab =
+      labs.find((one) => caseOfFile(one, name)) ??
+      (await recogniseServed(labs, bytes, REGISTRY))?.lab;
+    if (lab !== undefined) return lab;
+  }
+  return null;
+}
+
+/** A team's copy of dumps.sh names its files after the built-in lab. */
+function caseOfFile({ id, source, cases }: LabWithSource, file: string): RecordedCase | undefined {
+  return cases.find(({ name }) =>
+    [id, source?.lab.id ?? id].some((lab) => file === fileOfScenario(lab, name)),
+  );
+}

@@ -1,0 +1,26 @@
+import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
+import { defaultSubject, type Subject } from "../../../report/page_url.ts";
+import { type JobInput, runJob } from "../../engine/client.ts";
+import type { RecognisedSubject } from "../../engine/protocol.ts";
+
+/** Moves a run of a built-in lab to the served lab that replaces it, if there is one. */
+export function inServedLab(subject: Subject, served: readonly ServedPreview[]): Subject {
+  const successor = served.find(({ replaces }) => replaces === subject.lab);
+  return successor ? { ...subject, lab: successor.id } : subject;
+}
+
+/** Finds the run of a submission, in the served labs first. `found` is the result of the built-in labs. */
+export async function recogniseSubmission(
+  input: JobInput<"recognise">,
+  served: readonly ServedPreview[],
+): Promise<{ subject: Subject | null; found: RecognisedSubject | null }> {
+  const submission = input.runLog === null ? (input.dump ?? input.sha256) : null;
+  const labs = served.map(({ id }) => id);
+  const own =
+    labs.length > 0 && submission && (await runJob("recognise_served", { labs, submission }));
+  if (own) return { subject: own, found: null };
+  const open = labs.find((id) => id === input.likely?.lab);
+  const found = await runJob("recognise", { ...input, likely: open ? null : input.likely });
+  if (found === null && open) return { subject: defaultSubject(open), found };
+  return { subject: found && inServedLab(found.subject, served), found };
+}

@@ -1,0 +1,130 @@
+import { useEffect, useState } from "preact/hooks";
+import { dumpToFileCommand } from "../../../labs/parts/dump_command.ts";
+import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
+import { defaultSubject, EMPTY_STATE, guessIn, type Subject } from "../../../report/page_url.ts";
+import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import type { Report } from "../../../report/schema.ts";
+import { renderText } from "../../../report/text.ts";
+import { runJob } from "../../engine/client.ts";
+import { setFilesToCompare } from "../compare/linked_files.ts";
+import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
+import { CopyLine } from "../parts/copy.tsx";
+import type { DumpFile, ViewProps } from "../parts/props.ts";
+import { Announcement, Verdict } from "./report.tsx";
+import { DumpSet } from "./several_dumps.tsx";
+import type { SubmissionProps } from "./submission.ts";
+import { FileDropPanel } from "./welcome.tsx";
+
+/** The Verify tab for a lab with recorded dumps. It shows the report that curl gets. */
+export function ServedView({
+  lab,
+  subject,
+  state,
+  change,
+  submission,
+}: Pick<ViewProps, "subject" | "state" | "change"> & SubmissionProps & { lab: ServedPreview }) {
+  const { held, runLog } = submission;
+  const given = held?.dump ?? state.sha256;
+  const isNamed = subject.scenario !== null || Object.keys(subject.parameters).length > 0;
+  const [result, setResult] = useServedReport(subject, isNamed ? given : null);
+  const report = result instanceof Error ? null : result;
+  const scenario = report?.scenario ?? subject.scenario ?? "";
+  const listed = lab.scenarios.find(({ id }) => id === scenario);
+  const command = `${lab.program} ${listed?.flags}`;
+  const guess = guessIn(state);
+  const showBytes = async ({ name, dump }: DumpFile) => {
+    const { bytes, ...rules } = await fetchRecordedDump(lab.id, scenario);
+    setFilesToCompare({
+      files: [
+        { name: `${lab.id}/${scenario}`, bytes },
+        { name, bytes: dump },
+      ],
+      ...rules,
+    });
+    change({ ...EMPTY_STATE, tab: "compare" }, "push");
+  };
+  return (
+    <div class="verify served">
+      <h1 class="unseen">Verify a dump</h1>
+      <FileDropPanel
+        title={`Check a dump of ${lab.name}`}
+        error={result instanceof Error ? result.message : (submission.error ?? lab.error)}
+        onFiles={submission.takeFiles}
+        before={
+          <>
+            <label>
+              Scenario{" "}
+              <select
+                value={scenario}
+                onChange={({ currentTarget: { value } }) =>
+                  submission.choose({ ...defaultSubject(lab.id), scenario: value })
+                }
+              >
+                {!listed && <option value={scenario}>{scenario || "Choose…"}</option>}
+                {lab.scenarios.map(({ id }) => (
+                  <option key={id}>{id}</option>
+                ))}
+              </select>
+              {lab.total > lab.scenarios.length &&
+                ` These are the first of ${lab.total}; Compare has all.`}
+            </label>
+            {listed?.flags && (
+              <CopyLine
+                text={lab.printsHash ? command : dumpToFileCommand(command)}
+                label="the command"
+              />
+            )}
+          </>
+        }
+      />
+      <DumpSet
+        {...submission}
+        checksEvents={false}
+        shown={submission.set.find(({ dump }) => dump === given)}
+      />
+      <Announcement verdict={report && renderText(report)} cause={null} />
+      <div class="result">
+        {runLog !== null && (
+          <p class="error" role="alert">
+            The web UI checks only dumps and hashes of {lab.id}. To check digests, run assay exam.
+          </p>
+        )}
+        {given !== null && !isNamed && (
+          <h2 class="verdict asking">Choose the scenario that you ran.</h2>
+        )}
+        {given !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
+        {report !== null && (
+          <>
+            <Verdict
+              verdict={report.verdict}
+            >{`${held?.name ?? "The hash"}, checked as ${lab.id} ${scenario}`}</Verdict>
+            {guess !== null && <p>{describeGuess(guess)}</p>}
+            <pre>{renderText(report)}</pre>
+            {held !== null && !lab.printsHash && (
+              <p>
+                <button type="button" onClick={() => showBytes(held).catch(setResult)}>
+                  Show the bytes
+                </button>
+              </p>
+            )}
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function useServedReport(subject: Subject, submission: Uint8Array | string | null) {
+  const [result, setResult] = useState<Report | Error | null>(null);
+  useEffect(() => {
+    setResult(null);
+    if (submission === null) return;
+    let isCurrent = true;
+    const settle = (next: Report | Error) => isCurrent && setResult(next);
+    runJob("verify_served", { subject, submission }).then(settle, settle);
+    return () => {
+      isCurrent = false;
+    };
+  }, [subject, submission]);
+  return [result, setResult] as const;
+}

@@ -1,0 +1,36 @@
+import { createHash } from "node:crypto";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/diagnose/recorded/lab_files.ts";
+import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf } from "../../src/labs/expected.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+
+/** The lab myzab: ZAB's suite `catalogue`, by a specification whose dumps have one more byte. */
+
+export const sha256Of = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
+
+export const CHANGED_CASES = zab.suites
+  .flatMap(({ id, scenarios }) => (id === "catalogue" ? scenarios : []))
+  .map((listed) => {
+    const scenario = scenarioOfSuite(zab, listed);
+    const before = runOf(scenario).dump().slice();
+    return { id: listed.id, scenario, before, after: Uint8Array.from([...before, 7]) };
+  });
+
+const cases = Object.fromEntries(
+  CHANGED_CASES.map(({ id, scenario: { flags }, after }) => [
+    id,
+    { flags, size_bytes: after.length, sha256: sha256Of(after) },
+  ]),
+);
+
+const files = new Map<string, string | Uint8Array>([
+  ["cases.tsv", CHANGED_CASES.map(({ id, scenario }) => `${scenario.flags}\t${id}\n`).join("")],
+  ["golden/manifest.json", JSON.stringify({ assay: 1, cases })],
+  ...CHANGED_CASES.map(({ id, after }) => [`golden/${id}.bin`, after] as const),
+]);
+
+/** Reads an asset of an oracle that serves the lab. */
+export async function readChangedZab(path: string): Promise<string | Uint8Array | null> {
+  if (path === LAB_INDEX) return indexText([{ id: "myzab", version: "1" }]);
+  return files.get(fileOfAsset(path)?.path ?? "") ?? null;
+}

@@ -1,0 +1,52 @@
+import { expect, onTestFinished, test } from "vitest";
+import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
+import { violations } from "./axe.ts";
+import { context } from "./pages.ts";
+import { dropFile, dropFiles, openPage } from "./support.ts";
+
+test("a served lab comes first, and the old specification's dumps fail", {
+  tags: "deep",
+}, async () => {
+  const oracle = await startOracle({ labs: readChangedZab });
+  onTestFinished(() => oracle.stop());
+  const { page, complaints } = await openPage({ context }, oracle.url);
+  const methods = new Set<string>();
+  page.on("request", (request) => methods.add(request.method()));
+  const [{ id, before, after }] = CHANGED_CASES;
+  const verdictOn = (name: string) =>
+    page
+      .locator(".verdict", { hasText: `${name}, checked as myzab ${id}` })
+      .locator(".mark")
+      .textContent();
+
+  await page.getByText(sha256Of(after)).waitFor();
+  expect(await page.locator(".ci code").textContent()).toContain("LAB=myzab SUITE=catalogue");
+  await dropFile(page, "new.bin", after);
+  expect(await verdictOn("new.bin")).toBe("MATCH");
+  await dropFile(page, "old.bin", before);
+  expect(await verdictOn("old.bin")).toBe("TRUNCATED");
+  expect(await violations(page)).toEqual([]);
+  await page.reload();
+  expect(await verdictOn("the linked dump")).toBe("TRUNCATED");
+  await dropFile(page, "old.txt", Buffer.from(sha256Of(before)));
+  expect(await verdictOn("The hash")).toBe("MISMATCH");
+
+  await page.goto(`${oracle.url}/#verify?lab=zab`);
+  await page.getByRole("link", { name: "myzab" }).click();
+  await page.getByRole("heading", { name: "Check a dump of myzab" }).waitFor();
+  const folder = CHANGED_CASES.slice(0, 3).map((one, i) => [
+    `zab-${one.id}.bin`,
+    i ? one.after : one.before,
+  ]);
+  await dropFiles(page, Object.fromEntries(folder));
+  await page.getByText("2 of 3 dumps are correct").waitFor();
+  await page.getByRole("button", { name: "Show the bytes" }).click();
+  expect(await page.locator(".compare .verdict").textContent()).toContain(
+    `TRUNCATED zab-${id}.bin`,
+  );
+
+  expect([...methods]).toEqual(["GET"]);
+  // The lab has no lab.yaml and no layout.
+  expect(complaints.filter((text) => !text.includes("404"))).toEqual([]);
+});

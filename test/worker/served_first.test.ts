@@ -1,0 +1,68 @@
+import { env } from "cloudflare:test";
+import { expect, test } from "vitest";
+import { createApp } from "../../src/api/app.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
+
+/** An oracle that serves a changed ZAB never lets the built-in one answer for it. */
+
+const app = createApp();
+const LABS = {
+  async fetch({ url }: Request) {
+    const found = await readChangedZab(new URL(url).pathname);
+    return new Response(found, { status: found === null ? 404 : 200 });
+  },
+};
+
+async function ask(path: string, body?: Uint8Array | string) {
+  const init = body === undefined ? {} : { method: "POST", body: Buffer.from(body) };
+  const response = await app.request(`https://oracle.test/v1/${path}`, init, { ...env, LABS });
+  return { status: response.status, ...(await response.json<object>()) };
+}
+
+const [{ id, scenario, before, after }] = CHANGED_CASES;
+
+test.for([
+  ["the new dump", after, 200],
+  ["the new hash", sha256Of(after), 200],
+  ["the old dump", before, 422],
+  ["the old hash", sha256Of(before), 422],
+  ["the old dump as base64", btoa(String.fromCharCode(...before)), 422],
+  ["a wrong new dump", after.with(20, 99), 422],
+] as const)("%s is recognised in the served lab", async ([, body, status]) => {
+  expect(await ask("verify?fail=1", body)).toMatchObject({ status, lab: "myzab", scenario: id });
+});
+
+test("an old scenario that the served lab lacks gets no verdict", async () => {
+  expect(await ask("verify", zab.scenarios[0].sha256)).toMatchObject({
+    status: 400,
+    detail: expect.stringContaining("identifies no case of myzab"),
+  });
+});
+
+test("other labs are still recognised, and the built-in one answers to its name", async () => {
+  expect(await ask("verify", kv.scenarios[0].sha256)).toMatchObject({
+    lab: "kv",
+    verdict: "match",
+  });
+  expect(await ask(`labs/zab/verify?scenario=${id}`, before)).toMatchObject({ verdict: "match" });
+});
+
+test("the lab answers to the suite that it was exported from, and to no stronger one", async () => {
+  expect(await ask("labs/myzab/suites/catalogue")).toMatchObject({
+    scenarios: CHANGED_CASES.map(({ id }) => ({ id })),
+  });
+  expect(await ask("labs/myzab/suites/thorough")).toMatchObject({ status: 404 });
+});
+
+test("the lab answers to exactly the parameters of a case", async () => {
+  const expected = (more = {}) =>
+    ask(
+      `labs/myzab/expected?${new URLSearchParams({ ...Object.fromEntries(scenario.query.toReversed()), ...more })}`,
+    );
+  expect(await expected()).toMatchObject({ scenario: id, sha256: sha256Of(after) });
+  for (const more of [{ seed: "987654" }, { scenario: id }, { nodes: "x" }]) {
+    expect(await expected(more)).toMatchObject({ status: 400 });
+  }
+});
