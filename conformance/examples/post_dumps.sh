@@ -25,16 +25,16 @@ ask() {
 
 # run NAME PERTURBATION OUTPUT :ARGUMENT...: prints the name, the exit code, the start of the output, and the error output.
 run() {
-  local command=($PROGRAM) stdin=$input code=0 text= word
-  [[ $PROGRAM != *{input}* ]] || stdin=/dev/null
-  command=("${command[@]//\{input\}/$input}"); command=("${command[@]//\{dump\}/$work/dump.bin}")
+  local command=($PROGRAM) stdin=$input code=0 text= word in='{input}' out='{dump}'
+  [[ $PROGRAM != *"$in"* ]] || stdin=/dev/null
+  command=("${command[@]//$in/$input}"); command=("${command[@]//$out/$work/dump.bin}")
   for word in "${@:4}"; do printf -v word %b "$word"; command+=("${word#:}"); done
   ([ "$2" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$2}; exec "${command[@]}") <"$stdin" >"$work/$1" 2>"$work/stderr" || code=$?
   [ "$3" = stdout ] || { rm "$work/$1"; mv "$work/dump.bin" "$work/$1" || true; }
   [ ! -e "$work/dump.bin" ] || rm -r "$work/dump.bin"
   [ ! -f "$work/$1" ] || { new+=("$1"); LC_ALL=C IFS= read -r -d '' -n 80 text <"$work/$1" || true; }
   printf '%s\0' "$1" "$code" "$text"
-  [ ! -s "$work/stderr" ] || { head -c 2048 "$work/stderr"; tail -c +2049 "$work/stderr" | tail -c 2048; } | tr -d '\0'
+  [ ! -s "$work/stderr" ] || { head -c 2048 "$work/stderr"; tail -c +2049 "$work/stderr" | tail -c 2048; } | LC_ALL=C tr -d '\0'
   printf '\0'
 }
 

@@ -225,8 +225,8 @@ export const ROWS: readonly Row[] = [
 /** A bash script that adds a fault to the command `right`. */
 export function faultyScript(fault: string, right: string): string {
   return `right() { ${right} "$@"; }
-all=" $* "
-some() { [[ $all =~ (--seed\\ [0-9]*[13579]|--ops\\ 16|odd.in)\\  ]]; }
+all=" $* " input=$1
+some() { [[ $all =~ (--seed\\ [0-9]*[13579]|--ops\\ 16)\\  ]] || { [[ $input == *.in ]] && grep -qx 1 "$input"; }; }
 case $all in
   *" --dump "* | *".in ") out=dump ;;
   *" --digests "*) out=digests ;;
