@@ -1,4 +1,4 @@
-import { execSync } from "node:child_process";
+import { execSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -148,6 +148,20 @@ describe("the first screen", () => {
       expect.stringContaining("accounts[1].interest"),
       expect.stringContaining(await seen(page.locator(".hashes code").first())),
     ]);
+  });
+
+  test("has commands for CI, which fail a wrong program of the chosen lab", {
+    tags: "deep",
+  }, async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "assay-ci-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    writeFileSync(join(cwd, kv.program), `#!/bin/sh\nprintf ${"0".repeat(64)}\n`, { mode: 0o755 });
+    const page = await open();
+    await settled(page);
+    await page.getByRole("button", { name: kv.name, exact: true }).click();
+    const commands = await copiedBy(page.getByRole("button", { name: "the commands for CI" }));
+    const { status, stdout } = spawnSync("bash", ["-ec", commands], { cwd, encoding: "utf8" });
+    expect([status, stdout]).toEqual([1, expect.stringContaining("0 passed")]);
   });
 
   test("has an example with two files, whose buttons to share it are in view", {
