@@ -45,7 +45,7 @@ function benchInputFiles(lab: string): void {
 }
 
 /** Assay's own CPU time for a recording, and for one of ten times the cases. */
-export function benchRecording(folder: string): void {
+function benchRecording(folder: string): void {
   const secondsFor = (cases: number): number => {
     const lab = mkdtempSync(join(folder, "recorded-"));
     writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\n");

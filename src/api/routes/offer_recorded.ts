@@ -131,7 +131,7 @@ export async function offerRecorded(
       summary: findOrThrow(recordedSuites(lab), name, "suite", `${id} has no suite`),
       scenarios: allScenarios(lab),
     }),
-    ...(lab.hasInputs && { inputs: lab.cases }),
+    ...(lab.hasInputs && { inputs: lab.cases, leftOut: lab.leftOut }),
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],

@@ -34,6 +34,8 @@ export interface OfferedLab {
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
   /** All cases, if they are input files. Includes inputs that must be rejected, which have no dump and so aren't scenarios. */
   readonly inputs?: readonly RecordedCase[];
+  /** How many more input files the lab leaves out. */
+  readonly leftOut?: number;
   /** Whether the lab has only hashes, so that programs aren't asked for dumps. */
   readonly printsHash?: boolean;
   /** The flags of the program for a scenario of a suite. */

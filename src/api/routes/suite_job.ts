@@ -29,7 +29,7 @@ export function renderInstructions(lab: string, { runs, sends, notes }: Instruct
  * total comes first, so that a truncated response can't be mistaken for a smaller suite.
  */
 export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
-  if (lab.inputs !== undefined) return renderInputs(lab.id, lab.inputs);
+  if (lab.inputs !== undefined) return renderInputs(lab, lab.inputs);
   const cases = ids.map((id) => ({
     id,
     words: [...wordsOf(lab.id, id, lab.flagsOf(id)), ...(lab.printsHash ? [] : ["--dump"])],
@@ -50,12 +50,13 @@ export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
 }
 
 /** Input files use separate line kinds, so that a script without support for them falls short of the total. */
-function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
+function renderInputs({ id: lab, leftOut }: OfferedLab, cases: readonly RecordedCase[]): string {
   const lines = cases.flatMap(({ name, input, isRejected }) => {
     if (input === undefined) return [];
     const words = [visible(name), inputHref(lab, input), copyName(input)].map(encodeWord);
     return `${isRejected ? "reject" : "accept"} ${queryValue(name)} ${words.join(" ")}\n`;
   });
+  if (leftOut) lines.unshift(`if-passed ${leftOut} left out by lab.yaml.\n`);
   return `total ${cases.length}\n${lines.join("")}`;
 }
 

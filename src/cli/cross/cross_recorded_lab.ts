@@ -10,7 +10,7 @@ import {
 } from "../lab_folder/lab_context.ts";
 import { findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
 import { collectCase, commandForCase, decideWithValidInput } from "../program/collect_case.ts";
-import { UsageError } from "../usage.ts";
+import { notice, UsageError } from "../usage.ts";
 import {
   type CrossLab,
   dumpFileOf,
@@ -64,10 +64,12 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     },
 
     async baselineOf({ one }, outputs) {
+      const isKnown =
+        one.expected || context.expectedDumps.reference || lab.manifest?.cases.has(one.name);
       const recorded =
-        context.isAdHocCase || one.isRejected
+        context.isAdHocCase || one.isRejected || !isKnown
           ? null
-          : await context.expectedDumps.of(one).catch(nullIfUnrecorded);
+          : await context.expectedDumps.of(one).catch(warnOfUnusable);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -91,9 +93,11 @@ function dumpOf({ dump }: ProgramOutput): Uint8Array {
   return dump as Uint8Array;
 }
 
-function nullIfUnrecorded(error: unknown): null {
-  if (error instanceof UsageError) return null;
-  throw error;
+/** The programs can still be compared with each other. */
+function warnOfUnusable(error: unknown): null {
+  if (!(error instanceof UsageError)) throw error;
+  notice(`assay: ${error.message}`);
+  return null;
 }
 
 function diffCommandOf(
