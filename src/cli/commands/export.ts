@@ -9,7 +9,7 @@ import { OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
 import { testFile } from "../export/test_file.ts";
 import type { TestLanguage } from "../export/test_language.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
-import { openLabFolder, withLabFileErrors } from "../lab_folder/open_folder.ts";
+import { openLabFolder, printLabWarnings, withLabFileErrors } from "../lab_folder/open_folder.ts";
 import { type CommandLine, labOf, readCommandLine } from "../options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
@@ -82,5 +82,7 @@ async function existingLab(line: CommandLine, folder: string): Promise<ExportedL
   if (line.text("suite") !== undefined) {
     throw new UsageError(`--suite is for built-in labs; a test runs all cases of ${folder}`);
   }
-  return { files: new Map(), recorded: await openLabFolder(folder) };
+  const recorded = await openLabFolder(folder);
+  printLabWarnings(folder, recorded);
+  return { files: new Map(), recorded };
 }
