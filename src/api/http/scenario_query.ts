@@ -1,5 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import { afterStep, isOwnScenarioFlag, offeredScenarios, scenarioById } from "../../labs/define.ts";
+import {
+  afterStep,
+  describeScenarioIds,
+  isOwnScenarioFlag,
+  scenarioById,
+} from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 
 /** The query parameter that asks for a state within a run. */
@@ -26,9 +31,7 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
   const id = given.get("scenario");
   if (id === undefined) {
     if (given.size > 0) return lab.scenario(given);
-    const ids = offeredScenarios(lab)
-      .map((scenario) => scenario.id)
-      .join(", ");
+    const ids = describeScenarioIds(lab);
     const names = Object.entries(lab.parameters).flatMap(([name, p]) => (p.required ? [name] : []));
     throw new Problem("invalid-parameters", [
       {

@@ -1,4 +1,3 @@
-import { asVersion02 } from "../../report/upgrade_response.ts";
 import type { Api, Bindings } from "./app_env.ts";
 import { JSON_TYPE } from "./media_type.ts";
 import { jsonText } from "./respond.ts";
@@ -16,5 +15,6 @@ export async function respondAsVersion02(
   url.pathname = url.pathname.slice(VERSION_02.length);
   const response = await api(new Request(url, request), env);
   if (response.headers.get("Content-Type") !== JSON_TYPE) return response;
+  const { asVersion02 } = await import("../../report/upgrade_response.ts");
   return new Response(jsonText(asVersion02(await response.json())), response);
 }
