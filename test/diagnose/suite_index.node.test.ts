@@ -1,6 +1,7 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";
 import { copyCauseIndex } from "../../src/build/build_cause_index.ts";
@@ -14,9 +15,9 @@ import { casesOfSuite, type ScenarioCase } from "../../src/front_door/suite/scen
 import { digestListSha256, StateHashes } from "../../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
-import { temporaryFolder } from "../cli/support.ts";
 
-const assets = temporaryFolder();
+const assets = mkdtempSync(join(tmpdir(), "assay-index-"));
+afterAll(() => rmSync(assets, { recursive: true }));
 beforeAll(() => copyCauseIndex(assets));
 
 function served(diagnosis_work?: number) {

@@ -1,42 +1,12 @@
 import * as z from "zod";
-import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { EMPTY_SHA256, SHA256_DIGITS } from "../../base/hash_text.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
-import type { InputText } from "../../base/text/input_text.ts";
-import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
-import type { HashesOfSuite, SubmittedHashes } from "../../front_door/suite/score_hashes.ts";
-import type { Lab } from "../../labs/lab.ts";
-import type { Registry } from "../../labs/lab_entry.ts";
-import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
-import { suiteSha256, versionsOf } from "../../labs/version.ts";
-import { causeSuffix } from "../../report/blocks.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import { conclusionSchema, scoreSchema } from "../../report/exam/exam.ts";
-import { scoreDocument } from "../../report/exam/score.ts";
-import { causesOf } from "../../report/report_summary.ts";
-import { diagnosisSchema, sha256Schema, versionsSchema } from "../../report/schema.ts";
-import { labelled } from "../../report/words/labelled.ts";
-import { parseJson, pointerTo } from "../http/json_body.ts";
-import { membersOf, recordOf, text as textOf } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
-import { jsonOrText } from "../http/respond.ts";
-import { readText } from "../http/whole_body.ts";
 import { BODY_HEADERS, formatParameter, json, plain } from "./declarations.ts";
-import { findSuite } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-
-const EXPECTED = '{"hashes": {"ID": "<64 hex digits>", …}}';
-const EXPECTED_LINE = "expected ID HASH, or ID HASH DIGESTS_HASH, with 64 hex digits in each hash";
-
-const hashesOfIds = recordOf(textOf(SHA256_DIGITS));
-/** {@link hashesSchema} documents this shape. */
-export const hashesShape = membersOf(
-  { hashes: hashesOfIds, digests: hashesOfIds },
-  { digests: {} },
-);
+import { scoredSuiteSchema } from "./score_schema.ts";
 
 export const hashesSchema = z
   .strictObject({
@@ -47,31 +17,6 @@ export const hashesSchema = z
       .describe("The SHA-256 of the whole output of --digests, for any of the scenarios"),
   })
   .meta({ id: "SuiteHashes" });
-
-const scoredSuiteSchema = z
-  .strictObject({
-    lab: z.string(),
-    scenarios: z.array(
-      z.strictObject({
-        id: z.string(),
-        title: z.string(),
-        verdict: z.enum(["passed", "failed", "missing"]),
-        expected: sha256Schema,
-        actual: sha256Schema.nullable().describe("null if no hash was sent"),
-        expected_digests: sha256Schema.describe("SHA-256 of the expected digests"),
-        actual_digests: sha256Schema
-          .nullable()
-          .describe("null if none was sent; then only the dump's hash counts"),
-        diagnosis: diagnosisSchema
-          .nullable()
-          .describe(`The likely bug. Only for the first ${LIMITS.diagnosed_cases} wrong hashes`),
-      }),
-    ),
-    score: scoreSchema,
-    conclusion: conclusionSchema.nullable().describe("null if no hash is wrong"),
-    versions: versionsSchema,
-  })
-  .meta({ id: "ScoredSuite" });
 
 export const scoreSuite = defineEndpoint({
   method: "POST",
@@ -102,172 +47,5 @@ export const scoreSuite = defineEndpoint({
       content: json(scoredSuiteSchema, "text/plain"),
     },
   },
-  async handle({ c, registry, lab, query, bodyType, runContext }) {
-    const latest = findSuite(lab, c.req.param("suite") ?? "");
-    const given = await readText(c.req.raw, LIMITS.score_body_bytes, runContext);
-    const hashes =
-      bodyType === JSON_TYPE
-        ? hashesOfJson(lab, latest, given.text)
-        : hashesOfLines(lab, latest, given);
-
-    const suite = versionWith(latest, new Set(hashes.keys()));
-    const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
-    const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
-    const status = query.fail === true && !isPassed ? 422 : 200;
-    const { conclusionLines } = await loadConclusion();
-    const { score, conclusion } = answer;
-    const text = () =>
-      renderScored(answer, conclusionLines({ score, conclusion }), isPassed, latest);
-    return jsonOrText(query.format, answer, text, { status });
-  },
+  handle: async (call) => (await import("./score_response.ts")).scoreResponse(call),
 });
-
-/** Imported on demand, because few requests need an exam's conclusion. */
-const loadConclusion = () => import("../../report/exam/conclusion.ts");
-
-/** Scores the hashes and diagnoses the wrong ones. */
-async function scoredDocument(
-  lab: Lab,
-  suite: Suite,
-  hashes: HashesOfSuite,
-  registry: Registry,
-  runContext: RunContext,
-): Promise<z.infer<typeof scoredSuiteSchema>> {
-  const { checkHashes } = await import("../../front_door/suite/score_hashes.ts");
-  const checked = await checkHashes(lab, suite, hashes, registry, runContext);
-  const scenarios = checked.scenarios.map((one) => {
-    const { scenario, verdict, actual, actual_digests, findings } = one;
-    const { id, title, sha256: expected, digests_sha256: expected_digests } = scenario;
-    const found = findings?.diagnosis ?? null;
-    const diagnosis = found && diagnosisDocument(lab, found);
-    const hashes = { expected, actual, expected_digests, actual_digests };
-    return { id, title, verdict, ...hashes, diagnosis };
-  });
-  const cases = scenarios.map(({ id: scenario, verdict, diagnosis }) => ({
-    outcome: verdict === "missing" ? ("trouble" as const) : verdict,
-    report: { scenario, diagnosis },
-  }));
-  const { conclusionOf, diagnosisForCase } = await loadConclusion();
-  const conclusion = conclusionOf(lab, cases, checked.diagnosis);
-  return {
-    lab: lab.id,
-    // Drop bugs from a scenario's diagnosis that other scenarios rule out.
-    scenarios: scenarios.map((one) => {
-      const isConcluded = conclusion !== null && one.diagnosis !== null;
-      return isConcluded ? { ...one, diagnosis: diagnosisForCase(conclusion, one.diagnosis) } : one;
-    }),
-    score: scoreDocument(checked.score, await suiteSha256(suite)),
-    conclusion,
-    versions: await versionsOf(lab),
-  };
-}
-
-function renderScored(
-  { lab, scenarios, score }: z.infer<typeof scoredSuiteSchema>,
-  conclusion: readonly string[],
-  isPassed: boolean,
-  latest: Suite,
-): string {
-  const { suite } = score;
-  const newer = latest.scenarios.slice(scenarios.length).map(({ id }) => id);
-  const lines = [
-    `${isPassed ? "PASSED" : "FAILED"}  ${lab}`,
-    ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
-      const onlyDigestsDiffer = verdict === "failed" && actual === expected;
-      const what = onlyDigestsDiffer
-        ? ": the final dump is correct, but an earlier state is wrong"
-        : "";
-      return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
-    }),
-    ...conclusion,
-    ...(newer.length === 0
-      ? []
-      : labelled(
-          "suite",
-          `scored by version ${suite.version} of ${suite.id}; version ${latest.version} also has ${newer.join(", ")}`,
-        )),
-  ];
-  return `${lines.join("\n")}\n`;
-}
-
-function hashesOfJson(lab: Lab, suite: Suite, text: string): HashesOfSuite {
-  const body = parseJson(text, hashesShape, EXPECTED);
-  const problems: ProblemItem[] = [];
-  const byId = (member: "hashes" | "digests"): Map<string, string> => {
-    const found = new Map<string, string>();
-    for (const [name, hash] of Object.entries(body[member])) {
-      const [id, pointer] = [idInLab(lab, name), pointerTo([member, name])];
-      if (!isScenario(suite, id)) problems.push({ pointer, detail: unknownId(suite, name) });
-      else if (found.has(id)) problems.push({ pointer, detail: givenTwice(id) });
-      found.set(id, hash);
-    }
-    return found;
-  };
-  const [hashes, digests] = [byId("hashes"), byId("digests")];
-  for (const id of digests.keys()) {
-    if (hashes.has(id) || !isScenario(suite, id)) continue;
-    const detail = `hashes has no ${id}; expected the hash of its dump too`;
-    problems.push({ pointer: pointerTo(["digests", id]), detail });
-  }
-  if (problems.length > 0) throw new Problem("invalid-body", problems);
-  return new Map(
-    [...hashes].map(([id, hash]) => [id, givenHashes(hash, digests.get(id))] as const),
-  );
-}
-
-function givenTwice(id: string): string {
-  return `${id} is given twice; expected it once`;
-}
-
-function givenHashes(sha256: string, digests: string | undefined): SubmittedHashes {
-  const given = digests?.toLowerCase() ?? null;
-  return {
-    sha256: sha256.toLowerCase(),
-    // Empty output means that the program doesn't support --digests: every run of a suite has a step.
-    digests_sha256: given === EMPTY_SHA256 ? null : given,
-  };
-}
-
-/**
- * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; either may end with sha256sum's `-`. A bare id means no hash, which a
- * shell loop prints if the program crashed. Errors include the line's offset.
- */
-function hashesOfLines(lab: Lab, suite: Suite, given: InputText): HashesOfSuite {
-  const hashes = new Map<string, SubmittedHashes | null>();
-  const problems: ProblemItem[] = [];
-  for (const { number, offset, text } of given.lines()) {
-    const [name = "", hash = "", ...more] = cellsOf(text);
-    const [digests, ...rest] = more.at(-1) === "-" ? more.slice(0, -1) : more;
-    const id = idInLab(lab, name);
-    const isHeading = hashes.size === 0 && problems.length === 0 && CASE_HEADING.test(name);
-    if (isHeading && !isScenario(suite, id)) continue;
-    const areHashes =
-      SHA256_DIGITS.test(hash) &&
-      (digests === undefined || SHA256_DIGITS.test(digests)) &&
-      rest.length === 0;
-    const refuse = (detail: string): void => {
-      problems.push({ offset, detail: `line ${number}: ${detail}` });
-    };
-    if (!isScenario(suite, id)) refuse(unknownId(suite, name));
-    else if (hashes.has(id)) refuse(givenTwice(id));
-    else if (hash !== "" && !areHashes) {
-      const shown = JSON.stringify(text.slice(0, 100));
-      refuse(`the hash of ${id} is invalid: ${shown}; ${EXPECTED_LINE}`);
-    }
-    hashes.set(id, areHashes ? givenHashes(hash, digests) : null);
-  }
-  if (problems.length === 0 && hashes.size === 0) {
-    problems.push({ offset: 0, detail: `the body has no lines; ${EXPECTED_LINE}` });
-  }
-  if (problems.length > 0) throw new Problem("invalid-body", problems);
-  return hashes;
-}
-
-function isScenario({ scenarios }: Suite, id: string): boolean {
-  return scenarios.some((scenario) => scenario.id === id);
-}
-
-function unknownId({ id: suite, scenarios }: Suite, id: string): string {
-  const known = scenarios.map((scenario) => scenario.id).join(", ");
-  return `the suite ${suite} has no scenario ${JSON.stringify(id.slice(0, 80))}; expected one of ${known}`;
-}

@@ -8,7 +8,6 @@ import { jsonResponse, textResponse } from "../http/respond.ts";
 import { formatParameter, json } from "./declarations.ts";
 import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { renderJob } from "./suite_job.ts";
 
 const suitesSchema = z
   .strictObject({ lab: z.string(), suites: z.array(suiteSummarySchema) })
@@ -73,7 +72,10 @@ export const getSuite = defineEndpoint({
     return lab.withCaching([summary.id, format], async () => {
       if (format === "json")
         return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);
-      if (format === "job") return textResponse(renderJob(lab, summary.scenarios), 200, headers);
+      if (format === "job") {
+        const { renderJob } = await import("./suite_job.ts");
+        return textResponse(renderJob(lab, summary.scenarios), 200, headers);
+      }
       const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
         // Optional, because a loop that reads four columns would take a fifth one for a part of the id.
         const digestsColumn =
