@@ -14,6 +14,8 @@ import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses.ts"
 import { casesOfSuite, type ScenarioCase } from "../../src/front_door/suite/scenario_outputs.ts";
 import { digestListSha256, StateHashes } from "../../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+import type { Bug } from "../../src/labs/parts/bug.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
 
 const assets = mkdtempSync(join(tmpdir(), "assay-index-"));
@@ -38,6 +40,14 @@ async function observe(bug: Hypothesis, { scenario, listed }: ScenarioCase): Pro
   };
 }
 
+async function evidenceOf(lab: Lab, suite: string, bug: Bug) {
+  const variant = (await hypothesesOf(lab)).bugs.find(({ bugs }) => bugs[0] === bug);
+  const cases = [];
+  for (const one of casesOfSuite(lab, suiteById(lab.suites, suite)))
+    cases.push(await observe(variant, one));
+  return { lab, cases };
+}
+
 const bugsIn = (diagnosis: Diagnosis | null) =>
   diagnosis?.findings.flatMap(({ bugs }) => bugs.map(({ id }) => id));
 
@@ -48,17 +58,22 @@ test.each(LABS)("the tables of $id are fresh; else run node scripts/causes.ts", 
 describe.each([
   ["kv", "thorough"],
   ["zab", "published"],
-  ["zab", "thorough"],
 ])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
   const lab = findLab(id);
-  const all = casesOfSuite(lab, suiteById(lab.suites, suite));
   test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
-    const variant = (await hypothesesOf(lab)).bugs.find(({ bugs }) => bugs[0] === bug);
-    const evidence = { lab, cases: [] };
-    for (const one of all) evidence.cases.push(await observe(variant, one));
+    const evidence = await evidenceOf(lab, suite, bug);
     const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));
     if (suite === "thorough") expect(expected).toContain(bug.id);
     for (const runContext of [served(8_000), served()])
       expect(bugsIn(await diagnoseSuite(evidence, { runContext }))).toEqual(expected);
+  });
+});
+
+// An exam's search would take minutes for all of these.
+describe("in zab's largest suite, the free plan names only the bug itself", () => {
+  const lab = findLab("zab");
+  test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
+    const evidence = await evidenceOf(lab, "thorough", bug);
+    expect(bugsIn(await diagnoseSuite(evidence, { runContext: served(8_000) }))).toEqual([bug.id]);
   });
 });

@@ -1,19 +1,20 @@
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
-import type { Stage } from "../../diagnose/check/check_submission.ts";
+import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
 import type { CaseEvidence } from "../../diagnose/evidence.ts";
-import { isKnownBug, isReproducing } from "../../diagnose/findings.ts";
+import { type Finding, isKnownBug, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { conclusionOf } from "../../report/exam/conclusion.ts";
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
-import type { FindingDocument } from "../../report/schema.ts";
+import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { givenOutput } from "../verdict/decide_case.ts";
 import { findIgnoredFlags } from "../verdict/missing_flags.ts";
 import type { CaseOutputs } from "../verdict/outputs.ts";
-import { verify } from "../verify.ts";
+import { verifyWithFindings } from "../verify.ts";
 import { dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
 import { byLength, decidingDump, hashRequest, type ScenarioCase } from "./scenario_outputs.ts";
 import { isWorthRepeating, type SimulatedContext } from "./suite_exam.ts";
@@ -54,13 +55,8 @@ export async function explainSuite(
   for (const one of wrong) {
     // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
     const needsOwnCause = diagnoses && cause === undefined && one === shown;
-    await locate(
-      one,
-      needsOwnCause ? "bugs" : isOfProtocol || !diagnoses ? "place" : "alignment",
-      context,
-    );
-    const own = one.result.report?.diagnosis;
-    if (own) own.findings = own.findings.filter((finding) => fitsSuite(lab, finding, results));
+    const stage = isOfProtocol || !diagnoses ? "place" : "alignment";
+    await locate(one, needsOwnCause ? "bugs" : stage, results, context);
   }
   if (found === null) return differing;
   const cases = results.map(({ result }) => result);
@@ -121,14 +117,21 @@ function dumpOf(one: ScenarioResult, { posted }: SimulatedContext): Uint8Array |
 }
 
 /** Replaces the report on a hash with one that has the first wrong field. */
-async function locate(one: ScenarioResult, until: Stage, context: SimulatedContext): Promise<void> {
+async function locate(
+  one: ScenarioResult,
+  until: Stage,
+  results: readonly ScenarioResult[],
+  context: SimulatedContext,
+): Promise<void> {
   const { scenario, result } = one;
   const given =
     dumpOf(one, context) ?? (until === "bugs" ? result.report?.actual.sha256 : undefined);
   if (given === undefined) return;
-  const report = await verify(await context.expectedOf(scenario), given, { ...context, until });
+  const expected = await context.expectedOf(scenario);
+  const { report, findings } = await verifyWithFindings(expected, given, { ...context, until });
   result.report = {
     ...report,
+    diagnosis: narrowedDiagnosis(findings, results),
     reproduce: { ...report.reproduce, ...programLines(result.command, null) },
   };
 }
@@ -154,21 +157,30 @@ function repeatSuspect(
   return {};
 }
 
-/** Whether a finding about one dump may hold for the suite. The suite's diagnosis has already excluded single bugs and mutations. */
-function fitsSuite(
-  lab: Lab,
-  finding: FindingDocument,
+/** One dump's diagnosis without what the suite rules out. If that is everything, the pattern of its differences is left. */
+function narrowedDiagnosis(
+  { expected, diagnosis, shape }: Findings,
   results: readonly ScenarioResult[],
-): boolean {
-  if (finding.certainty === "likely") return true;
-  if (!isReproducing(finding) || (finding.with === null && finding.kind !== "transport"))
-    return false;
+): DiagnosisDocument | null {
+  if (diagnosis === null) return null;
+  const { lab } = expected.scenario;
   const correct = results.filter(({ result }) => result.report?.verdict === "match");
   const passed = new Set(correct.map(({ listed }) => listed.id));
+  const findings = diagnosis.findings.filter((finding) => fitsSuite(lab, finding, passed));
+  if (findings.length === 0 && shape !== null) {
+    const unnamed = { bugs: [], changes: [], changes_total: 0, confirm: [] };
+    findings.push({ certainty: "likely", ...unnamed, support: { kind: "shape", shape } });
+  }
+  return diagnosisDocument(lab, { ...diagnosis, findings });
+}
+
+/** Whether a finding about one dump may hold for the suite. The suite's diagnosis has already excluded single bugs and mutations. */
+function fitsSuite(lab: Lab, finding: Finding, passed: ReadonlySet<string>): boolean {
+  const { certainty, bugs } = finding;
+  if (certainty === "likely") return true;
+  if (!isReproducing(finding) || (bugs.length < 2 && bugs[0]?.kind !== "transport")) return false;
   // One dump may be that of another run or tick by chance.
-  if ([WRONG_LAB, WRONG_SCENARIO, WRONG_STEP].some(({ id }) => id === finding.bug))
+  if ([WRONG_LAB, WRONG_SCENARIO, WRONG_STEP].some((bug) => bugs.includes(bug)))
     return passed.size === 0;
-  return lab.bugs
-    .filter(({ id }) => id === finding.bug || id === finding.with)
-    .every((bug) => !lab.suites.some((suite) => isRuledOut(suite, bug, passed)));
+  return bugs.every((bug) => !lab.suites.some((suite) => isRuledOut(suite, bug, passed)));
 }

@@ -11,6 +11,7 @@ import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
+import { postCommand } from "../../report/words/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
@@ -239,14 +240,14 @@ class CaseReader {
 
   private reproduce(one: SuiteCase): Report["reproduce"] {
     const request = this.stateRequest(one);
-    const urlOf = (path: string, format: string): string =>
-      `'${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
+    const urlOf = (path: string): string =>
+      `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(one.name)}`;
     return {
       program: `${this.commandOf(request)}${request.readsFile ? "" : " > dump.bin"}`,
-      curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
+      curl: postCommand("dump.bin", urlOf("verify")),
       expected_dump: one.printsHash
         ? null
-        : `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
+        : `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
       page: null,
     };
   }

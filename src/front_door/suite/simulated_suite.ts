@@ -6,6 +6,7 @@ import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
+import { postCommand } from "../../report/words/curl_command.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { decideSuite, findingsOf, suiteOutcome } from "../verdict/decide_suite.ts";
@@ -68,7 +69,7 @@ function withReports(
 ): CaseOutputs {
   const { listed, scenario } = one;
   const { lab, parameters, published } = scenario;
-  const curl = `curl -sS --data-binary @dump.bin '${origin}/v1/labs/${lab.id}/verify?scenario=${listed.id}&format=text'`;
+  const curl = postCommand("dump.bin", `${origin}/v1/labs/${lab.id}/verify?scenario=${listed.id}`);
   const subject = {
     lab: lab.id,
     scenario: listed.id,

@@ -22,7 +22,7 @@ export function renderBriefExam(exam: Exam, isDetailed = false): string {
     ...renderFullCases(exam, "trouble", {}, false),
     [
       ...caveatLines(exam),
-      ...conclusionLines(exam),
+      ...conclusionLines(exam.totals.failed > 0 ? { ...exam, score: null } : exam),
       ...(needsDump ? labelled("next", ADD_DUMP) : []),
     ],
     [totalsLine(exam)],
