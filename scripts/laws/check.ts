@@ -5,8 +5,10 @@ import { OptionError } from "../../src/front_door/option_error.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import type { Report } from "../../src/report/schema.ts";
+import { CONTAINERS, type Entry } from "./containers.ts";
 import { LAW_FORMATS, type LawFormat, PACKERS } from "./formats.ts";
 import {
+  areAllIgnored,
   type Column,
   drawRule,
   drawTables,
@@ -34,9 +36,12 @@ export async function checkLaws(
   const { fileName, form = "", keepsRows = false } = format;
   const draws = new Draws({ hi: seed, lo: pair });
   const model = drawOptions(draws, format);
-  const tables = drawTables(draws, model);
+  const isOtherForm = model.forms.includes(form);
+  const [rows, otherRows] = drawTables(draws, model);
+  const reread = isOtherForm && draws.below(2) === 0 ? format.reread : undefined;
+  const tables: TwoTables = [rows, reread ? otherRows.map(reread) : otherRows];
   const expected = format.write(tables[0], false);
-  const actual = format.write(tables[1], model.forms.includes(form));
+  const actual = format.write(tables[1], isOtherForm);
   const options = optionsOf(model, format);
   const { outcome, report } = await run(expected, actual, fileName, options);
   const violations: string[] = [];
@@ -61,6 +66,12 @@ export async function checkLaws(
       !selectsAnything(tables, model),
   );
 
+  if (outcome === "match" && report?.expected.sha256 !== report?.actual.sha256) {
+    const isSaid = report?.files?.caveat === "all-ignored";
+    const isTrue = areAllIgnored(tables, model);
+    law("an empty match says so", isSaid === isTrue || (isTrue && format.hasOtherValues === true));
+  }
+
   if (outcome === "match") {
     const from = draws.below(expected.length);
     const path = format.path(drawRuleFor(draws, format)) as string;
@@ -70,6 +81,11 @@ export async function checkLaws(
     law(`ignoring more (${more})`, again.outcome !== "mismatch");
   }
 
+  if (draws.below(3) === 0) {
+    const among = await runAmongFiles(draws, [expected, actual], model, format);
+    law(`among other files (${among.how})`, among.outcome === outcome);
+    return { outcome, violations };
+  }
   const [packing, { pack, isArchive }] = draws.pick(Object.entries(PACKERS));
   // A layout applies to the outer file, not to its unpacked content. So does a .proto schema, except for gzip.
   if (options.layout === undefined && (options.proto === undefined || packing === "gzip")) {
@@ -79,6 +95,43 @@ export async function checkLaws(
     law(`packing (${packing})`, packed.outcome === outcome);
   }
   return { outcome, violations };
+}
+
+/** Compares the files in a folder or archive, after an older entry of their name, and beside a log that the options leave out. */
+async function runAmongFiles(
+  draws: Draws,
+  [expected, actual]: readonly [Uint8Array, Uint8Array],
+  model: ModelOptions,
+  format: LawFormat,
+): Promise<{ outcome: Outcome; how: string }> {
+  const { fileName } = format;
+  // Layouts and schemas don't apply to the entries of an archive.
+  const container = format.options ? "folder" : draws.pick(["folder", "archive"] as const);
+  const options = optionsOf(model, format, `[name="${fileName}"].content`);
+  const [log, rule] = draws.pick<[string, string]>([
+    ["run.log", "run.log"],
+    ["logs/a", "logs/"],
+    ["content/a", "content"],
+    ["mode", "mode"],
+  ]);
+  if (draws.below(2) === 0) options.ignore.push(rule);
+  else if (options.only.length === 0) options.only.push(fileName);
+  const entriesOf = (bytes: Uint8Array, logs: readonly string[]): Entry[] => [
+    ...[expected, bytes].map((one) => ({ name: fileName, bytes: new Uint8Array(one) })),
+    ...logs.map((text) => ({ name: log, bytes: Buffer.from(text) })),
+  ];
+  const how = `${container} with ${log}`;
+  try {
+    const isMatch = await CONTAINERS[container](
+      entriesOf(expected, ["one"]),
+      entriesOf(actual, draws.pick([["two"], []])),
+      options,
+    );
+    return { outcome: isMatch ? "match" : "mismatch", how };
+  } catch (error) {
+    if (!(error instanceof OptionError)) throw error;
+    return { outcome: "refused", how };
+  }
 }
 
 function drawRuleFor(draws: Draws, format: LawFormat): ModelRule {

@@ -21,6 +21,10 @@ export interface LawFormat {
   /** The `--ignore` value that hides the difference that `isOtherForm` makes. */
   readonly form?: string;
   write(rows: readonly Row[], isOtherForm: boolean): Uint8Array;
+  /** Set if the other form has a header that changes what bytes mean. Gives the row that has this row's bytes there. */
+  reread?(row: Row): Row;
+  /** Set if the files have values outside the model's rows, such as a header. */
+  readonly hasOtherValues?: true;
   /** The rule as a path for `--ignore` or `--only`; null if the format can't express it. */
   path(rule: ModelRule): string | null;
 }
@@ -87,6 +91,18 @@ function layoutFormat(text: string): LawFormat {
   };
 }
 
+function csv(rows: readonly Row[], columns: readonly Column[]) {
+  return [columns, ...rows.map((row) => columns.map((name) => row[name]))].map(String);
+}
+
+/** As Fortran writes it: the digits alone differ by less than the tolerance. */
+function withPower(value: number): string {
+  return `${(value / 1000).toFixed(13).replace(/(?<=\d)0+$/, "")}D+03`;
+}
+
+const TABLE = { fileName: "table.csv", keepsRows: true, hasOtherValues: true } as const;
+const hpAsLine = (column: Column) => (column === "hp" ? "line" : column);
+
 export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   json: {
     fileName: "table.json",
@@ -101,19 +117,65 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   },
   "json lines after a banner": {
     fileName: "table.log",
+    hasOtherValues: true,
     write: (rows) => lines(["started at 10:00:00", ...jsonLines(rows)]),
     path: pathFormatter("line", 2),
   },
+  "json lines with a member called line": {
+    fileName: "table.jsonl",
+    write: (rows) => lines(jsonLines(rows).map((text) => text.replace("hp", "line"))),
+    path: (rule) => pathFormatter("line", 1, hpAsLine)(rule).replace("line[].line", "line"),
+  },
+  "json documents and scalars": {
+    fileName: "table.json",
+    form: "member order",
+    hasOtherValues: true,
+    write(rows, isIndented) {
+      const documents = [null, 1.5, "text", ...(isIndented ? rows.map(reversed) : rows)];
+      return lines(documents.map((one) => JSON.stringify(one, null, isIndented ? 1 : 0)));
+    },
+    path: (rule) => (rule.index === undefined ? pathFormatter("line")(rule) : null),
+  },
   csv: {
-    fileName: "table.csv",
-    keepsRows: true,
+    ...TABLE,
     form: "line ends",
-    write: (rows, isWindows) =>
-      lines([COLUMNS, ...rows.map(Object.values)].map(String), isWindows ? "\r\n" : "\n"),
+    write: (rows, isWindows) => lines(csv(rows, COLUMNS), isWindows ? "\r\n" : "\n"),
     path: pathFormatter("line", 2),
+  },
+  "csv with swapped columns": {
+    ...TABLE,
+    form: "member order",
+    write: (rows, isSwapped) => lines(csv(rows, isSwapped ? ["id", "hp", "level", "x"] : COLUMNS)),
+    reread: (row) => ({ ...row, level: row.hp, hp: row.level }),
+    path: pathFormatter("line", 2),
+  },
+  "csv after a title": {
+    ...TABLE,
+    form: "value spelling",
+    write: (rows, hasSemicolons) =>
+      lines(
+        ["Units", ...csv(rows, COLUMNS)].map((text) =>
+          hasSemicolons ? text.replaceAll(",", ";") : text,
+        ),
+      ),
+    path: pathFormatter("line", 3),
+  },
+  "text in padded columns": {
+    fileName: "table.txt",
+    keepsRows: true,
+    lacksOnly: true,
+    write: (rows) =>
+      lines(
+        rows.map(
+          ({ id, level, hp, x }) =>
+            `${id} ${withPower(x).padEnd(24)}${level} ${hp}${withPower(x).padStart(24)}`,
+        ),
+      ),
+    path: ({ index, column }) => (index === undefined || column ? null : `line[${index + 1}]`),
   },
   text: {
     fileName: "table.txt",
+    hasOtherValues: true,
     keepsRows: true,
     lacksOnly: true,
     form: "timestamps",
@@ -177,7 +239,7 @@ export interface Packer {
   pack(bytes: Uint8Array, name: string): Uint8Array | Promise<Uint8Array>;
 }
 
-const mtime = new Date(2020, 1, 2);
+export const mtime = new Date(2020, 1, 2);
 /** An opaque archive entry. No option applies to it, which must not matter because it is identical in both archives. */
 const IMAGE = Uint8Array.of(0xff, 0xd8, 0, 1);
 

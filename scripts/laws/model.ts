@@ -135,6 +135,10 @@ export function mayMatch(tables: TwoTables, options: ModelOptions): boolean {
   return from(0, 0);
 }
 
+export function areAllIgnored(tables: TwoTables, options: ModelOptions): boolean {
+  return tables.every((rows) => select(rows, options).every(({ columns }) => columns.length === 0));
+}
+
 /** Whether `--only`, if it is given, leaves anything to compare. */
 export function selectsAnything(tables: TwoTables, options: ModelOptions): boolean {
   // Protobuf doesn't write a zero.

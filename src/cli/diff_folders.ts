@@ -1,11 +1,16 @@
 import { join } from "node:path";
 import { Problem } from "../base/errors.ts";
-import { plural } from "../base/text/plural.ts";
-import type { Comparer } from "../front_door/compare.ts";
+import type { CompareContext, Comparer } from "../front_door/compare.ts";
+import { planFolders } from "../front_door/compare_folders.ts";
+import type { CompareOptions } from "../front_door/compare_options.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import { describeAlikeNames } from "../report/files/disambiguate.ts";
+import { labOfFiles } from "../report/files/files_report.ts";
 import {
+  describeAgreeing,
+  describeLeftOut,
+  describeMatchingFolders,
   describePartlyEqual,
   findingOf,
   type PartlyEqual,
@@ -27,10 +32,13 @@ export async function diffFolders(
   a: string,
   b: string,
   line: CommandLine,
-  reportOn: (a: string, b: string) => Promise<Report>,
-  comparer: Comparer,
+  reportOn: (a: string, b: string, comparer: Comparer) => Promise<Report>,
+  options: CompareOptions,
+  context: CompareContext,
 ): Promise<number> {
-  const { pairs, only, notes } = pairFiles(a, b);
+  const paired = pairFiles(a, b);
+  const { pairs, unpaired, leftOut, confirmMatch } = await planFolders(paired, options, context);
+  const notes = [...paired.notes, ...describeLeftOut(leftOut)];
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
   const partly: PartlyEqual[] = [];
@@ -43,14 +51,15 @@ export async function diffFolders(
     cases.push({ name, outcome: "trouble", ...nothing });
     wrong.push({ name, finding });
   };
-  for (const [name, other] of pairs) {
+  for (const { names, comparer } of pairs) {
+    const [name, other] = names;
     try {
-      const report = await reportOn(join(a, name), join(b, other));
+      const report = await reportOn(join(a, name), join(b, other), comparer);
       cases.push(...examOfReport(report, name, report.reproduce.program).cases);
       if (shown === null || shown.verdict === "match") shown = report;
       if (report.verdict !== "match") wrong.push({ name, finding: findingOf(report) });
       else if (report.expected.sha256 !== report.actual.sha256) {
-        partly.push({ name, notes: report.files?.notes ?? [] });
+        partly.push({ name, notes: [], ...report.files });
       }
     } catch (error) {
       // Other files can still be compared.
@@ -60,19 +69,21 @@ export async function diffFolders(
       leaveOut(name, `not compared: ${message}`, message);
     }
   }
-  if (shown === null) throw errors[0];
-  for (const [i, names] of only.entries()) {
+  if (shown === null && errors.length > 0) throw errors[0];
+  for (const [i, names] of unpaired.entries()) {
     for (const name of names) {
       const finding = `is only in ${[a, b][i]}`;
       leaveOut(name, finding, `${name} ${finding}`);
     }
   }
-  const alike = describeAlikeNames(...only);
-  if (wrong.length === 0) comparer.confirmMatch();
-  const isMatch = shown.verdict === "match";
+  const alike = describeAlikeNames(...unpaired);
+  if (wrong.length === 0) confirmMatch();
+  const mismatch = shown?.verdict === "match" ? null : shown;
+  const isMatch = mismatch === null;
   const agreeing = cases.length - wrong.length;
   const [first, ...others] = wrong;
-  const agree = `${plural(agreeing, "file")} ${agreeing === 1 ? "agrees" : "agree"}`;
+  const agree =
+    first === undefined ? describeMatchingFolders(agreeing, partly) : describeAgreeing(agreeing);
   // Several wrong files get a table, and a single mismatch has its report. A single uncompared file is only named here.
   const singleFileNote = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   // Files that weren't compared aren't known to differ.
@@ -94,13 +105,14 @@ export async function diffFolders(
   const describe = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
-      : renderText(shown, paint, line.has("details")),
+      : renderText(mismatch, paint, line.has("details")),
     others.length > 0 ? wrongFilesTable(wrong) : "",
     end.join(""),
   ];
-  const facts = { program: "", lab: shown.lab, suite: "two folders", versions: shown.versions };
-  const artifact = isMatch ? null : artifactOf("", [shown.files?.actual ?? b]);
-  const more = { artifact, ...(notes.length > 0 && { notes: [...notes] }) };
+  const { lab, versions } = shown ?? labOfFiles(null);
+  const facts = { program: "", lab, suite: "two folders", versions };
+  const artifact = isMatch ? null : artifactOf("", [mismatch.files?.actual ?? b]);
+  const more = { artifact, ...(notes.length > 0 && { notes }) };
   writeOutputs(line, examOf(facts, cases, [], more), (paint) =>
     describe(paint)
       .filter((text) => text !== "")

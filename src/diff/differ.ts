@@ -218,6 +218,7 @@ class Differ {
     const tolerance = marked ?? this.selection.tolerance;
     // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
     let distances = tolerance === null ? null : values.distances(one, other);
+    const isPaddedAlike = distances === null || values.arePaddedAlike();
     const isSame = !distances?.length && values.areSame(one, other);
     if (tolerance === null && !isSame) distances = values.distances(one, other);
     let isTolerated = tolerance !== null && distances !== null;
@@ -226,6 +227,8 @@ class Differ {
       findings.measure(distance, place, isNear ? "tolerated" : "floats");
       isTolerated &&= isNear;
     }
+    findings.hasOtherPadding ||= isTolerated && !isPaddedAlike;
+    isTolerated &&= isPaddedAlike;
     if (!isSame) {
       const finding = { what: "changed", one, other, place } as const;
       if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);

@@ -117,6 +117,8 @@ export interface Diff {
   readonly isGivenUp: boolean;
   /** Whether the bytes differ in values that are nested too deep to apply the options. Then the diff is never the same. */
   readonly isTooDeep?: true;
+  /** Whether a text would be within the tolerance, but for the spaces beside its numbers. */
+  readonly hasOtherPadding?: true;
 }
 
 export const NO_DIFF: Diff = {

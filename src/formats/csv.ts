@@ -7,6 +7,7 @@ import { writeDecimal } from "./decimal.ts";
 import type { Format, ParseOptions } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
 import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
+import { writeNoPadding } from "./lines/text_numbers.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 import { ALL_LINES, ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
@@ -53,22 +54,44 @@ export const CSV: Format = {
     // If the header is ignored, both tables use the expected column names.
     const isLikeExpected =
       expected.columns.length === actual.columns.length &&
-      selection.ignored.some(({ text }) => text === "line[1]");
+      selection.ignored.some(
+        ({ text }) => text === "line[1]" || text === `line[${expected.headerLine}]`,
+      );
     const { columns } = isLikeExpected ? expected : actual;
+    const names = [...expected.columns, ...columns];
+    // A column named `timestamps` wins over the mask, which would hide the times in all columns.
+    const masks = options.masks.filter((name) => !names.includes(name));
+    // Without options nothing hides the header, so a renamed column is reported there, not in every row.
+    const areRowsAlike = selection.isEmpty
+      ? !hasMovedColumn(expected.columns, columns)
+      : haveSameColumns(expected, { ...actual, columns });
+    const treeOptions = { masks, areRowsAlike, counter: options.counter };
     const trees = [
-      yield* treeOf(one, expected, options),
-      yield* treeOf(other, { ...actual, columns }, options),
+      yield* treeOf(one, expected, treeOptions),
+      yield* treeOf(other, { ...actual, columns }, treeOptions),
     ] as const;
     const inTable = (rule: Rule) => ({
       ...rule,
       path:
-        pathOf(rule, [...expected.columns, ...columns])?.map((step) =>
-          resolveColumnNumber(step, expected.columns, columns),
-        ) ?? null,
+        pathOf(rule, names)?.map((step) => resolveColumnNumber(step, expected.columns, columns)) ??
+        null,
     });
     return { trees, selection: selection.mapRules(inTable), shownPath };
   },
 };
+
+function haveSameColumns(one: Dialect, other: Dialect): boolean {
+  return (
+    one.separator === other.separator &&
+    one.columns.length === other.columns.length &&
+    one.columns.every((name, i) => name === other.columns[i])
+  );
+}
+
+function hasMovedColumn(expected: readonly string[], actual: readonly string[]): boolean {
+  const names = new Set(actual);
+  return expected.some((name, i) => name !== actual[i] && names.has(name));
+}
 
 function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
   const edges: number[] = [];
@@ -116,11 +139,13 @@ function shownPath(path: Path): Path {
   return first !== undefined && "key" in first ? path : [ALL_LINES, ...path];
 }
 
-function* treeOf(
-  bytes: Uint8Array,
-  dialect: Dialect,
-  { masks, counter }: ParseOptions,
-): Work<Tree> {
+interface TreeOptions extends Pick<ParseOptions, "masks" | "counter"> {
+  /** Whether rows with equal bytes have equal cells in both tables. The headers decide. */
+  readonly areRowsAlike: boolean;
+}
+
+function* treeOf(bytes: Uint8Array, dialect: Dialect, options: TreeOptions): Work<Tree> {
+  const { counter } = options;
   const [starts, lines, widths] = [new IntList(), new IntList(), new IntList()];
   const edges: number[] = [];
   for (let at = 0, line = 1; at < bytes.length; ) {
@@ -134,7 +159,7 @@ function* treeOf(
   }
   starts.push(bytes.length);
   const rows = { starts: starts.values, lines: lines.values, widths: widths.values };
-  return new CsvTree(bytes, dialect, rows, new TextValues(masks));
+  return new CsvTree(bytes, dialect, rows, options);
 }
 
 interface Rows {
@@ -157,18 +182,20 @@ class CsvTree implements Tree {
   private readonly dialect: Dialect;
   private readonly rows: Rows;
   private readonly values: TextValues;
+  private readonly areRowsAlike: boolean;
   /** The row that was read last, and where each of its cells starts and ends. */
   private row = -1;
   private readonly edges: number[] = [];
   /** The table that this one is compared with, and whether it has the same columns. */
   private partner: { readonly tree: CsvTree; readonly isAlike: boolean } | null = null;
 
-  constructor(bytes: Uint8Array, dialect: Dialect, rows: Rows, values: TextValues) {
+  constructor(bytes: Uint8Array, dialect: Dialect, rows: Rows, options: TreeOptions) {
     this.bytes = bytes;
     this.dialect = dialect;
     this.columns = dialect.columns;
     this.rows = rows;
-    this.values = values;
+    this.values = new TextValues(options.masks);
+    this.areRowsAlike = options.areRowsAlike;
   }
 
   shape(node: number): Shape {
@@ -197,6 +224,11 @@ class CsvTree implements Tree {
     const column = this.columns.indexOf(name);
     this.read(-3 - row);
     return column < 0 ? NONE : this.start(row) + column;
+  }
+
+  isReadAlike(node: number, other: this, otherNode: number): boolean {
+    if (this.areRowsAlike) return true;
+    return this.shape(node) !== "record" && other.shape(otherNode) !== "record";
   }
 
   changedParts(row: number, other: this, otherRow: number): number[] | null {
@@ -301,18 +333,13 @@ class CsvTree implements Tree {
   }
 
   private writeCell(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
-    const isNumber = writeDecimal(bytes, start, end, into);
-    if (!isNumber) this.values.write(this.values.read(bytes, start, end), into);
+    if (writeDecimal(bytes, start, end, into)) writeNoPadding(end - start, into);
+    else this.values.write(this.values.read(bytes, start, end), into);
   }
 
   /** Whether cells can be paired by their columns, with equal separators between them. */
   private hasSameColumns({ columns, dialect }: CsvTree): boolean {
-    return (
-      dialect.separator === this.dialect.separator &&
-      new Set(columns).size === columns.length &&
-      columns.length === this.columns.length &&
-      columns.every((name, i) => name === this.columns[i])
-    );
+    return haveSameColumns(dialect, this.dialect) && new Set(columns).size === columns.length;
   }
 
   /** The bytes of a cell, or of all cells of a row. */

@@ -33,7 +33,7 @@ export interface OpenResult {
   readonly shownPath?: (path: Path) => Path;
   /** The parse error, if exactly one of the files is invalid JSON. */
   readonly broken?: BrokenJson | null;
-  /** Whether plain text lines are mixed in with the JSON lines. */
+  /** Whether plain text lines or scalars are mixed in with the JSON lines. */
   readonly hasText?: boolean;
   /** Whether the JSON format declined the files as logs: they have text lines, and `masks` isn't empty. */
   readonly isLog?: boolean;

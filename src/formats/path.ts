@@ -16,6 +16,13 @@ export interface KeyStep {
   readonly isPrefix?: true;
 }
 
+/** What a plain name may mean in an archive or folder: the entry `README`, or all entries in `lib` or `lib/`. */
+export function entrySteps(text: string): KeyStep[] {
+  const folder = JSON.stringify(text.replace(/\/?$/, "/")).slice(0, -1);
+  const inFolder = { key: "name", value: folder, isPrefix: true } as const;
+  return text.endsWith("/") ? [inFolder] : [inFolder, { key: "name", value: JSON.stringify(text) }];
+}
+
 /** The step to a file's list of lines. Compare it by identity, because a member may be named `line` too. */
 export const ALL_LINES: Step = { name: "line" };
 

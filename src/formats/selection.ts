@@ -234,10 +234,14 @@ function fitsElement(step: Step, tree: Tree, list: number, i: number, part: numb
   return hasKey(tree, part, step);
 }
 
-export function hasKey(tree: Tree, element: number, { key, value, isPrefix }: KeyStep): boolean {
-  const part = memberOf(tree, element, key);
+export function hasKey(tree: Tree, element: number, step: KeyStep): boolean {
+  const part = memberOf(tree, element, step.key);
   if (part === NONE) return false;
-  const shown = tree.show(part);
+  const repeated = tree.about?.(part).repeats;
+  return fitsKey(tree.show(part), step) || (repeated !== undefined && fitsKey(repeated, step));
+}
+
+export function fitsKey(shown: string, { value, isPrefix }: KeyStep): boolean {
   // People leave out the quotes of a text.
   return isPrefix ? shown.startsWith(value) : shown === value || shown === `"${value}"`;
 }
@@ -254,7 +258,7 @@ export function memberOf(tree: Tree, node: number, name: string): number {
 }
 
 /** Whether any tree has the rule's path. With a scope, excluded nodes don't count. */
-function* matchesAnyTree(
+export function* matchesAnyTree(
   trees: readonly Tree[],
   rule: Rule,
   scope: Scope | null,

@@ -50,7 +50,7 @@ export interface Tree {
   about?(node: number): NodeInfo;
   /** The index that paths show for element `i` of `list`, such as its line number. It must increase with `i`. The default is `i`. */
   index?(list: number, i: number): number;
-  /** Whether two nodes with equal bytes also have the same parts and types. The default is true; in a layout, earlier fields decide. */
+  /** Whether two nodes with equal bytes also have the same parts and types. The default is true; a header or earlier fields may decide. */
   isReadAlike?(node: number, other: this, otherNode: number): boolean;
   /**
    * A fast path that saves the differ from pairing members. Returns the members whose bytes or types differ, alternating expected
@@ -97,6 +97,8 @@ export interface ValueSink {
   addBytes(bytes: Uint8Array, start: number, end: number): void;
   /** A tolerance applies between an integer and a float, but two integers must be equal. Pass `digits` for integers that aren't safe. */
   number(value: number, type: NumberType, digits?: string): void;
+  /** Spaces in a text, between numbers of the widths `before` and `after`. A width is 0 if no number is on that side. */
+  padding?(spaces: number, before: number, after: number): void;
 }
 
 export type { NumberType };
@@ -128,6 +130,8 @@ export interface NodeInfo {
   readonly isImplicit?: true;
   /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */
   readonly key?: string;
+  /** For a numbered key such as `a (2nd)`: the key that it repeats, as shown. Rules for that key select this element too. */
+  readonly repeats?: string;
   /** Paths name this list's elements by index, even if a key pairs them. */
   readonly isNumbered?: true;
   /** The reason why this node may differ, or be absent. */

@@ -10,6 +10,7 @@ import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { reportOfTwoDumps } from "../report/build.ts";
+import { caveatDocument } from "../report/files/match_words.ts";
 import type { Report } from "../report/schema.ts";
 
 interface LabDumps {
@@ -38,7 +39,7 @@ export async function compareInLab(
   });
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
-  const { findings, ignored } = await excludeSpans(spans, whole, runContext);
+  const { findings, ignored, isAllIgnored } = await excludeSpans(spans, whole, runContext);
   const report = reportOfTwoDumps(findings, await versionsOf(lab), commandFor(swapped !== null));
   if (swapped !== null && "parseError" in swapped) {
     report.notes = [
@@ -59,6 +60,7 @@ export async function compareInLab(
       ignored_total: ignored.length,
       is_misfit: false,
       notes: [],
+      ...caveatDocument(isAllIgnored),
     };
   }
   return { findings, report };
@@ -72,8 +74,12 @@ async function excludeSpans(
 ) {
   const { lab, expected, actual, swapped } = whole;
   const masked = maskIgnoredSpans([expected.bytes, actual.bytes], spans, 0);
-  if (masked.differing.length === 0) return { findings: whole, ignored: [] };
+  if (masked.differing.length === 0) return { findings: whole, ignored: [], isAllIgnored: false };
   const rest = await checkDumps(lab, [expected.bytes, masked.actual], true, runContext);
   const comparison = withOriginalBytes(rest.comparison, 0, actual.bytes);
-  return { findings: { ...rest, actual, swapped, comparison }, ignored: masked.differing };
+  return {
+    findings: { ...rest, actual, swapped, comparison },
+    ignored: masked.differing,
+    isAllIgnored: masked.isAllIgnored,
+  };
 }

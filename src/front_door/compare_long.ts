@@ -85,6 +85,7 @@ export async function compareLong(
 class BlockComparer {
   /** Whether a block was skipped because `only` selected nothing in it. */
   hasSkippedBlock = false;
+  private hasComparedValue = false;
   /** The ignored differences so far, as a map from path to reason. */
   private readonly ignored = new Map<string, string>();
   private readonly files: readonly [TextLines, TextLines];
@@ -98,9 +99,13 @@ class BlockComparer {
   }
 
   async agrees(block: Block): Promise<boolean> {
-    if (areEqual(bytesOf(block[0]), bytesOf(block[1]))) return true;
+    if (areEqual(bytesOf(block[0]), bytesOf(block[1]))) {
+      this.hasComparedValue = true;
+      return true;
+    }
     try {
-      const { comparison, ignored } = await this.check(block);
+      const { comparison, ignored, isAllIgnored } = await this.check(block);
+      this.hasComparedValue ||= !isAllIgnored;
       if (comparison.verdict !== "match") return false;
       for (const { path, reason } of ignored) this.ignored.set(path, reason);
     } catch (error) {
@@ -161,7 +166,8 @@ class BlockComparer {
     const names = { expected: expectedFile.name, actual: actualFile.name, layout: null };
     const findings = await this.check(block);
     for (const { path, reason } of findings.ignored) this.ignored.set(path, reason);
-    const report = reportOfFiles(findings, names, this.command);
+    const isAllIgnored = !this.hasComparedValue && this.ignored.size > 0;
+    const report = reportOfFiles({ ...findings, isAllIgnored }, names, this.command);
     const { verdict, differences } = report;
     const [expected, actual] = [expectedFile.summary, actualFile.summary];
     const [left, otherLeft] = [

@@ -390,6 +390,24 @@ describe("assay diff of two folders", () => {
     });
   const wrong = changed(11, 1, 39);
 
+  test.each([
+    ["--ignore run.log,new", 0, "1 file agrees\n\n  ignored: run.log, new\n"],
+    ["--only out", 0, "1 file agrees"],
+    ["--ignore run.log", 1, "new is only in"],
+    ["--only new", 1, "new is only in"],
+    ["--ignore run.log,new,out", 0, "nothing was compared: every file is ignored"],
+    ["--ignore new,0..9999", 0, "2 files agree, but in run.log nothing was compared"],
+    ["--only out --ignore out", 2, "the files that it names are ignored"],
+  ])("takes the names of files: %s", async (options, exitCode, text) => {
+    const files = folders(
+      { out: GAME, "run.log": GAME },
+      { out: GAME, "run.log": wrong, new: GAME },
+      options,
+    );
+    const { code, stdout, stderr } = await runCli(["diff", ...files, ...options.split(" ")]);
+    expect([code, stdout + stderr]).toEqual([exitCode, expect.stringContaining(text)]);
+  });
+
   test("reports the first pair that differs, and lists all", async () => {
     const files = folders(
       { "9": GAME, "10": GAME, "11": GAME, "12": GAME, "13": GAME },

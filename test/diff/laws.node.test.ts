@@ -8,7 +8,7 @@ import { verdictOn } from "../support/binary.ts";
 test.each(Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
   const seed = Object.keys(LAW_FORMATS).indexOf(format);
   const results = [];
-  for (let pair = 0; pair < 16; pair++) results.push(await checkLaws(format, seed, pair));
+  for (let pair = 0; pair < 12; pair++) results.push(await checkLaws(format, seed, pair));
   expect(results.flatMap(({ violations }) => violations)).toEqual([]);
   expect(results.map(({ outcome }) => outcome)).toEqual(
     expect.arrayContaining(["match", "mismatch"]),

@@ -4,7 +4,7 @@ import { finished, YieldCounter } from "../../src/base/work.ts";
 import { JsonScan } from "../../src/formats/json/json_scan.ts";
 
 const scanOf = (text: string, twin?: JsonScan) =>
-  finished(JsonScan.of(new TextEncoder().encode(text), false, new YieldCounter(), twin));
+  finished(JsonScan.of(new TextEncoder().encode(text), "half", new YieldCounter(), twin));
 
 const units = Array.from({ length: 200 }, (_, id) => ({ id, tags: ["a", [id]] }));
 

@@ -12,6 +12,12 @@ export interface FileParseError extends BinaryParseError {
   readonly path: Path | null;
 }
 
+/** What was taken for protobuf, or for a message, a float or a default value in it, without a schema. */
+export interface Guess {
+  readonly is: "protobuf" | "message" | "float" | "default";
+  readonly path: Path;
+}
+
 /** How two files differ in a binary format. */
 export interface BinaryDiff {
   /** The name in the table of formats. */
@@ -23,6 +29,10 @@ export interface BinaryDiff {
   readonly parseErrors: readonly FileParseError[];
   /** Whether all compared values agree. Always false with an empty selection, because the bytes differ. */
   readonly isSame: boolean;
+  /** Whether the files agree only because every value is ignored. */
+  readonly isAllIgnored: boolean;
+  /** The first guesses that excuse a difference. */
+  readonly guesses: readonly Guess[];
   /** The size of the content, if both files wrap the same content; otherwise null. */
   readonly sameContent: number | null;
   /** Whether the files are archives, compressed or not, whose entries have the same names and contents. */

@@ -10,10 +10,11 @@ import {
 } from "../../formats/binary/binary_tree.ts";
 import { DecodeError, DecodeLimitError } from "../../formats/binary/decode_error.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
-import type { Inflate, PackedFile } from "../../formats/binary/node_type.ts";
+import { CONTENT, type Inflate, type PackedFile } from "../../formats/binary/node_type.ts";
 import { type FormatCandidate, TEXT_ROW } from "../../formats/index.ts";
 import { type Path, pathText } from "../../formats/path.ts";
 import {
+  memberOf,
   type PackedFileMatcher,
   type Rule,
   type Scope,
@@ -42,6 +43,7 @@ import {
   selectionOf,
 } from "../files/format_diff.ts";
 import { recogniseFiles } from "../files/recognise_files.ts";
+import { areAllIgnored } from "../walk/all_ignored.ts";
 import type { BinaryDiff, BinaryFindings, FileParseError } from "./binary_diff.ts";
 import { withFieldNumbers } from "./field_numbers.ts";
 import {
@@ -53,6 +55,7 @@ import {
   wrappedContentKind,
 } from "./inner_names.ts";
 import { tooDeepError } from "./opened_file.ts";
+import { ProtobufGuesses } from "./protobuf_guesses.ts";
 import { type RecognisedFormat, recognise } from "./recognise.ts";
 
 /** State that a comparison passes down to the comparisons of its packed files. */
@@ -158,6 +161,8 @@ class BinaryComparison {
   private readonly inner = new Set<string>();
   /** The names of `--only` that a packed file has. */
   private readonly comparedInside = new Set<string>();
+  private readonly guesses = new ProtobufGuesses();
+  private isContentIgnored = false;
   private sameContent: number | null = null;
   private hasOtherContent = false;
   private hasSameEntries: boolean;
@@ -171,7 +176,11 @@ class BinaryComparison {
     const ignoredPaths = [
       ...new Set([...settings.ignoredPaths, ...(isArchive ? shared.ignoredEntryMembers : [])]),
     ];
-    this.selection = resolveSelection(this.trees, { ...settings, ignoredPaths });
+    this.selection = resolveSelection(
+      this.trees,
+      { ...settings, ignoredPaths },
+      shared.ignoredEntryMembers,
+    );
     this.shared = isArchive
       ? { ...shared, ignoredEntryMembers: ignoredEntryMembers(this.selection) }
       : shared;
@@ -197,8 +206,13 @@ class BinaryComparison {
       yield;
       return found;
     }
-    // Ignored differences also mean that the entries aren't the same.
-    const each = ({ form, expected, actual }: DiffEvent) => {
+    const isGuessed =
+      read.name === "protobuf" && settings.reader === undefined && !selection.isEmpty;
+    if (isGuessed && read.sign === "parsing") this.guesses.add({ is: "protobuf", path: [] });
+    const each = (event: DiffEvent) => {
+      const { form, expected, actual } = event;
+      if (isGuessed) this.guesses.take(event, trees[0]);
+      // Ignored differences also mean that the entries aren't the same.
       const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
@@ -206,7 +220,7 @@ class BinaryComparison {
       listed: settings.listed,
       counter,
       packed,
-      ...(this.hasSameEntries && { each }),
+      ...((this.hasSameEntries || isGuessed) && { each }),
     };
     const work = diff(...trees, selection, options);
     let step = work.next();
@@ -230,13 +244,16 @@ class BinaryComparison {
     const isSettledInside = (name: string) =>
       found.ignored.some((one) => one.name === name) ||
       hasNotFoundNote([...this.notes.values()], name);
+    const isSame = found.isSame && parseErrors.length === 0 && !selection.isEmpty;
     return {
       format: read.name,
       sign: read.sign,
       inner: [...this.inner],
       diff: found,
       parseErrors,
-      isSame: found.isSame && parseErrors.length === 0 && !selection.isEmpty,
+      isSame,
+      isAllIgnored: isSame && (await runInSlices(this.isAllIgnored(counter), runContext)),
+      guesses: this.guesses.list,
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
@@ -245,6 +262,19 @@ class BinaryComparison {
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],
     };
+  }
+
+  /** A wrapper's own members, such as its header, only count if `--only` may have chosen them. */
+  private *isAllIgnored(counter: YieldCounter): Work<boolean> {
+    const {
+      trees,
+      selection: { root },
+    } = this;
+    if (this.wrapped === null || root.isOnly) return yield* areAllIgnored(trees, root, counter);
+    if (this.wrapped === "file") return this.isContentIgnored;
+    return yield* areAllIgnored(trees, root.member(CONTENT), counter, (tree) =>
+      memberOf(tree, tree.root, CONTENT),
+    );
   }
 
   /** The `--only` rules that select nothing. Before a match is reported, this also opens the packed files that the differ skipped. */
@@ -345,7 +375,13 @@ class BinaryComparison {
     this.hasSameEntries = false;
     const { givenAs, ...inside } = this.innerSettings(packed, scope);
     try {
-      const found = await this.compareUnpacked([expected, actual], inside, givenAs, addParseError);
+      const found = await this.compareUnpacked(
+        [expected, actual],
+        this.shown(path),
+        inside,
+        givenAs,
+        addParseError,
+      );
       return {
         ...found,
         ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })),
@@ -368,6 +404,7 @@ class BinaryComparison {
   /** Compares the differing contents of two packed files like top-level files. */
   private async compareUnpacked(
     files: TwoFiles,
+    path: Path,
     settings: FormatSettings,
     givenAs: (name: string) => string,
     addParseError: (parseError: FileParseError) => void,
@@ -382,6 +419,9 @@ class BinaryComparison {
     this.noteCompared(
       (settings.only ?? []).filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
     );
+    this.isContentIgnored = found.isAllIgnored;
+    for (const guess of binary?.guesses ?? [])
+      this.guesses.add({ ...guess, path: [...path, ...guess.path] });
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const parseError of binary?.parseErrors ?? []) addParseError(parseError);
     const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;

@@ -1,9 +1,10 @@
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
 import { CONTENT, type PackedFile } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
-import { ANY, type Path, pathText, readPath, type Step } from "../../formats/path.ts";
+import { ANY, entrySteps, type Path, pathText, readPath, type Step } from "../../formats/path.ts";
 import {
   type ActiveRule,
+  hasKey,
   memberOf,
   type Rule,
   type Scope,
@@ -27,16 +28,18 @@ export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entr
 
 /**
  * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
- * element.
+ * element. `inherited` are the members of entries that an enclosing archive ignores.
  */
 export function resolveSelection(
   trees: readonly BinaryTree[],
   settings: FormatSettings,
+  inherited: readonly string[],
 ): Selection {
   const wrapped = wrappedContentKind(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule | Rule[] => {
-    const entries = wrapped === "entries" ? entriesNamed(trees, rule.text) : [];
+    const mayBeEntry = wrapped === "entries" && !inherited.includes(rule.text);
+    const entries = mayBeEntry ? entriesNamed(trees, rule.text) : [];
     if (entries.length > 0)
       return entries.map((step) => ({ ...rule, path: [{ name: CONTENT }, step] }));
     const [first] = rule.path ?? [];
@@ -62,22 +65,13 @@ function withoutMagicTag(rule: Rule, trees: readonly BinaryTree[]): Rule {
   return isAlias ? { ...rule, path: rule.path?.slice(1) ?? null } : rule;
 }
 
-/** `README` is short for `[name="README"]`, and `lib` or `lib/` for all entries in that folder, unless entries have a member of that name. */
+/** The entries that a plain name selects. An entry named `time` wins over that member of all entries, which is also `[].time`. */
 function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
-  const value = JSON.stringify(text);
-  const folder = JSON.stringify(text.replace(/\/?$/, "/")).slice(0, -1);
-  const steps = new Map<string, Step>();
-  for (const tree of trees) {
-    const list = memberOf(tree, tree.root, CONTENT);
-    const { key = "" } = tree.about(list);
-    for (const entry of tree.parts(list)) {
-      if (memberOf(tree, entry, text) !== NONE) return [];
-      const name = tree.show(memberOf(tree, entry, key));
-      if (name.startsWith(folder)) steps.set(folder, { key, value: folder, isPrefix: true });
-      else if (name === value) steps.set(value, { key, value });
-    }
-  }
-  return [...steps.values()];
+  return entrySteps(text).filter((step) =>
+    trees.some((tree) =>
+      tree.parts(memberOf(tree, tree.root, CONTENT)).some((entry) => hasKey(tree, entry, step)),
+    ),
+  );
 }
 
 /** The ignored members of archive entries, such as `time`. They also apply to nested archives, but not to other packed files. */

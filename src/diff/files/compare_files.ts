@@ -72,7 +72,16 @@ async function compareOnce(
     const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
     const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];
     const text = found.text && { ...found.text, notes };
-    return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
+    const isAllIgnored = spans.isAllIgnored || (found.binary ?? text)?.isAllIgnored === true;
+    return {
+      ...given,
+      ...found,
+      comparison,
+      text,
+      ignored,
+      ignored_total: ignored.length,
+      isAllIgnored,
+    };
   }
   const { compareByLayout } = await import("../layout/compare_by_layout.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
@@ -120,7 +129,7 @@ export function maskIgnoredSpans(
   before: number,
 ) {
   const differing: IgnoredField[] = [];
-  if (spans.length === 0) return { actual, differing };
+  if (spans.length === 0) return { actual, differing, isAllIgnored: false };
   const changed = new Uint8Array(actual);
   for (const { from, until } of spans) {
     const [start, end] = [Math.max(0, from - before), Math.max(0, until + 1 - before)];
@@ -129,5 +138,12 @@ export function maskIgnoredSpans(
     changed.set(expectedBytes, start);
     differing.push({ path: `bytes ${from} to ${until}`, reason: "--ignore" });
   }
-  return { actual: changed, differing };
+  const firstCompared = spans
+    .toSorted((one, other) => one.from - other.from)
+    .reduce((at, { from, until }) => (from <= at ? Math.max(at, until + 1) : at), before);
+  const isAllIgnored =
+    differing.length > 0 &&
+    expected.length === actual.length &&
+    firstCompared >= before + actual.length;
+  return { actual: changed, differing, isAllIgnored };
 }

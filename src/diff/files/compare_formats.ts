@@ -24,6 +24,7 @@ import {
   type IgnoredDifference,
   mapPaths,
 } from "../difference.ts";
+import { areAllIgnored } from "../walk/all_ignored.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
   type DiffPass,
@@ -133,6 +134,9 @@ export async function compareFormats(
     broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
     hasText: read.hasText === true,
     isSame,
+    isAllIgnored:
+      isSame &&
+      (await runInSlices(areAllIgnored(read.trees, read.selection.root, counter), runContext)),
     hasOtherEncoding,
     ignored,
     notes,

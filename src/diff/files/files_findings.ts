@@ -51,6 +51,8 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   /** The first ignored fields that differ. */
   readonly ignored: readonly IgnoredField[];
   readonly ignored_total: number;
+  /** Whether the files agree only because every value is ignored. */
+  readonly isAllIgnored: boolean;
   /** The diff in a text format; null if the files are equal, have no text format, or have a layout. */
   readonly text: FormatDiff | null;
   /** Null without a layout, and for equal files. */
@@ -60,4 +62,7 @@ export interface FilesFindings extends Partial<BinaryFindings> {
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
 /** The findings without the files and the ignored fields. */
-export type RawFindings = Omit<FilesFindings, "expected" | "actual" | "ignored" | "ignored_total">;
+export type RawFindings = Omit<
+  FilesFindings,
+  "expected" | "actual" | "ignored" | "ignored_total" | "isAllIgnored"
+>;

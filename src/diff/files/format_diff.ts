@@ -107,10 +107,12 @@ export interface FormatDiff extends DiffPass {
   /** The bytes of the files that differ, line by line; null if there are too many, or if lines are in another order. */
   readonly changes: readonly Change[] | null;
   readonly broken: BrokenJson | null;
-  /** Whether plain text lines are mixed in with JSON lines. */
+  /** Whether plain text lines or scalars are mixed in with JSON lines. */
   readonly hasText: boolean;
   /** Whether all compared values agree. */
   readonly isSame: boolean;
+  /** Whether the files agree only because every value is ignored. */
+  readonly isAllIgnored: boolean;
   /** Whether the text encodings differ and aren't ignored. */
   readonly hasOtherEncoding: boolean;
   /** The ignored names whose values differ. */

@@ -118,6 +118,9 @@ export function* compareByLayout(
       parseResults: [parseResultOf(expectedFields), parseResultOf(actualFields)],
     },
     ignored: [...differences.ignored, ...leftovers].slice(0, LIMITS.listed_ignored),
+    isAllIgnored:
+      first === null &&
+      [expectedFields, actualFields].every((fields) => fields.firstCompared(0) === fields.size),
     ignored_total: differences.ignoredTotal + leftovers.length,
   };
   for (const one of [

@@ -53,6 +53,7 @@ export class FindingCollector {
   wrong = 0;
   isGivenUp = false;
   isTooDeep = false;
+  hasOtherPadding = false;
   private total = 0;
   private orderOrFormCount = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
@@ -106,6 +107,7 @@ export class FindingCollector {
     this.wrong += inner.wrong;
     this.orderOrFormCount += inner.orderOrFormCount;
     this.isGivenUp ||= inner.isGivenUp;
+    this.hasOtherPadding ||= inner.hasOtherPadding === true;
     for (const one of inner.differences) {
       const isElement = !("name" in (one.path.at(-1) ?? {}));
       const ranked = this.ranked[rankOf(one, isElement, one.follows)] as Difference[];
@@ -161,7 +163,7 @@ export class FindingCollector {
   }
 
   result(isRestSame: boolean, rules: readonly Rule[]): Diff {
-    const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep } = this;
+    const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep, hasOtherPadding } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
     // A wrong member of an element may be the reason for another order.
@@ -183,6 +185,7 @@ export class FindingCollector {
       ...this.floats,
       isGivenUp,
       ...(isTooDeep && { isTooDeep }),
+      ...(hasOtherPadding && { hasOtherPadding }),
     };
   }
 

@@ -15,6 +15,9 @@ class ValueBuffer implements ValueSink {
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
   readonly digits: (string | undefined)[] = [];
+  /** The three arguments of each call of `padding`. */
+  private readonly paddings: number[] = [];
+  private paddingSize = 0;
   private units = new Uint8Array(256);
   private size = 0;
 
@@ -22,6 +25,7 @@ class ValueBuffer implements ValueSink {
     this.wantsNumbers = wantsNumbers;
     this.size = 0;
     this.count = 0;
+    this.paddingSize = 0;
     tree.value(node, this);
   }
 
@@ -50,6 +54,24 @@ class ValueBuffer implements ValueSink {
     this.digits[this.count] = digits;
     this.numbers[this.count] = value;
     this.types[this.count++] = type;
+  }
+
+  padding(spaces: number, before: number, after: number): void {
+    this.paddings[this.paddingSize++] = spaces;
+    this.paddings[this.paddingSize++] = before;
+    this.paddings[this.paddingSize++] = after;
+  }
+
+  isPaddedLike(other: ValueBuffer): boolean {
+    if (this.paddingSize !== other.paddingSize) return false;
+    const { paddings } = this;
+    for (let i = 0; i < this.paddingSize; i += 3) {
+      const lost = (paddings[i] as number) - (other.paddings[i] as number);
+      const before = (other.paddings[i + 1] as number) - (paddings[i + 1] as number);
+      const after = (other.paddings[i + 2] as number) - (paddings[i + 2] as number);
+      if (lost !== 0 && lost !== before && lost !== after && lost !== before + after) return false;
+    }
+    return true;
   }
 
   hasSameUnits(other: ValueBuffer): boolean {
@@ -88,6 +110,11 @@ export class ValueComparer {
     return true;
   }
 
+  /** After {@link distances}: whether the spaces beside the numbers are equal, or only make up for a number's other width. */
+  arePaddedAlike(): boolean {
+    return this.one.isPaddedLike(this.other);
+  }
+
   /** How far a float is from zero. */
   distanceFromZero(tree: Tree, node: number): Distance {
     const { one } = this;
@@ -106,7 +133,7 @@ export class ValueComparer {
     let hasFloat = false;
     for (let i = 0; i < one.count; i++) {
       const [value, otherValue] = [one.numbers[i] as number, other.numbers[i] as number];
-      const type = (one.types[i] === "integer" ? other.types[i] : one.types[i]) as NumberType;
+      const type = widerType(value, one.types[i], otherValue, other.types[i]);
       hasFloat ||= type !== "integer";
       if (type === "integer" && one.digits[i] !== other.digits[i]) return null;
       if (value === otherValue || Object.is(value, otherValue)) continue;
@@ -115,4 +142,16 @@ export class ValueComparer {
     }
     return hasFloat ? distances : null;
   }
+}
+
+/** The type in which two numbers are compared. It must hold both, or rounding would hide their distance. */
+function widerType(
+  value: number,
+  type: NumberType | undefined,
+  otherValue: number,
+  otherType: NumberType | undefined,
+): NumberType {
+  if (type === "integer" && otherType === "integer") return "integer";
+  if (type === "f8" || otherType === "f8") return "f8";
+  return Math.fround(value) === value && Math.fround(otherValue) === otherValue ? "f4" : "f8";
 }

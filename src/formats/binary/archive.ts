@@ -31,8 +31,9 @@ export class ArchiveBuilder {
     const count = (this.counts.get(text) ?? 0) + 1;
     this.counts.set(text, count);
     const value = count === 1 ? name : `${escapeText(name)} (${ordinal(count)})`;
+    const repeat = count > 1 && { repeats: JSON.stringify(text) };
     this.out.open(type, start);
-    this.out.member("name").value({ isText: true, style }, start, start, value);
+    this.out.member("name").value({ isText: true, style, ...repeat }, start, start, value);
     return text;
   }
 

@@ -25,6 +25,8 @@ export interface NodeType {
   readonly float?: "f4" | "f8";
   /** The member that names this list's elements. */
   readonly key?: string;
+  /** For a numbered key such as `a (2nd)`: the key that it repeats, as shown. */
+  readonly repeats?: string;
   /** The order of this list's elements means nothing, as in a map. `--ignore 'member order'` covers it. */
   readonly isUnordered?: true;
   /** This list is the content of an archive. */

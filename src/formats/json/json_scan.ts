@@ -2,7 +2,8 @@ import { firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import { binarySearch } from "../../base/search.ts";
-import { hasUtf8Bom } from "../../base/text/input_text.ts";
+import { byteString } from "../../base/text/byte_characters.ts";
+import { countLines, hasUtf8Bom } from "../../base/text/input_text.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import {
   afterSpace,
@@ -28,8 +29,12 @@ const TOP_LEVELS = 8;
 const CHUNK_BYTES = 16 * 1024;
 /** The scan gives up once text lines outnumber JSON lines by more than this. */
 const MAX_EXCESS_TEXT_LINES = 16;
+const VALID_WORD = /^(true|false|null|NaN|-?Infinity|-?\d+(\.\d+)?([eE][-+]?\d+)?)$/;
 const LINE_FEED = 0x0a;
 const [INVALID_JSON, PAUSED] = [-1, -2] as const;
+
+/** How many of a file's documents may be scalars: half, all but one, or all. */
+export type AllowedScalars = "half" | "most" | "all";
 
 /** A long object or array. */
 export interface CachedValue {
@@ -39,8 +44,8 @@ export interface CachedValue {
 }
 
 /**
- * One pass over a file of JSON, which builds no values: a file may have millions. It checks the structure: one or more objects or
- * lists, without comments or trailing commas. Malformed scalars are compared as they are written. Beyond the standard, it accepts:
+ * One pass over a file of JSON, which builds no values: a file may have millions. It checks the structure: one or more
+ * documents, without comments or trailing commas. Malformed scalars are compared as they are written. Beyond the standard, it accepts:
  * - a byte order mark, and a form feed or vertical tab as white space;
  * - a name that occurs twice;
  * - in strings, any escape, raw control characters, and bytes that aren't UTF-8;
@@ -53,6 +58,8 @@ export class JsonScan {
   texts: Int32Array = new Int32Array(0);
   /** Maps the start of each plain text line to its end. */
   readonly textLines = new Map<number, number>();
+  /** How many documents are scalars. */
+  scalars = 0;
   readonly cache = new Map<number, CachedValue>();
   /** The starts of objects and arrays that are nested so deeply that they count as single values. */
   readonly deep = new Set<number>();
@@ -72,20 +79,18 @@ export class JsonScan {
     this.bytes = bytes;
   }
 
-  /**
-   * Scans a file. A single number or string is more often text than JSON, so it is only accepted with `takesScalar`. The prefix that
-   * the file shares with `twin`, the other file's scan, isn't read again.
-   */
+  /** Scans a file. The prefix that it shares with `twin`, the other file's scan, isn't read again. */
   static *of(
     bytes: Uint8Array,
-    takesScalar: boolean,
+    allowed: AllowedScalars,
     counter: YieldCounter,
     twin?: JsonScan,
   ): Work<JsonScan> {
     const scan = new JsonScan(bytes);
     const start = twin?.firstError === null ? scan.reusePrefix(twin) : firstToken(bytes);
-    if (yield* scan.readTexts(start, takesScalar, counter))
+    if (yield* scan.readTexts(start, allowed, counter))
       scan.texts = scan.starts.slice(0, scan.count);
+    else scan.firstError ??= scan.firstScalar();
     releaseLarge(scan.starts);
     return scan;
   }
@@ -109,10 +114,24 @@ export class JsonScan {
     }
     for (const [at, value] of twin.cache) if (value.end <= start) this.cache.set(at, value);
     for (const at of twin.deep) if (at < start) this.deep.add(at);
+    for (const at of twin.scalars > 0 ? twin.texts : []) {
+      if (at < start && !isOpening(this.bytes[at])) this.scalars++;
+    }
     return start;
   }
 
-  private *readTexts(from: number, takesScalar: boolean, counter: YieldCounter): Work<boolean> {
+  private firstScalar(): JsonScan["firstError"] {
+    const start = this.starts.subarray(0, this.count).find((at) => !isOpening(this.bytes[at]));
+    return start === undefined ? null : { token: start, text: start };
+  }
+
+  /** How far the lines of text outnumber the documents. Scalars count as text, unless nothing speaks against JSON. */
+  private excessOfText(allowed: AllowedScalars): number {
+    const { size } = this.textLines;
+    return 2 * (size === 0 && allowed !== "half" ? 0 : size + this.scalars) - this.count;
+  }
+
+  private *readTexts(from: number, allowed: AllowedScalars, counter: YieldCounter): Work<boolean> {
     const { bytes, textLines } = this;
     for (let at = from; at < bytes.length; ) {
       // After reusing the other file's scan, the first document may already be open.
@@ -122,23 +141,23 @@ export class JsonScan {
       const read = this.firstError === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
       this.at = at;
       const isScalar = !isOpening(bytes[start]);
-      let end: number = isScalar && !(takesScalar && texts === 0) ? INVALID_JSON : PAUSED;
+      let end: number = PAUSED;
       while (end === PAUSED) {
         const before = this.at;
         end = this.run(read, before + CHUNK_BYTES);
         if (counter.shouldYieldAfter(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
-      if (end === INVALID_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
+      if (end === INVALID_JSON || (isScalar && !isDocument(bytes, start, end, allowed))) {
         this.firstError ??= { token: this.at, text: start };
         [this.count, this.depth] = [texts, 0];
         this.addStart(start);
         end = lineEnd(bytes, start);
         textLines.set(start, end);
-        if (this.isTooDeep || 2 * textLines.size > this.count + MAX_EXCESS_TEXT_LINES) return false;
-      }
+      } else if (isScalar) this.scalars++;
+      if (this.isTooDeep || this.excessOfText(allowed) > MAX_EXCESS_TEXT_LINES) return false;
       at = afterSpace(bytes, end);
     }
-    return 2 * textLines.size <= this.count;
+    return this.excessOfText(allowed) <= 0 && (allowed === "all" || this.scalars < this.count);
   }
 
   /** Scans until the document ends, or until byte `until`. Iterative, because nesting may be deep. */
@@ -233,6 +252,26 @@ export class JsonScan {
 
 export function firstToken(bytes: Uint8Array): number {
   return afterSpace(bytes, hasUtf8Bom(bytes) ? 3 : 0);
+}
+
+/** Whether a scalar is a document of its own. It may also begin a line of text, such as `200 OK` or `-----`. */
+function isDocument(
+  bytes: Uint8Array,
+  start: number,
+  end: number,
+  allowed: AllowedScalars,
+): boolean {
+  const next = afterSpace(bytes, end);
+  if (next === bytes.length && start === firstToken(bytes)) return true;
+  const isValid =
+    bytes[start] === QUOTE
+      ? countLines(bytes, start, end) === 0
+      : VALID_WORD.test(byteString(bytes, start, end));
+  if (!isValid || next === bytes.length || countLines(bytes, end, next) > 0) return isValid;
+  return (
+    allowed !== "half" &&
+    (isOpening(bytes[next]) || bytes[next] === QUOTE || afterWord(bytes, next) > 0)
+  );
 }
 
 /** The end of a line's last token. */

@@ -1,24 +1,32 @@
-import type { Format } from "../format.ts";
+import type { Work } from "../../base/work.ts";
+import type { Format, ParseOptions } from "../format.ts";
 import { LINE_FEED } from "../lines/text_value.ts";
-import { asLinePath, type Step } from "../path.ts";
-import { hasKey, memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
+import { ALL_LINES, ANY, asLinePath, type Step } from "../path.ts";
+import {
+  covers,
+  hasKey,
+  MEMBER_ORDER,
+  matchesAnyTree,
+  memberOf,
+  type Rule,
+  ruleOf,
+  type Selection,
+  VALUE_SPELLING,
+} from "../selection.ts";
 import { NONE } from "../tree.ts";
 import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
-import { JsonScan } from "./json_scan.ts";
+import { type AllowedScalars, JsonScan } from "./json_scan.ts";
 import { JsonTree, LINE } from "./json_tree.ts";
 
 const QUOTE = 0x22;
 
 /** JSON, or JSON lines if either file has several documents. */
 export const JSON_FORMAT: Format = {
-  *open([one, other], { selection, masks, linesBefore = 0, isNamed, fileNames = [], counter }) {
-    // A bare 1.10 may be a version, so a scalar only counts as JSON with a JSON file extension or quotes.
-    const isEvident =
-      fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name)) || one[0] === QUOTE;
-    const takesScalar = isNamed === true || (isEvident && selection.ignoresForm(VALUE_SPELLING));
-    const expected = yield* JsonScan.of(one, takesScalar, counter);
-    const actual =
-      one === other ? expected : yield* JsonScan.of(other, takesScalar, counter, expected);
+  *open([one, other], options) {
+    const { selection, masks, linesBefore = 0, isNamed, counter } = options;
+    const scalars = allowedScalars(one, options);
+    const expected = yield* JsonScan.of(one, scalars, counter);
+    const actual = one === other ? expected : yield* JsonScan.of(other, scalars, counter, expected);
     const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];
@@ -31,7 +39,8 @@ export const JSON_FORMAT: Format = {
       invalid === undefined || second !== undefined || isTooDeep
         ? null
         : { file: invalid === expected ? "expected" : "actual", ...jsonParseError(invalid) };
-    const hasText = invalid !== undefined;
+    const hasScalarLines = scans.some((scan) => scan.scalars > 0 && scan.texts.length > 1);
+    const hasText = invalid !== undefined || hasScalarLines;
     // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as text.
     const isLog = hasText && masks.length > 0 && !isNamed;
     if (isLog || scans.some(lacksJson)) {
@@ -40,7 +49,10 @@ export const JSON_FORMAT: Format = {
     const isLines = scans.some(({ texts }) => texts.length !== 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(expected), treeOf(actual)] as const;
-    if (isLines) return { trees, selection, broken, hasText, shownPath: asLinePath };
+    if (isLines) {
+      const inLines = yield* preferLineMember(trees, options);
+      return { trees, selection: inLines, broken, hasText, shownPath: asLinePath };
+    }
     const hasLineRule = rules.some((rule) => lineOf(rule));
     const isSingleLine = hasLineRule && !trees.some(hasLines);
     return {
@@ -51,6 +63,34 @@ export const JSON_FORMAT: Format = {
     };
   },
 };
+
+/** A bare 1.10 may be a version, so scalars need a sign that the files are JSON. */
+function allowedScalars(
+  expected: Uint8Array,
+  { selection, isNamed, fileNames = [] }: ParseOptions,
+): AllowedScalars {
+  const hasExtension = fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name));
+  const ignoresSpelling = selection.ignoresForm(VALUE_SPELLING);
+  if (isNamed || (ignoresSpelling && (hasExtension || expected[0] === QUOTE))) return "all";
+  return hasExtension || ignoresSpelling || selection.ignoresForm(MEMBER_ORDER) ? "most" : "half";
+}
+
+/** If the documents have a member `line`, that name means the member, not the list of all lines. */
+function* preferLineMember(
+  trees: readonly JsonTree[],
+  { selection, linesBefore, counter }: ParseOptions,
+): Work<Selection> {
+  const isMember = (step: Step | undefined) => step === undefined || "name" in step;
+  const isAmbiguous = ({ path }: Rule) =>
+    path !== null && covers([ALL_LINES], path) && isMember(path[1]);
+  if (![...selection.ignored, ...selection.only].some(isAmbiguous)) return selection;
+  const inEachLine = (rule: Rule) => ({ ...rule, path: [ALL_LINES, ANY, ...(rule.path ?? [])] });
+  // An excerpt can't show that the rest of its file lacks the member.
+  const hasMember =
+    linesBefore !== undefined ||
+    (yield* matchesAnyTree(trees, inEachLine(ruleOf(LINE)), null, counter));
+  return selection.mapRules((rule) => (hasMember && isAmbiguous(rule) ? inEachLine(rule) : rule));
+}
 
 /** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
 function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {

@@ -1,3 +1,4 @@
+import { countLines } from "../../base/text/input_text.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { MAX_COLUMNS, type RowSyntax, readRow, TAB } from "./rows.ts";
 
@@ -11,6 +12,8 @@ export interface Dialect extends RowSyntax {
   readonly fittingSeparators: readonly string[];
   /** The names in the header; `column1` and so on where there are none. */
   readonly columns: readonly string[];
+  /** The number of the line with the header, which may follow a title. */
+  readonly headerLine: number;
   /** Whether the header has numbers, such as years, so that it may be a row of data. */
   readonly hasNumbersInHeader: boolean;
   /** Whether the content alone shows a table: a header of plain names, and rows that all fit it. */
@@ -23,6 +26,8 @@ type Row = readonly string[];
 interface Sample {
   readonly separator: number;
   readonly rows: readonly Row[];
+  /** The offset of each row. */
+  readonly starts: readonly number[];
   readonly isAll: boolean;
 }
 
@@ -45,9 +50,10 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
   const separators = /\.tsv$/i.test(fileName) ? [TAB] : [COMMA, SEMICOLON, TAB];
   const fitting = bestSamples(separators.map((one) => sampleOf(head, one, lineEnd)));
   const { separator = separators[0] as number, rows = [], isAll = false } = fitting[0] ?? {};
-  const texts = rows.map((row) => row.map(unquote));
+  const texts: Row[] = rows.map((row) => row.map(unquote));
   const [first = [""]] = texts;
   const header = headerOf(texts);
+  const headerStart = (header && fitting[0]?.starts[texts.indexOf(header)]) ?? 0;
   const isPlain = (name: string, i: number) =>
     PLAIN_NAME.test(name) || (i === 0 ? name === "" : PERIOD.test(name));
   return {
@@ -56,6 +62,7 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
     width: first.length,
     fittingSeparators: fitting.map((one) => String.fromCharCode(one.separator)),
     columns: first.map((_, i) => header?.[i]?.trim() || numberedColumn(i)),
+    headerLine: 1 + countLines(head, 0, headerStart),
     hasNumbersInHeader: header?.some((name) => NOT_A_NAME.test(name)) ?? false,
     isEvident: isAll && rows.length > 1 && header === first && first.every(isPlain),
   };
@@ -74,11 +81,13 @@ function lineEndOf(head: Uint8Array): number {
 
 function sampleOf(head: Uint8Array, separator: number, lineEnd: number): Sample {
   const [all, edges] = [[] as Row[], [] as number[]];
+  const starts = new Map<Row, number>();
   for (let at = 0, read = 0; at < head.length && read < SAMPLE_ROWS; read++) {
     at = readRow(head, at, { separator, lineEnd, width: all[0]?.length ?? 0 }, edges);
     const cells = edges.flatMap((start, i) =>
       i % 2 === 0 ? [losslessText(head.subarray(start, edges[i + 1]))] : [],
     );
+    starts.set(cells, edges[0] as number);
     if (cells.length > 1 || cells[0] !== "") all.push(cells);
   }
   const [commonest] = [...Map.groupBy(all, ({ length }) => length)]
@@ -86,7 +95,12 @@ function sampleOf(head: Uint8Array, separator: number, lineEnd: number): Sample 
     .filter(({ width }) => width > 1 && width <= MAX_COLUMNS)
     .sort((a, b) => b.rows.length - a.rows.length || b.width - a.width);
   const rows = commonest?.rows ?? [];
-  return { separator, rows, isAll: rows.length === all.length };
+  return {
+    separator,
+    rows,
+    starts: rows.map((row) => starts.get(row) as number),
+    isAll: rows.length === all.length,
+  };
 }
 
 /** The samples with the most rows. Ties go to samples in which other separators occur only in quotes or as decimal commas. */

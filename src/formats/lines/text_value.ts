@@ -1,11 +1,10 @@
 import { areEqualSpans } from "../../base/bytes.ts";
-import { byteString } from "../../base/text/byte_characters.ts";
 import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { quoted } from "../../base/text/quoted.ts";
-import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
 import type { Span, ValueSink } from "../tree.ts";
 import { LineMask, type MaskedParts, NO_PARTS, PART_SIZE } from "./line_mask.ts";
+import { writeText } from "./text_numbers.ts";
 
 /** The `--ignore` name that treats LF, CR LF and a missing final line end as equal. */
 export const LINE_ENDS = "line ends";
@@ -16,25 +15,6 @@ export const [LINE_FEED, RETURN] = [0x0a, 0x0d];
 export function textEnd(bytes: Uint8Array, start: number, end: number): number {
   if (end === start || bytes[end - 1] !== LINE_FEED) return end;
   return end - 2 >= start && bytes[end - 2] === RETURN ? end - 2 : end - 1;
-}
-
-/** A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of day, hex or codes such as 007. */
-const NUMBER =
-  /(?<![\w.]|\d:)-?(?:0|[1-9]\d{0,400})(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?(?![\w.]{0,64}\d)/g;
-
-function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
-  let done = start;
-  if (into.wantsNumbers) {
-    const text = byteString(bytes, start, end);
-    // matchAll would copy the expression for each line, which takes longer than searching a short one.
-    NUMBER.lastIndex = 0;
-    for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) {
-      const [from, until] = [start + found.index, start + NUMBER.lastIndex];
-      into.addBytes(bytes, done, from);
-      done = writeDecimal(bytes, from, until, into) ? until : from;
-    }
-  }
-  into.addBytes(bytes, done, end);
 }
 
 /** Outside the range of bytes, so that it never equals any text. */

@@ -97,8 +97,17 @@ const ADVICE: Readonly<Record<string, string>> = {
 };
 
 /** How many floats differ, and by how much at most. A single wrong float gets no note, since it has its own sentence. */
-export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerated">): string[] {
+export function floatNotes({
+  floats,
+  tolerated,
+  hasOtherPadding,
+}: Pick<Diff, "floats" | "tolerated" | "hasOtherPadding">): string[] {
   const notes: string[] = [];
+  if (hasOtherPadding) {
+    notes.push(
+      "the spaces beside a number differ; a tolerance allows that only if the column keeps its width",
+    );
+  }
   if (floats !== null && floats.count > 1) {
     const beyond = tolerated === null ? "" : " beyond the tolerance";
     notes.push(`${floats.count} floats differ${beyond}, ${describeDistance(floats)}`);

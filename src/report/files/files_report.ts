@@ -12,6 +12,7 @@ import { describeCause, describeDifference, widthsDocument } from "./files_cause
 import { encodingPlace, formatPlace } from "./format_place.ts";
 import { describeNote, formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
+import { caveatDocument } from "./match_words.ts";
 import { describeOffByOne } from "./number_hints.ts";
 import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
@@ -25,6 +26,15 @@ export interface FileNames {
 
 const NO_LAYOUT = { name: "files", sha256: "0".repeat(64) };
 
+/** What a report on two files has in place of a lab and its versions. */
+export function labOfFiles(layout: FileNames["layout"]): Pick<Report, "lab" | "versions"> {
+  const { name, sha256 } = layout ?? NO_LAYOUT;
+  return {
+    lab: name,
+    versions: { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 },
+  };
+}
+
 /** The report on one file against another, of any program. `command` is the command line that compares them. */
 export function reportOfFiles(
   findings: FilesFindings,
@@ -33,13 +43,13 @@ export function reportOfFiles(
 ): Report {
   const { comparison, alignment, base, left_out, ignored, text, binary, doubts = [] } = findings;
   const { cause = null, wrong, has_ignored, parseResults } = findings.layout ?? {};
-  const { name, sha256 } = layout ?? NO_LAYOUT;
+  const { lab, versions } = labOfFiles(layout);
   const aligned = alignmentDocument(alignment);
   const first = firstDivergence(findings);
   const report = {
     schema_version: SCHEMA_VERSION,
     verdict: comparison.verdict,
-    lab: name,
+    lab,
     scenario: null,
     parameters: {},
     after: null,
@@ -61,7 +71,7 @@ export function reportOfFiles(
     alignment_skipped: skippedDocument(alignment),
     diagnosis: null,
     unseen: null,
-    versions: { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 },
+    versions,
     reproduce: { program: command, curl: null, expected_dump: null, page: null },
     files: {
       expected,
@@ -81,6 +91,7 @@ export function reportOfFiles(
       ...extraDocument(findings),
       ...(findings.layout && layoutDocument(findings.layout)),
       ...observationDocument(findings),
+      ...(comparison.verdict === "match" && caveatDocument(findings.isAllIgnored, binary?.guesses)),
       ...(findings.differing_runs ? { differing_runs: findings.differing_runs } : {}),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,

@@ -25,9 +25,7 @@ export function findingOf(report: Report): string {
 /** A table of files and their first differences. Files with the same finding share a row. */
 export function wrongFilesTable(wrong: readonly WrongFile[]): string {
   const rows = [...Map.groupBy(wrong, ({ finding }) => finding)].map(([finding, same]) => {
-    const names = same.slice(0, SHOWN_NAMES).map(({ name }) => name);
-    const more = same.length > names.length ? ` and ${same.length - names.length} more` : "";
-    return [visible(names.join(", ") + more), visible(finding)];
+    return [visible(listNames(same.map(({ name }) => name))), visible(finding)];
   });
   const hidden = rows.length - SHOWN_ROWS;
   const lines = columnLines([["file", "first difference"], ...rows.slice(0, SHOWN_ROWS)]);
@@ -36,9 +34,32 @@ export function wrongFilesTable(wrong: readonly WrongFile[]): string {
 }
 
 /** A file that matches although its bytes differ, with the notes of its report. */
-export interface PartlyEqual {
+export interface PartlyEqual
+  extends Pick<NonNullable<Report["files"]>, "notes" | "caveat" | "finding"> {
   readonly name: string;
-  readonly notes: readonly string[];
+}
+
+export function describeAgreeing(count: number): string {
+  return `${plural(count, "file")} ${count === 1 ? "agrees" : "agree"}`;
+}
+
+/** The first line for two folders in which all `count` compared files match. It has the first caveat of any file. */
+export function describeMatchingFolders(count: number, partly: readonly PartlyEqual[]): string {
+  if (count === 0) return "nothing was compared: every file is ignored";
+  const [first, ...others] = partly.filter(({ caveat }) => caveat !== undefined);
+  if (first === undefined) return describeAgreeing(count);
+  const more = others.length > 0 ? ` (and caveats in ${plural(others.length, "more file")})` : "";
+  return `${describeAgreeing(count)}, but in ${first.name} ${first.finding}${more}`;
+}
+
+/** Names the files that `--ignore` or `--only` leaves out, if there are any. */
+export function describeLeftOut(names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [`ignored: ${listNames(names)}`];
+}
+
+function listNames(names: readonly string[]): string {
+  const more = names.length > SHOWN_NAMES ? ` and ${names.length - SHOWN_NAMES} more` : "";
+  return names.slice(0, SHOWN_NAMES).join(", ") + more;
 }
 
 /** Summarizes the notes on files that match despite differing bytes. Each note names only its first file. */

@@ -1,0 +1,50 @@
+import { packTar } from "modern-tar";
+import { pairNames } from "../../src/diff/files/paired_names.ts";
+import { compare } from "../../src/front_door/compare.ts";
+import { planFolders } from "../../src/front_door/compare_folders.ts";
+import type { CompareOptions } from "../../src/front_door/compare_options.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { mtime } from "./formats.ts";
+
+export interface Entry {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Whether two sets of files match. Throws an OptionError. */
+type Container = (
+  expected: readonly Entry[],
+  actual: readonly Entry[],
+  options: CompareOptions,
+) => Promise<boolean>;
+
+const CONTEXT = { registry: REGISTRY };
+
+/** Ways to hold several files, in which a name must select the same ones. Of two entries with one name, the last counts. */
+export const CONTAINERS = {
+  async folder(expected, actual, options) {
+    const byName = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.name, one]));
+    const [a, b] = [byName(expected), byName(actual)];
+    const plan = await planFolders(pairNames([...a.keys()], [...b.keys()]), options, CONTEXT);
+    for (const { names, comparer } of plan.pairs) {
+      const { report } = await comparer.compare(a.get(names[0]) as Entry, b.get(names[1]) as Entry);
+      if (report.verdict !== "match") return false;
+    }
+    plan.confirmMatch();
+    return plan.unpaired.flat().length === 0;
+  },
+  async archive(expected, actual, options) {
+    const tar = async (entries: readonly Entry[]) => ({
+      name: "all.tar",
+      bytes: await packTar(
+        entries.map(({ name, bytes: body }) => ({
+          header: { name, size: body.length, mtime },
+          body,
+        })),
+      ),
+    });
+    return (
+      (await compare(await tar(expected), await tar(actual), options, CONTEXT)).verdict === "match"
+    );
+  },
+} satisfies Record<string, Container>;

@@ -1,0 +1,29 @@
+import type { Guess } from "../../diff/binary/binary_diff.ts";
+import { pathText } from "../../formats/path.ts";
+import type { Report } from "../schema.ts";
+
+const NAMED_GUESSES = 3;
+
+/** The first line of a match that says less than it seems to. Empty for any other match. */
+export function caveatDocument(
+  isAllIgnored: boolean,
+  guesses: readonly Guess[] = [],
+): Pick<NonNullable<Report["files"]>, "finding" | "caveat"> {
+  if (isAllIgnored)
+    return { caveat: "all-ignored", finding: "nothing was compared: every value is ignored" };
+  if (guesses.length === 0) return {};
+  const named = guesses.slice(0, NAMED_GUESSES).map(describeGuess).join(" and ");
+  const more = guesses.length > NAMED_GUESSES ? ", among other guesses" : "";
+  return {
+    caveat: "guess",
+    finding: `the match holds only if ${named}${more}; --proto would tell`,
+  };
+}
+
+function describeGuess({ is, path }: Guess): string {
+  const name = pathText(path);
+  if (is === "protobuf") return `${name || "the format"} is protobuf`;
+  return is === "default"
+    ? `field ${name} means the same when absent as when zero or empty`
+    : `field ${name} is a ${is}`;
+}
