@@ -57,8 +57,8 @@ export async function planFolders(
   }
   const counts = (name: string) => selectionIn([name], ignored, chosen) !== null;
   const unpaired = [paired.only[0].filter(counts), paired.only[1].filter(counts)] as const;
-  if (chosen.length > 0 && pairs.length + unpaired.flat().length === 0) {
-    throw new OptionError("only", null, "compares nothing: the files that it names are ignored");
+  if (pairs.length + unpaired.flat().length === 0) {
+    throw new OptionError("ignore", null, "leaves no file, so nothing would be compared");
   }
   return {
     pairs,

@@ -395,9 +395,8 @@ describe("assay diff of two folders", () => {
     ["--only out", 0, "1 file agrees"],
     ["--ignore run.log", 1, "new is only in"],
     ["--only new", 1, "new is only in"],
-    ["--ignore run.log,new,out", 0, "nothing was compared: every file is ignored"],
+    ["--ignore run.log,new,out", 2, "leaves no file, so nothing would be compared"],
     ["--ignore new,0..9999", 0, "2 files agree, but in run.log nothing was compared"],
-    ["--only out --ignore out", 2, "the files that it names are ignored"],
   ])("takes the names of files: %s", async (options, exitCode, text) => {
     const files = folders(
       { out: GAME, "run.log": GAME },

@@ -63,9 +63,12 @@ export async function diffSeveral(
   const isPartial = reports.some(
     ({ verdict, expected, actual }) => verdict === "match" && expected.sha256 !== actual.sha256,
   );
+  const caveat = reports.find(({ files }) => files?.caveat)?.files?.finding;
   const one = {
     ...crossCase(`${lab}/diff`, diffCommand(words, options, line.assay), cross),
-    note: isPartial ? "some files only agree apart from what is ignored or tolerated" : null,
+    note: isPartial
+      ? (caveat ?? "some files only agree apart from what is ignored or tolerated")
+      : null,
   };
   const artifact = artifactOf("", [cross.differences[0]?.name, ...words]);
   const exam = examOf({ program: "", lab, suite: "files", versions }, [one], [], { artifact });

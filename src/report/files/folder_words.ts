@@ -45,7 +45,6 @@ export function describeAgreeing(count: number): string {
 
 /** The first line for two folders in which all `count` compared files match. It has the first caveat of any file. */
 export function describeMatchingFolders(count: number, partly: readonly PartlyEqual[]): string {
-  if (count === 0) return "nothing was compared: every file is ignored";
   const [first, ...others] = partly.filter(({ caveat }) => caveat !== undefined);
   if (first === undefined) return describeAgreeing(count);
   const more = others.length > 0 ? ` (and caveats in ${plural(others.length, "more file")})` : "";
