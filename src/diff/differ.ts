@@ -23,6 +23,7 @@ import {
 } from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
 import { type DiffFinding, FindingCollector } from "./walk/findings.ts";
+import { IgnoredEnds } from "./walk/ignored_ends.ts";
 import { Members } from "./walk/members.ts";
 import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
@@ -299,11 +300,22 @@ class Differ {
       scope.namesElements &&
       expected.size > 0 &&
       !this.expected.about?.(elementAt(expected, 0)).mustBeThere;
-    const lists = withoutEqualEnds(
+    const differing = withoutEqualEnds(
       [expected, whole(this.actual, pair.other, this.hashes[1])],
       this.bytes,
       isByIndex || mayLeaveOut || this.isCutShort(pair),
     );
+    const { maxIgnoredEvents = Infinity } = this.options;
+    const maySkip =
+      differing[0].size > maxIgnoredEvents &&
+      !isByIndex &&
+      !scope.namesElements &&
+      scope.anyElement().leftOutBy === null;
+    const ends = maySkip
+      ? new IgnoredEnds(differing, this.selection, scope.anyElement(), this.values)
+      : null;
+    const cut = ends && (yield* ends.cut(maxIgnoredEvents, this.counter));
+    const lists = cut?.lists ?? differing;
     const [inExpected, inActual] = lists;
     // Listing the elements may have visited each of them.
     if (this.counter.shouldYieldAfter((inExpected.parts.length + inActual.parts.length) >>> 3))
@@ -333,6 +345,13 @@ class Differ {
       };
       return { place, scope: scopeOfPair(lists, i, j, scope) };
     };
+    for (const tally of cut?.tallies ?? []) {
+      const step = () => stepTo(inActual, tally.row - inActual.from, key);
+      const row = { ...above, kind, above, step };
+      const place =
+        tally.column === null ? row : memberPosition(row, tally.column, noRepeat, NONE, NONE);
+      this.findings.addTally(tally, place);
+    }
     const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
     const of = this.expected.about?.(pair.one).hasEntries ? "entries" : "elements";
     const order =

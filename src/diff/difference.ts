@@ -119,6 +119,8 @@ export interface Diff {
   readonly isTooDeep?: true;
   /** Whether a text would be within the tolerance, but for the spaces beside its numbers. */
   readonly hasOtherPadding?: true;
+  /** Whether `DiffOptions.each` missed some ignored differences. */
+  readonly hasSkippedEvents?: true;
 }
 
 export const NO_DIFF: Diff = {
@@ -190,6 +192,8 @@ export interface DiffOptions {
   readonly group?: "kinds" | "places";
   /** Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them all. */
   readonly each?: (found: DiffEvent) => void;
+  /** For logs and tables: if the ends of a list have more ignored differences, those are only counted, and the diff `hasSkippedEvents`. */
+  readonly maxIgnoredEvents?: number;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
   readonly maxPaired?: number;
   /** Pairs all elements by their indexes, so that the first difference is the first in the files. */

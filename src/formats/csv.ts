@@ -301,6 +301,7 @@ class CsvTree implements Tree {
     const { values } = this;
     const actualTree = actual.tree as CsvTree;
     if (this.isPlainCell(expected.node) && actualTree.isPlainCell(actual.node)) {
+      if (values.mask === null) return [VALUE_SPELLING];
       return values.forms(
         values.read(this.bytes, expected.start, expected.end),
         values.read(actualTree.bytes, actual.start, actual.end),

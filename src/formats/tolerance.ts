@@ -37,8 +37,18 @@ export function distanceOf(one: number, other: number, type: NumberType): Distan
   }
   const absolute = Math.abs(one - other);
   const relative = absolute / Math.max(Math.abs(one), Math.abs(other));
-  const [[high, low], [otherHigh, otherLow]] = [rankOf(one, type), rankOf(other, type)];
-  return { relative, absolute, ulp: Math.abs((high - otherHigh) * 2 ** 32 + (low - otherLow)) };
+  return { relative, absolute, ulp: stepsBetween(one, other, type) };
+}
+
+/** The larger of two distances in each measure. */
+export function maxDistance(one: Distance, other: Distance): Distance {
+  if (other.relative <= one.relative && other.absolute <= one.absolute && other.ulp <= one.ulp)
+    return one;
+  return {
+    relative: Math.max(one.relative, other.relative),
+    absolute: Math.max(one.absolute, other.absolute),
+    ulp: Math.max(one.ulp, other.ulp),
+  };
 }
 
 export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boolean {
@@ -46,15 +56,19 @@ export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boo
   return distance.relative <= relative || distance.absolute <= absolute || distance.ulp <= ulp;
 }
 
-const BITS = new DataView(new ArrayBuffer(8));
+const BITS = new DataView(new ArrayBuffer(16));
 
-/** How many floats lie between zero and `value`, as two 32-bit halves that both carry its sign. */
-function rankOf(value: number, type: NumberType): readonly [high: number, low: number] {
-  const sign = Math.sign(value);
+/** The bits of a magnitude, read as an integer, count the floats between it and zero. */
+function stepsBetween(one: number, other: number, type: NumberType): number {
+  const sign = one < 0 === other < 0 ? -1 : 1;
   if (type === "f4") {
-    BITS.setFloat32(0, Math.abs(value));
-    return [0, sign * BITS.getUint32(0)];
+    BITS.setFloat32(0, Math.abs(one));
+    BITS.setFloat32(8, Math.abs(other));
+    return Math.abs(BITS.getUint32(0) + sign * BITS.getUint32(8));
   }
-  BITS.setFloat64(0, Math.abs(value));
-  return [sign * BITS.getUint32(0), sign * BITS.getUint32(4)];
+  BITS.setFloat64(0, Math.abs(one));
+  BITS.setFloat64(8, Math.abs(other));
+  const high = BITS.getUint32(0) + sign * BITS.getUint32(8);
+  const low = BITS.getUint32(4) + sign * BITS.getUint32(12);
+  return Math.abs(high * 2 ** 32 + low);
 }

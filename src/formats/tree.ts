@@ -58,6 +58,8 @@ export interface Tree {
    * otherwise it returns null.
    */
   changedParts?(record: number, other: this, otherRecord: number): readonly number[] | null;
+  /** A fast path for lists of values without gaps: the {@link spelling} of two elements whose values are certainly equal; otherwise null. */
+  onlyForms?(element: number, other: this, otherElement: number): readonly string[] | null;
   /** The offset of the name or tag that introduces a part (its "lead"), if that comes before {@link start}. */
   lead?(part: number): number;
   /**

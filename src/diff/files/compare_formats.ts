@@ -37,7 +37,7 @@ import {
   NothingCompared,
   selectionOf,
 } from "./format_diff.ts";
-import { LineTracker } from "./line_tracker.ts";
+import { LineTracker, MAX_CHANGES } from "./line_tracker.ts";
 import { groupVaryingParts } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 
@@ -129,7 +129,7 @@ export async function compareFormats(
     format: row.name,
     contents,
     masks,
-    changes: lines?.places?.changes ?? null,
+    changes: lines?.diff.hasSkippedEvents ? null : (lines?.places?.changes ?? null),
     // An excerpt of a valid JSON file need not be valid JSON.
     broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
     hasText: read.hasText === true,
@@ -217,9 +217,17 @@ function* runDiffPass(
     collect(found);
     places?.take(found);
   };
+  // The tracker gives up on more changes anyway.
+  const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
   const group = isPlain ? "places" : "kinds";
   return {
-    diff: yield* diff(...trees, selection, { listed, group, each, counter }),
+    diff: yield* diff(...trees, selection, {
+      listed,
+      group,
+      each,
+      counter,
+      maxIgnoredEvents,
+    }),
     values,
     places,
   };

@@ -4,7 +4,7 @@ import { type Change, ChangeList } from "../align/edit_script.ts";
 import type { DiffEvent } from "../difference.ts";
 
 /** A report shows no more changes than this, and each takes some hundred bytes. */
-const MAX_CHANGES = 1000;
+export const MAX_CHANGES = 1000;
 
 /** The position of a difference. Offsets refer to the trees' bytes. */
 export interface LineDifference extends Pick<DiffEvent, "what" | "offsets"> {

@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
 import { type Path, pathText, wildcardPath } from "../../formats/path.ts";
 import type { Rule } from "../../formats/selection.ts";
-import type { Distance } from "../../formats/tolerance.ts";
+import { type Distance, maxDistance } from "../../formats/tolerance.ts";
 import { NONE, type Span, type Tree } from "../../formats/tree.ts";
 import {
   type Diff,
@@ -17,6 +17,7 @@ import {
   type OrderDifference,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
+import type { Tally } from "./ignored_ends.ts";
 import { pathOf, type TreePosition } from "./tree_position.ts";
 
 /** One occurrence of a difference, before grouping. */
@@ -54,6 +55,7 @@ export class FindingCollector {
   isGivenUp = false;
   isTooDeep = false;
   hasOtherPadding = false;
+  private hasSkippedEvents = false;
   private total = 0;
   private orderOrFormCount = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
@@ -127,16 +129,33 @@ export class FindingCollector {
   /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
   ignore(finding: DiffFinding, reason: string, rule: Rule | string | null): void {
     this.emit(finding, reason);
-    const key = rule ?? finding.place.kind;
-    const known = this.ignored.get(key);
-    if (known !== undefined) {
-      if (++known.count === 2 && rule === null)
-        known.name = pathText(wildcardPath(pathOf(finding.place)));
-    } else if (this.ignored.size < LIMITS.listed_ignored) {
-      const name =
-        typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(finding.place)));
-      this.ignored.set(key, { name, reason, count: 1 });
+    this.countIgnored(finding.place, reason, rule, 1);
+  }
+
+  /** Adds ignored differences without an event for each. */
+  addTally({ reason, rule, count, floats, max }: Tally, place: TreePosition): void {
+    this.hasSkippedEvents = true;
+    this.countIgnored(place, reason, rule, count);
+    if (max !== null) this.addFloats("tolerated", floats, max, () => pathOf(place));
+  }
+
+  private countIgnored(
+    place: TreePosition,
+    reason: string,
+    rule: Rule | string | null,
+    count: number,
+  ): void {
+    const key = rule ?? place.kind;
+    let known = this.ignored.get(key);
+    if (known === undefined) {
+      if (this.ignored.size >= LIMITS.listed_ignored) return;
+      const name = typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(place)));
+      known = { name, reason, count: 0 };
+      this.ignored.set(key, known);
     }
+    const isNowSeveral = known.count < 2 && known.count + count >= 2;
+    if (isNowSeveral && rule === null) known.name = pathText(wildcardPath(pathOf(place)));
+    known.count += count;
   }
 
   measure(distance: Distance, place: TreePosition, which: "floats" | "tolerated"): void {
@@ -153,13 +172,8 @@ export class FindingCollector {
     const summary = this.floats[which] ?? { count: 0, max: distance, path: path() };
     this.floats[which] = summary;
     summary.count += count;
-    const { relative, absolute, ulp } = summary.max;
-    if (distance.ulp > ulp) summary.path = path();
-    summary.max = {
-      relative: Math.max(relative, distance.relative),
-      absolute: Math.max(absolute, distance.absolute),
-      ulp: Math.max(ulp, distance.ulp),
-    };
+    if (distance.ulp > summary.max.ulp) summary.path = path();
+    summary.max = maxDistance(summary.max, distance);
   }
 
   result(isRestSame: boolean, rules: readonly Rule[]): Diff {
@@ -186,6 +200,7 @@ export class FindingCollector {
       isGivenUp,
       ...(isTooDeep && { isTooDeep }),
       ...(hasOtherPadding && { hasOtherPadding }),
+      ...(this.hasSkippedEvents && { hasSkippedEvents: true }),
     };
   }
 

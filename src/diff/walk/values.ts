@@ -132,7 +132,8 @@ export class ValueComparer {
     const distances: Distance[] = [];
     let hasFloat = false;
     for (let i = 0; i < one.count; i++) {
-      const [value, otherValue] = [one.numbers[i] as number, other.numbers[i] as number];
+      const value = one.numbers[i] as number;
+      const otherValue = other.numbers[i] as number;
       const type = widerType(value, one.types[i], otherValue, other.types[i]);
       hasFloat ||= type !== "integer";
       if (type === "integer" && one.digits[i] !== other.digits[i]) return null;

@@ -65,7 +65,8 @@ export class LineMask {
     const table: number[] = [];
     pattern.lastIndex = 0;
     for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
-      table.push(start + found.index, start + pattern.lastIndex, words.indexOf(found[1] ?? "") + 1);
+      const name = words.length === 0 ? 0 : words.indexOf(found[1] ?? "") + 1;
+      table.push(start + found.index, start + pattern.lastIndex, name);
     }
     return table.length === 0
       ? NO_PARTS

@@ -3,6 +3,7 @@ import { countLines } from "../../base/text/input_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, ParseOptions } from "../format.ts";
 import { asLinePath } from "../path.ts";
+import { VALUE_SPELLING } from "../selection.ts";
 import type { NodeInfo, NodeSpan, Region, Shape, Tree, ValueSink } from "../tree.ts";
 import { NO_PARTS } from "./line_mask.ts";
 import { MaskedLines } from "./masked_lines.ts";
@@ -118,13 +119,25 @@ class LineTree implements Tree {
     return this.values.show(this.bytes.subarray(start, end), from);
   }
 
-  spelling(_region: Region, inExpected: NodeSpan, inActual: NodeSpan): string[] {
-    const expected = this.textOf(inExpected.node);
-    const actual = (inActual.tree as LineTree).textOf(inActual.node);
+  spelling(_region: Region, expected: NodeSpan, actual: NodeSpan): string[] {
+    return this.forms(expected.node, actual.tree as LineTree, actual.node);
+  }
+
+  onlyForms(line: number, other: this, otherLine: number): string[] | null {
+    const { parts } = this.textOf(line);
+    const { parts: otherParts } = other.textOf(otherLine);
+    if (parts.until - parts.from !== otherParts.until - otherParts.from) return null;
+    const forms = this.forms(line, other, otherLine);
+    // That is the name for any difference outside the masked parts.
+    return forms.includes(VALUE_SPELLING) ? null : forms;
+  }
+
+  private forms(line: number, other: LineTree, otherLine: number): string[] {
+    const expected = this.textOf(line);
+    const actual = other.textOf(otherLine);
     const forms = this.values.forms(expected, actual);
-    return inExpected.end - expected.end === inActual.end - actual.end
-      ? forms
-      : [...forms, LINE_ENDS];
+    const isSameEnd = this.end(line) - expected.end === other.end(otherLine) - actual.end;
+    return isSameEnd ? forms : [...forms, LINE_ENDS];
   }
 
   private indexOf(line: number): number {

@@ -12,6 +12,8 @@ export class MaskedLines {
   private readonly bytes: Uint8Array;
   private readonly mask: LineMask;
   private readonly blocks: (Int32Array | undefined)[];
+  /** Where the last line's parts end in their table. The next line's usually begin there. */
+  private next = 0;
 
   constructor(bytes: Uint8Array, mask: LineMask) {
     this.bytes = bytes;
@@ -23,11 +25,10 @@ export class MaskedLines {
   partsIn(start: number, end: number): MaskedParts {
     const block = Math.floor(start / BLOCK_BYTES);
     const table = this.blocks[block] ?? this.search(block);
-    const from =
-      PART_SIZE *
-      binarySearch(table.length / PART_SIZE, (i) => (table[i * PART_SIZE] as number) >= start);
+    const from = isFirstFrom(table, this.next, start) ? this.next : firstFrom(table, start);
     let until = from;
     while (until < table.length && (table[until] as number) < end) until += PART_SIZE;
+    this.next = until;
     return { table, from, until };
   }
 
@@ -39,4 +40,21 @@ export class MaskedLines {
     this.blocks[block] = table;
     return table;
   }
+}
+
+/** The index of the first part that begins at `start` or later. */
+function firstFrom(table: Int32Array, start: number): number {
+  return (
+    PART_SIZE *
+    binarySearch(table.length / PART_SIZE, (i) => (table[i * PART_SIZE] as number) >= start)
+  );
+}
+
+function isFirstFrom(table: Int32Array, at: number, start: number): boolean {
+  return (
+    at > 0 &&
+    at < table.length &&
+    (table[at - PART_SIZE] as number) < start &&
+    (table[at] as number) >= start
+  );
 }

@@ -19,7 +19,7 @@ const OFFSET = String.raw`[+-](?:0\d|1[0-4]):?(?:00|30|45)`;
 const ZONE = String.raw`(?:Z|${OFFSET}| ${OFFSET}(?=\]))?`;
 const TIME = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d:(?:[0-5]\d|60)`;
 /** A cheap lookahead that every timestamp passes. It rejects most positions before the slower lookbehind and alternatives. */
-const BEGINNING = String.raw`(?=[\dA-Z])(?=\d{1,8}[-/.:T]|\d\d? [A-Z]|[A-Z][a-z]{2}[ ,])`;
+const BEGINNING = String.raw`(?=[\dA-Z])(?<!\d)(?=\d{1,8}[-/.:T]|\d\d? [A-Z]|[A-Z][a-z]{2}[ ,])`;
 /** An ANSI colour code ends in a letter, but still counts as a word boundary. */
 export const AFTER_COLOUR = String.raw`(?<=\x1b\[[\d;]{0,32}m)`;
 /**
