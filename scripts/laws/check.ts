@@ -83,7 +83,9 @@ export async function checkLaws(
 
   if (draws.below(3) === 0) {
     const among = await runAmongFiles(draws, [expected, actual], model, format);
-    law(`among other files (${among.how})`, among.outcome === outcome);
+    // Only identical files excuse an `--only` that selects nothing, and the logs differ.
+    const mayRefuse = among.outcome === "refused" && !selectsAnything(tables, model);
+    law(`among other files (${among.how})`, among.outcome === outcome || mayRefuse);
     return { outcome, violations };
   }
   const [packing, { pack, isArchive }] = draws.pick(Object.entries(PACKERS));

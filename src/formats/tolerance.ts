@@ -30,6 +30,18 @@ export function readTolerance(bounds: readonly string[]): Tolerance | null {
   return tolerance;
 }
 
+/** The type in which two numbers are compared. It must hold both, or rounding would hide their distance. */
+export function widerType(
+  value: number,
+  type: NumberType | undefined,
+  otherValue: number,
+  otherType: NumberType | undefined,
+): NumberType {
+  if (type === "integer" && otherType === "integer") return "integer";
+  if (type === "f8" || otherType === "f8") return "f8";
+  return Math.fround(value) === value && Math.fround(otherValue) === otherValue ? "f4" : "f8";
+}
+
 export function distanceOf(one: number, other: number, type: NumberType): Distance {
   if (one === other || Object.is(one, other)) return { relative: 0, absolute: 0, ulp: 0 };
   if (!Number.isFinite(one) || !Number.isFinite(other)) {

@@ -6,7 +6,7 @@ import { detectFormats, FORMAT_NAMES } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { describeUnknownField } from "../formats/kaitai/naming/named_field.ts";
 import { ENCODINGS, splitAs } from "../formats/pasted/encodings.ts";
-import { ALL_LINES, pathText, readPath } from "../formats/path.ts";
+import { readPath } from "../formats/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
 import type { Lab } from "../labs/lab.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
@@ -50,7 +50,7 @@ export function parseCompareSettings(
   for (const text of only) check("only", text);
   const [first] = only;
   // Only the files can tell whether `line` is all lines or a member of each.
-  const certain = ignoredPaths.filter((name) => namedBy !== null || name !== pathText([ALL_LINES]));
+  const certain = ignoredPaths.filter((name) => namedBy !== null || !/(^|\.)line$/.test(name));
   const { hidden } = selectionOf({ ignoredPaths: certain, only });
   if (first !== undefined && hidden.length === only.length) {
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");

@@ -438,7 +438,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
     answers["/v1/labs/orchard"] = { options: [{ name: "ignore", value: "0..10" }] };
     await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/old/spring");
-    await said(page, "MATCH b.bin: all bytes agree, except in ignored fields");
+    await said(page, "MATCH b.bin: nothing was compared: every value is ignored");
   });
 
   test("from the example give the verdict that the web UI promises, and axe finds nothing", {

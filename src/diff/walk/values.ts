@@ -1,5 +1,5 @@
 import { enlarged } from "../../base/memory.ts";
-import { type Distance, distanceOf } from "../../formats/tolerance.ts";
+import { type Distance, distanceOf, widerType } from "../../formats/tolerance.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
 /** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
@@ -143,16 +143,4 @@ export class ValueComparer {
     }
     return hasFloat ? distances : null;
   }
-}
-
-/** The type in which two numbers are compared. It must hold both, or rounding would hide their distance. */
-function widerType(
-  value: number,
-  type: NumberType | undefined,
-  otherValue: number,
-  otherType: NumberType | undefined,
-): NumberType {
-  if (type === "integer" && otherType === "integer") return "integer";
-  if (type === "f8" || otherType === "f8") return "f8";
-  return Math.fround(value) === value && Math.fround(otherValue) === otherValue ? "f4" : "f8";
 }

@@ -33,7 +33,7 @@ const VALID_WORD = /^(true|false|null|NaN|-?Infinity|-?\d+(\.\d+)?([eE][-+]?\d+)
 const LINE_FEED = 0x0a;
 const [INVALID_JSON, PAUSED] = [-1, -2] as const;
 
-/** How many of a file's documents may be scalars: half, all but one, or all. */
+/** How many of a file's documents may be scalars: half, all but one, or all. "most" allows a lone string too. */
 export type AllowedScalars = "half" | "most" | "all";
 
 /** A long object or array. */
@@ -157,7 +157,9 @@ export class JsonScan {
       if (this.isTooDeep || this.excessOfText(allowed) > MAX_EXCESS_TEXT_LINES) return false;
       at = afterSpace(bytes, end);
     }
-    return this.excessOfText(allowed) <= 0 && (allowed === "all" || this.scalars < this.count);
+    const isLoneString = this.count === 1 && bytes[firstToken(bytes)] === QUOTE;
+    const isEvident = allowed === "all" || this.scalars < this.count || isLoneString;
+    return isEvident && this.excessOfText(allowed) <= 0;
   }
 
   /** Scans until the document ends, or until byte `until`. Iterative, because nesting may be deep. */

@@ -18,13 +18,11 @@ import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
 import { type AllowedScalars, JsonScan } from "./json_scan.ts";
 import { JsonTree, LINE } from "./json_tree.ts";
 
-const QUOTE = 0x22;
-
 /** JSON, or JSON lines if either file has several documents. */
 export const JSON_FORMAT: Format = {
   *open([one, other], options) {
     const { selection, masks, linesBefore = 0, isNamed, counter } = options;
-    const scalars = allowedScalars(one, options);
+    const scalars = allowedScalars(options);
     const expected = yield* JsonScan.of(one, scalars, counter);
     const actual = one === other ? expected : yield* JsonScan.of(other, scalars, counter, expected);
     const scans = [expected, actual];
@@ -65,13 +63,10 @@ export const JSON_FORMAT: Format = {
 };
 
 /** A bare 1.10 may be a version, so scalars need a sign that the files are JSON. */
-function allowedScalars(
-  expected: Uint8Array,
-  { selection, isNamed, fileNames = [] }: ParseOptions,
-): AllowedScalars {
+function allowedScalars({ selection, isNamed, fileNames = [] }: ParseOptions): AllowedScalars {
   const hasExtension = fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name));
   const ignoresSpelling = selection.ignoresForm(VALUE_SPELLING);
-  if (isNamed || (ignoresSpelling && (hasExtension || expected[0] === QUOTE))) return "all";
+  if (isNamed || (ignoresSpelling && hasExtension)) return "all";
   return hasExtension || ignoresSpelling || selection.ignoresForm(MEMBER_ORDER) ? "most" : "half";
 }
 

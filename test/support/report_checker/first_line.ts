@@ -53,7 +53,7 @@ const FORMS: readonly Reader[] = [
   [/^the values are the same, but .* in another order/, () => ({ what: "space" })],
   [/^only white space between the values of the JSON differs$/, () => ({ what: "space" })],
   [
-    /^(all \d+ bytes? agree|all bytes agree, except in ignored fields|both dumps are empty)$/,
+    /^(all \d+ bytes? agree|all bytes agree, except in ignored fields|both dumps are empty|nothing was compared: .+)$/,
     () => ({ what: "nothing" }),
   ],
   [
