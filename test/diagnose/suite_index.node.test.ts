@@ -58,6 +58,7 @@ test.each(LABS)("the tables of $id are fresh; else run node scripts/causes.ts", 
 describe.each([
   ["kv", "thorough"],
   ["zab", "published"],
+  ["zab", "thorough"],
 ])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
   const lab = findLab(id);
   test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
@@ -66,14 +67,5 @@ describe.each([
     if (suite === "thorough") expect(expected).toContain(bug.id);
     for (const runContext of [served(8_000), served()])
       expect(bugsIn(await diagnoseSuite(evidence, { runContext }))).toEqual(expected);
-  });
-});
-
-// An exam's search would take minutes for all of these.
-describe("in zab's largest suite, the free plan names only the bug itself", () => {
-  const lab = findLab("zab");
-  test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
-    const evidence = await evidenceOf(lab, "thorough", bug);
-    expect(bugsIn(await diagnoseSuite(evidence, { runContext: served(8_000) }))).toEqual([bug.id]);
   });
 });
