@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { eventsReportSchema, renderEventsReport } from "../../report/runs/events_report.ts";
+import { eventsReportSchema } from "../../report/runs/events_report.ts";
 import { eventLineSchema } from "../../report/runs/events_schema.ts";
 import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse } from "../http/conditional.ts";
@@ -85,6 +85,7 @@ export const verifyEvents = defineEndpoint({
       (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
       { runContext, origin },
     );
+    const { renderEventsReport } = await import("../../report/runs/events_report.ts");
     const text = () => renderEventsReport(scenario, report, query.details === true);
     return jsonOrText(query.format, report, text, verdictStatus(report, query.fail));
   },

@@ -9,7 +9,6 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
-import { renderDigestsReport } from "../../report/runs/digests_report.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
@@ -116,6 +115,7 @@ function simulatedRun(
       // Few requests need this code, so the Worker starts without it.
       const { verifyDigests } = await import("../../front_door/verify_digests.ts");
       const report = await verifyDigests(scenario, part, feed, { runContext, diagnoses, origin });
+      const { renderDigestsReport } = await import("../../report/runs/digests_report.ts");
       return { report, text: (isDetailed) => renderDigestsReport(scenario, report, isDetailed) };
     },
   };
