@@ -20,6 +20,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
   { command: "node scripts/several.ts 1 kv", prints: /^\| kv \|/m },
   { command: "node scripts/held_out.ts kv --count 20", prints: /basic catches [1-9]/ },
+  { command: "node scripts/mutants.ts scores", prints: /kv/, isWriting: true },
   { command: "npm run check", prints: /check: 2 passed/ },
   {
     command: "npm test -- --project core test/labs/kernel/splitmix64.test.ts",

@@ -7,7 +7,7 @@ function formatBugScore(lab: Lab, suite: Suite): string {
   const known = lab.bugs.filter((bug) => bug.is_observable);
   const all = new Set(suite.scenarios.map(({ id }) => id));
   const killed = known.filter((bug) => isRuledOut(suite, bug, all)).length;
-  return `${killed}/${known.length}`;
+  return `${killed}/${lab.bugs.length}`;
 }
 
 /** The mutation scores of a suite, with the total. */

@@ -83,7 +83,7 @@ describe("the tarball", () => {
         .filter((path) => !existsSync(join(root, dirname(page), path)))
         .map((path) => `${page}: ${path}`);
     });
-    expect(pages).toContain("docs/own_programs.md");
+    expect(pages).toContain("docs/files.md");
     expect(broken).toEqual([]);
   });
 
