@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { createApp } from "../../src/api/app.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
+import { renderText } from "../../src/report/text.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
 
 /** An oracle that serves a changed ZAB never lets the built-in one answer for it. */
@@ -32,6 +34,10 @@ test.for([
   ["a wrong new dump", after.with(20, 99), 422],
 ] as const)("%s is recognised in the served lab", async ([, body, status]) => {
   expect(await ask("verify?fail=1", body)).toMatchObject({ status, lab: "myzab", scenario: id });
+});
+
+test("a match says that its case was recognised", async () => {
+  expect(renderText(await ask("verify", after))).toContain(RECOGNISED_SCENARIO);
 });
 
 test("an old scenario that the served lab lacks gets no verdict", async () => {

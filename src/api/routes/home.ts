@@ -62,6 +62,9 @@ function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string
   const parameters = Object.entries(lab.parameters)
     .filter(([, parameter]) => parameter.required)
     .map(([name, parameter]) => `${name}=${parameter.example}`);
+  const own =
+    served[0] &&
+    `\nThe examples ask the built-in ${lab.id}. For your own lab, write /v1/labs/${served[0].id}.\n`;
   return `Assay ${ENGINE_VERSION}, a conformance oracle
 
 It simulates a deterministic program, compares your program's dump with the expected one, and says
@@ -69,7 +72,7 @@ where they first differ, in which node and field, and which mistake usually caus
 
 Labs
 ${list.join("\n")}
-
+${own ?? ""}
 What must the hash be? (64 hex digits, no newline)
   curl -s '${url}/expected?scenario=${id}&format=text'
 
