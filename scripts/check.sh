@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/setup.sh
-. scripts/support/steps.sh
+. scripts/ci/steps.sh
 
 step "format and lint" biome check --error-on-warnings .
 step "types" tsc -b src/cli src/web

@@ -4,4 +4,4 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/setup.sh
-exec node scripts/cross_test.ts
+exec node scripts/exam/cross_test.ts

@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./support/worker_size.ts";
+import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./ci/worker_size.ts";
 
 const ENVIRONMENTS = [
   ["the free plan", ""],

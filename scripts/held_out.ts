@@ -9,8 +9,8 @@ import { parseArgs } from "node:util";
 import { buildMutants } from "../src/build/build_mutants.ts";
 import { basicScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { LABS } from "../src/labs/index.ts";
-import { compareWithRandom } from "./basic/held_out.ts";
-import { TARGET_KINDS, type Target } from "./basic/targets.ts";
+import { compareWithRandom } from "./suites/basic/held_out.ts";
+import { TARGET_KINDS, type Target } from "./suites/basic/targets.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

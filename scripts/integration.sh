@@ -3,7 +3,7 @@
 # if it can. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-bash scripts/setup_browser.sh
+bash scripts/support/setup_browser.sh
 if ! command -v gdb >/dev/null; then
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     apt-get update -qq && apt-get install -y -qq gdb >/dev/null
@@ -12,7 +12,7 @@ if ! command -v gdb >/dev/null; then
   fi
 fi
 . scripts/setup.sh
-. scripts/support/steps.sh
+. scripts/ci/steps.sh
 
 # Once, before two groups of tests need it.
 step "build" node scripts/build.ts

@@ -4,12 +4,8 @@
  * `--sample` starts at that sample; without a count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
-import {
-  checkSamples,
-  describeSmallestSample,
-  SampleResults,
-} from "../test/support/report_checker/run_samples.ts";
-import { SUBJECTS } from "../test/support/report_checker/subjects.ts";
+import { checkSamples, describeSmallestSample, SampleResults } from "./judge/run_samples.ts";
+import { SUBJECTS } from "./judge/subjects.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

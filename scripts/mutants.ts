@@ -23,10 +23,10 @@ import type { Lab } from "../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../src/labs/mutations/index.ts";
 import { MutantAborted } from "../src/labs/mutations/run.ts";
 import type { MutationTable } from "../src/labs/parts/mutation_table.ts";
-import { classify, scoresOf } from "./support/classify.ts";
-import { writeTable } from "./support/mutation_file.ts";
-import { suiteFileOf, writeScores } from "./support/suite_files.ts";
-import { updateTable } from "./support/update_table.ts";
+import { classify, scoresOf } from "./mutants/classify.ts";
+import { writeTable } from "./mutants/mutation_file.ts";
+import { updateTable } from "./mutants/update_table.ts";
+import { suiteFileOf, writeScores } from "./suites/suite_files.ts";
 
 const SEED = 1;
 const { values: options, positionals } = parseArgs({

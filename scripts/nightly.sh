@@ -4,13 +4,13 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/setup.sh
-. scripts/support/steps.sh
+. scripts/ci/steps.sh
 
-step "the Worker starts within its budget" node scripts/bench.ts startup
+step "the Worker starts within its budget" node scripts/bench/main.ts startup
 counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
 counted laws node scripts/laws.ts 100000 --seed "$(date +%s)"
-counted deep_exam node scripts/deep_exam.ts mistakes
+counted deep_exam node scripts/exam/deep_exam.ts mistakes
 step "the cause index is current" node scripts/causes.ts --check
-step "planted bugs: nothing else is called proven" node scripts/planted.ts
+step "planted bugs: nothing else is called proven" node scripts/planted/main.ts
 finish nightly
 echo "=== OK ==="

@@ -11,7 +11,7 @@ import { delimiter, dirname, join } from "node:path";
 import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
-import { install, installNode, pack } from "./support/packed.ts";
+import { install, installNode, pack } from "./package/packed.ts";
 
 const OLDER_NODE_VERSION = 22;
 

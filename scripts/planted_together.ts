@@ -8,14 +8,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildMutants } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
-import { buildPlanted } from "./support/planted_builds.ts";
+import { buildPlanted } from "./planted/planted_builds.ts";
 import {
   nameOf,
   namesAllBugs,
   namesOnlyPlantedBugs,
   runExplain,
-} from "./support/planted_explained.ts";
-import { PLANTED, type PlantedBug, readPlantedBugs } from "./support/planted_patches.ts";
+} from "./planted/planted_explained.ts";
+import { PLANTED, type PlantedBug, readPlantedBugs } from "./planted/planted_patches.ts";
 
 const BUDGET_SECONDS = 120;
 

@@ -10,9 +10,9 @@ import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
 import { isWrongDumpLetter, keyOf } from "../src/labs/parts/mutation_table.ts";
-import { MutationGroups } from "./support/mutation_groups.ts";
-import { MutationRunner, protocolVariants } from "./support/mutation_runner.ts";
-import { rareScenarios } from "./support/rare_scenarios.ts";
+import { MutationGroups } from "./mutants/mutation_groups.ts";
+import { MutationRunner, protocolVariants } from "./mutants/mutation_runner.ts";
+import { rareScenarios } from "./suites/rare_scenarios.ts";
 
 const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);

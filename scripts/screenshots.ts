@@ -8,7 +8,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { ROOT, startOracle } from "../src/cli/oracles/local_oracle.ts";
-import { dropFile, dropFiles, openPage, startBrowser } from "../test/web/support.ts";
+import { dropFile, dropFiles, openPage, startBrowser } from "./support/browser.ts";
 
 const SCREENSHOTS_FOLDER = join(ROOT, "build/screenshots");
 const IMAGES = join(ROOT, "docs/images");

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs all packages of the repository once. Other scripts source it from the repository's root. Needs bash and npm, and
 # installs its own Node (the npm package `node`), so an old one on the machine is fine. What only the command line needs comes from
-# scripts/setup_commands.sh.
+# scripts/support/setup_commands.sh.
 . scripts/support/installing.sh
 
 installed() {

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/setup.sh
-. scripts/support/steps.sh
+. scripts/ci/steps.sh
 
 # Node processes share what they have compiled.
 export NODE_COMPILE_CACHE="$PWD/build/compile-cache"

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { SHORT_RUNS } from "../scripts/support/short_run_table.ts";
-import { findUnrunTests } from "../scripts/support/test_reports.ts";
+import { SHORT_RUNS } from "../scripts/ci/short_run_table.ts";
+import { findUnrunTests } from "../scripts/ci/test_reports.ts";
 
 /** The CI stages, and the scripts that they call. */
 const RUN_WHOLE = [

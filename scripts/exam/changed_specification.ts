@@ -17,7 +17,7 @@ import { shellWord } from "../../src/base/text/shell_word.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { buildPlanted } from "../support/planted_builds.ts";
+import { buildPlanted } from "../planted/planted_builds.ts";
 import { type Edit, run } from "./broken_ports.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { folderOf, PORTS, type Port, programOf } from "./ports.ts";

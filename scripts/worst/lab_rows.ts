@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { lastExplainRequest } from "../support/explain_request.ts";
+import { lastExplainRequest } from "./explain_request.ts";
 import { DUMP_HEADERS, GOALS, type RequestRow, TEXT_HEADERS } from "./row.ts";
 
 const MILLION_KEYS = "seed=1&ops=1000000&keys=4294967295";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unstable_readConfig } from "wrangler";
-import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "../../scripts/support/worker_size.ts";
+import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "../../scripts/ci/worker_size.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/base/limits.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */

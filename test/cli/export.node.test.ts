@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { portTestFiles } from "../../scripts/support/port_tests.ts";
+import { portTestFiles } from "../../scripts/golden/port_tests.ts";
 import { compare, expected, verify } from "../../src/index.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { REGISTRY as registry } from "../../src/labs/registry.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { hashRun } from "../../scripts/support/evidence.ts";
 import { runExtraScenarios } from "../../src/cli/exam/extra_scenarios.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { quoteOfSection } from "../../src/report/diagnosis/rule_quote.ts";
-import { hashRun } from "../support/evidence.ts";
 
 const kv = findLab("kv");
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { freePlanBindings } from "../../scripts/bench/free_plan.ts";
+import { wrongDumps } from "../../scripts/bench/wrong_dumps.ts";
 import { withExamples } from "../../scripts/exam/examples.ts";
-import { freePlanBindings } from "../../scripts/support/free_plan.ts";
-import { wrongDumps } from "../../scripts/support/wrong_dumps.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";

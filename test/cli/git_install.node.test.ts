@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
-import { installNode, pack } from "../../scripts/support/packed.ts";
+import { installNode, pack } from "../../scripts/package/packed.ts";
 import { HASH_OF_A, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Tests a fresh clone: `npm install` from a git repository, which npm clones and builds, and bin/assay. */
@@ -35,10 +35,10 @@ function smallRepository(): string {
   const { name, version, type, bin, files, scripts } = packageJson;
   write(repository, "package.json", JSON.stringify({ name, version, type, bin, files, scripts }));
   write(repository, ".gitignore", "dist/\n");
-  mkdirSync(join(repository, "scripts"));
+  mkdirSync(join(repository, "scripts/package"), { recursive: true });
   write(
     repository,
-    "scripts/package.ts",
+    "scripts/package/main.ts",
     `import { mkdirSync, writeFileSync } from "node:fs";
 console.log("building");
 mkdirSync("dist");

@@ -12,8 +12,8 @@ import {
 } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { exampleOf, LIBRARY_PAGE } from "../../scripts/support/library_example.ts";
-import { install, pack } from "../../scripts/support/packed.ts";
+import { exampleOf, LIBRARY_PAGE } from "../../scripts/docs/library_example.ts";
+import { install, pack } from "../../scripts/package/packed.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../src/labs/version.ts";
 import { testRows } from "../support/deep.ts";

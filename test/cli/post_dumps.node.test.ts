@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { freePlanBindings } from "../../scripts/support/free_plan.ts";
+import { freePlanBindings } from "../../scripts/bench/free_plan.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";

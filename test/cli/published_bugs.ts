@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildPlanted } from "../../scripts/support/planted_builds.ts";
+import { buildPlanted } from "../../scripts/planted/planted_builds.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutantProgram, ROOT, script, temporaryFolder } from "./support.ts";
 

@@ -2,13 +2,13 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { PORT_NAMES } from "../../scripts/support/planted_builds.ts";
+import { PORT_NAMES } from "../../scripts/planted/planted_builds.ts";
 import {
   filesOf,
   type PlantedBug,
   parsePlantedBug,
   readPlantedBugs,
-} from "../../scripts/support/planted_patches.ts";
+} from "../../scripts/planted/planted_patches.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { TRANSPORT_BUGS, WRONG_SCENARIO, WRONG_STEP } from "../../src/diagnose/transports.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { wrongDumps } from "../../scripts/support/wrong_dumps.ts";
+import { wrongDumps } from "../../scripts/bench/wrong_dumps.ts";
 import type { RunContext } from "../../src/base/run_context.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";

@@ -1,4 +1,12 @@
 import { describe, expect, test } from "vitest";
+import {
+  digestsEvidence,
+  examEvidence,
+  finalHashOf,
+  findHypothesis,
+  type Program,
+  programWith,
+} from "../../scripts/support/evidence.ts";
 import { diagnoseEvidence } from "../../src/diagnose/diagnose_evidence.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
@@ -7,14 +15,6 @@ import { kv } from "../../src/labs/kv/index.ts";
 import type { Run, Scenario } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { testRows } from "../support/deep.ts";
-import {
-  digestsEvidence,
-  examEvidence,
-  finalHashOf,
-  findHypothesis,
-  type Program,
-  programWith,
-} from "../support/evidence.ts";
 
 const PATIENT = { work: 40_000_000, bytes: 400_000_000 };
 const SPREAD = "`ELECTION_SPREAD` is `151` instead of `150`.";

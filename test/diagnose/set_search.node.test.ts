@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { hashRun } from "../../scripts/support/evidence.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
@@ -8,7 +9,6 @@ import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
-import { hashRun } from "../support/evidence.ts";
 
 /** A program with several known bugs or mutations, given by their ids. */
 async function programOf(lab: Lab, ids: readonly string[]) {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { lastEffectsOf } from "../../scripts/basic/handshakes.ts";
-import { compareWithRandom } from "../../scripts/basic/held_out.ts";
-import { OpenTargets } from "../../scripts/basic/open_targets.ts";
-import { searchBasic } from "../../scripts/basic/search.ts";
-import { targetsOf } from "../../scripts/basic/targets.ts";
-import { endingsOf } from "../../scripts/basic/transitions.ts";
-import { Trial } from "../../scripts/basic/trial.ts";
+import { lastEffectsOf } from "../../scripts/suites/basic/handshakes.ts";
+import { compareWithRandom } from "../../scripts/suites/basic/held_out.ts";
+import { OpenTargets } from "../../scripts/suites/basic/open_targets.ts";
+import { searchBasic } from "../../scripts/suites/basic/search.ts";
+import { targetsOf } from "../../scripts/suites/basic/targets.ts";
+import { endingsOf } from "../../scripts/suites/basic/transitions.ts";
+import { Trial } from "../../scripts/suites/basic/trial.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import { bugsUndetectedBy } from "../../src/diagnose/check/undetected_bugs.ts";
 import {

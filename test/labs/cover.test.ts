@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { smallestCovers } from "../../scripts/support/cover.ts";
-import { titleOf } from "../../scripts/support/suite_search.ts";
+import { smallestCovers } from "../../scripts/suites/cover.ts";
+import { titleOf } from "../../scripts/suites/suite_search.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { scenarioOfArguments } from "../support/scenarios.ts";

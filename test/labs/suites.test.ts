@@ -4,7 +4,8 @@ import {
   bugVariantsOf,
   killColumn,
   killsOf,
-} from "../../scripts/support/bug_kills.ts";
+} from "../../scripts/suites/bug_kills.ts";
+import { digestsSha256 } from "../../scripts/suites/digests_hash.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/formats/dump/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
@@ -23,7 +24,6 @@ import {
 } from "../../src/labs/parts/suite.ts";
 import { suiteSha256, versionsOf } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
-import { digestsSha256 } from "../support/digests_hash.ts";
 
 const SUITES = LABS.flatMap((lab) =>
   lab.suites.map((suite) => ({ name: `${lab.id} ${suite.id}`, lab, suite })),

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { digestsSha256 } from "../../scripts/suites/digests_hash.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { digestsSha256 } from "../support/digests_hash.ts";
 import { FIXTURES } from "../support/files.ts";
 import { published, runToEnd, scenarioOfArguments } from "../support/scenarios.ts";
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
+import { goldenReport } from "../../scripts/golden/golden_report.ts";
 import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
@@ -8,7 +9,6 @@ import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { checkedDump } from "../support/diagnoses.ts";
 import { FIXTURES } from "../support/files.ts";
-import { goldenReport } from "../support/golden.ts";
 
 const CASES = Object.keys(FIXTURES)
   .filter((path) => path.endsWith("/dump.hex"))

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
@@ -14,7 +15,6 @@ import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, recordTexts } from "./page_clock.ts";
 import { open } from "./pages.ts";
-import { dropFile, dropFiles } from "./support.ts";
 
 /** Checks that the web UI claims no more about a dump than the evidence supports, and says the same in every format. */
 

@@ -1,11 +1,11 @@
 import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { dropFiles } from "../../scripts/support/browser.ts";
 import { fromHex } from "../support/hex.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { open } from "./pages.ts";
-import { dropFiles } from "./support.ts";
 
 /** Pasted bytes and binary formats in the Compare tab, in a real browser. */
 

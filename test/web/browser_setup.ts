@@ -1,7 +1,7 @@
 import { chromium } from "playwright-core";
 import type { TestProject } from "vitest/node";
+import { launchOptions } from "../../scripts/support/browser.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { launchOptions } from "./support.ts";
 
 /** Starts one oracle and one Chromium for all web UI tests. */
 export default async function setup({ provide }: TestProject): Promise<() => Promise<void>> {

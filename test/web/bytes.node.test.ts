@@ -1,10 +1,10 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { dropFile, VIEWPORT } from "../../scripts/support/browser.ts";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
-import { dropFile, VIEWPORT } from "./support.ts";
 
 const dumps = new Map<string, Promise<Uint8Array>>();
 

@@ -1,12 +1,12 @@
 import type { Locator, Page, Route } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { recordTexts, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
-import { dropFile, dropFiles } from "./support.ts";
 
 /** The Compare tab in a real browser. */
 

@@ -1,5 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { dropFile } from "../../scripts/support/browser.ts";
 import { finished } from "../../src/base/work.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
@@ -12,7 +13,6 @@ import { testRows } from "../support/deep.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
-import { dropFile } from "./support.ts";
 
 /** Tests navigating from a verdict to the run with the suspected bug, in a real browser. */
 

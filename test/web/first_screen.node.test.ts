@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { dropFile, dropFiles, VIEWPORT } from "../../scripts/support/browser.ts";
 import { INLINE_SCRIPT_HASH } from "../../src/api/http/headers.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -28,7 +29,6 @@ import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
-import { dropFile, dropFiles, VIEWPORT } from "./support.ts";
 
 /** The first screen, the specification, and the handling of dropped files, in a real browser. */
 

@@ -1,10 +1,10 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { dropFile, openPage } from "../../scripts/support/browser.ts";
 import { testRows } from "../support/deep.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
-import { dropFile, openPage } from "./support.ts";
 
 /** The web UI in a real browser, served by the Worker as it would be deployed. */
 

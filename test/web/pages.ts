@@ -1,7 +1,7 @@
 import { type BrowserContext, chromium, type Page } from "playwright-core";
 import { expect, inject } from "vitest";
+import { openPage, VIEWPORT, type WatchedPage } from "../../scripts/support/browser.ts";
 import { holdTime } from "./page_clock.ts";
-import { openPage, VIEWPORT, type WatchedPage } from "./support.ts";
 
 /** Opens pages of the oracle that browser_setup.ts has started. Each test file has its own browser profile. */
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
+import { dropFile, dropFiles, openPage } from "../../scripts/support/browser.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
 import { violations } from "./axe.ts";
 import { context } from "./pages.ts";
-import { dropFile, dropFiles, openPage } from "./support.ts";
 
 test("a served lab comes first, and the old specification's dumps fail", {
   tags: "deep",

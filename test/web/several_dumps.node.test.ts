@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { dropFiles } from "../../scripts/support/browser.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
@@ -16,7 +17,6 @@ import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, recordTexts, settled } from "./page_clock.ts";
 import { open, openUrl } from "./pages.ts";
-import { dropFiles } from "./support.ts";
 
 /** Dumps of several scenarios that are dropped together. */
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { dropFiles, openPage } from "../../scripts/support/browser.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -12,7 +13,6 @@ import { testRows } from "../support/deep.ts";
 import { overflowsWindow } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
-import { dropFiles, openPage } from "./support.ts";
 
 /** Links and saved reports show everybody the same result. */
 

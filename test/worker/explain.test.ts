@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { finalHashOf, hashRun } from "../../scripts/support/evidence.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions } from "../../src/labs/lab.ts";
@@ -6,7 +7,6 @@ import {
   type ExplainResponse,
   explainResponseSchema,
 } from "../../src/report/explain/explain_schema.ts";
-import { finalHashOf, hashRun } from "../support/evidence.ts";
 import { type ProblemBody, post } from "./client.ts";
 
 const JSON_TYPE = { "Content-Type": "application/json" };

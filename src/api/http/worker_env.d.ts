@@ -1,4 +1,4 @@
-// Written by `node scripts/bindings.ts` from wrangler.toml.
+// Written by `node scripts/ci/bindings.ts` from wrangler.toml.
 interface Env {
   RATE_LIMIT: RateLimit;
   CF_VERSION_METADATA: WorkerVersionMetadata;

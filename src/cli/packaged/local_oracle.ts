@@ -4,7 +4,7 @@ import packageJson from "../../../package.json" with { type: "json" };
 import type { Compatibility, Oracle, OracleSettings } from "../oracles/miniflare_oracle.ts";
 import { UsageError } from "../usage.ts";
 
-/** The oracle's files in the package. scripts/package.ts puts them there. */
+/** The oracle's files in the package. scripts/package/main.ts puts them there. */
 export const WORKER = "worker/worker.js";
 export const SETTINGS = "worker/settings.json";
 export const PAGE = "web";

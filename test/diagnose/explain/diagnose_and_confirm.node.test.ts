@@ -1,4 +1,11 @@
 import { describe, expect, test } from "vitest";
+import {
+  examEvidence,
+  findHypothesis,
+  hashRun,
+  type Program,
+  programWith,
+} from "../../../scripts/support/evidence.ts";
 import { InterruptedError } from "../../../src/base/run_context.ts";
 import {
   diagnoseEvidence,
@@ -16,13 +23,6 @@ import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_words.ts";
-import {
-  examEvidence,
-  findHypothesis,
-  hashRun,
-  type Program,
-  programWith,
-} from "../../support/evidence.ts";
 
 const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 

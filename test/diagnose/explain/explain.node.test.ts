@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { finalHashOf, hashRun } from "../../../scripts/support/evidence.ts";
 import { explain, type ProgramExplanation } from "../../../src/diagnose/explain/explain.ts";
 import type { Observation } from "../../../src/diagnose/explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
@@ -12,7 +13,6 @@ import {
   explainResponseSchema,
 } from "../../../src/report/explain/explain_schema.ts";
 import { renderExplainText, renderResponseText } from "../../../src/report/explain/explain_text.ts";
-import { finalHashOf, hashRun } from "../../support/evidence.ts";
 
 const kv = findLab("kv");
 

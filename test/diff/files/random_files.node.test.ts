@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { Choices } from "../../support/report_checker/choices.ts";
+import { Choices } from "../../../scripts/judge/choices.ts";
 import {
   checkSamples,
   describeSmallestSample,
   findFalseStatements,
-} from "../../support/report_checker/run_samples.ts";
-import { SUBJECTS, type Subject } from "../../support/report_checker/subjects.ts";
+} from "../../../scripts/judge/run_samples.ts";
+import { SUBJECTS, type Subject } from "../../../scripts/judge/subjects.ts";
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
   "reports about random %s are true",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MutationGroups } from "../../../scripts/support/mutation_groups.ts";
+import { MutationGroups } from "../../../scripts/mutants/mutation_groups.ts";
 
 const MUTATIONS = Array.from({ length: 40 }, (_, i) => i + 1);
 /** Mutations 2n and 2n + 1 change the same source location. */

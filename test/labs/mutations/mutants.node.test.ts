@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { scoresOf } from "../../../scripts/support/classify.ts";
-import { MutationRunner } from "../../../scripts/support/mutation_runner.ts";
+import { scoresOf } from "../../../scripts/mutants/classify.ts";
+import { MutationRunner } from "../../../scripts/mutants/mutation_runner.ts";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { serializeMutationTable } from "../../../scripts/support/mutation_file.ts";
+import { serializeMutationTable } from "../../../scripts/mutants/mutation_file.ts";
 import {
   keyOf,
   type MutationTable,

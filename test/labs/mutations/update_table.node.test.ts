@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { updateTable } from "../../../scripts/support/update_table.ts";
+import { updateTable } from "../../../scripts/mutants/update_table.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";

@@ -1,0 +1,100 @@
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { basename, dirname } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { setTimeout } from "node:timers/promises";
+import { selectCases } from "../../src/cli/exam/cases.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { runJob } from "../exam/curl_job.ts";
+import { PORTS, programOf } from "../exam/ports.ts";
+import { buildPlanted } from "../planted/planted_builds.ts";
+import { readPlantedBugs } from "../planted/planted_patches.ts";
+import { fullOrShort } from "./bench_size.ts";
+import { freePlanBindings } from "./free_plan.ts";
+import { median } from "./median.ts";
+import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
+
+const ROUNDS = fullOrShort(7, 1);
+const SUITE = fullOrShort("thorough", "published");
+const CONNECTION_MILLISECONDS = 50;
+
+/** Measures the curl job with the free plan's settings. `bug` is the planted bug of the failing job, and so chooses the lab and the port. */
+export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> {
+  const plant = readPlantedBugs().find(({ id }) => id === bug);
+  const port = PORTS.find(({ name }) => name === plant?.port);
+  if (plant === undefined || port === undefined) throw new Error(`there is no planted bug ${bug}`);
+  const lab = findLab(plant.lab);
+  const correct = programOf(port, lab.program);
+  if (!CAN_MEASURE_CPU || !existsSync(correct)) {
+    console.log(`the curl job: left out, because it needs /proc and the built ${port.name} port`);
+    return;
+  }
+  const programs = { passing: correct, failing: (await buildPlanted(plant, lab)).program };
+  const flags = selectCases(lab, SUITE).map(({ scenario }) => scenario.flags);
+  const loop =
+    'for flags; do for out in "" --dump --digests; do "$0" $flags $out >/dev/null; done; done';
+  const oracle = await startMeteredOracle(freePlanBindings());
+  const { server, url, cpu } = await startSlowProxy(oracle);
+  console.log(
+    `the curl job, ${SUITE}, ${CONNECTION_MILLISECONDS} ms a connection; medians of ${ROUNDS}`,
+  );
+  try {
+    for (const [name, program] of Object.entries(programs)) {
+      const rounds: { ratio: number; cpu: number[] }[] = [];
+      for (let i = 0; i < ROUNDS; i++) {
+        const bare = await timeOf(() => execFileSync("bash", ["-c", loop, program, ...flags]));
+        const job = await timeOf(async () => {
+          const { code, log } = await runJob(
+            url,
+            lab,
+            dirname(program),
+            `./${basename(program)}`,
+            SUITE,
+          );
+          if ((code === 0) !== (program === correct))
+            throw new Error(`the ${name} job ended with ${code}:\n${log}`);
+        });
+        rounds.push({ ratio: job / bare, cpu: cpu.splice(0) });
+      }
+      const cold = rounds[0]?.cpu ?? [];
+      const warm = cold.map((_, i) => median(rounds.map((one) => one.cpu[i] ?? 0)));
+      const ratio = median(rounds.map((one) => one.ratio)).toFixed(1);
+      const shown = (times: number[]) => times.map((ms) => ms.toFixed(1)).join(", ");
+      console.log(
+        `  ${name}: ${cold.length} requests, ${ratio} times a bash loop with the suite's starts`,
+      );
+      console.log(
+        `    ms of CPU in each request: ${shown(warm)}; in the first job: ${shown(cold)}`,
+      );
+    }
+  } finally {
+    server.close();
+    await oracle.stop();
+  }
+}
+
+async function timeOf(work: () => unknown): Promise<number> {
+  const start = performance.now();
+  await work();
+  return performance.now() - start;
+}
+
+/** Delays each post, and adds the oracle's CPU time for it to `cpu`. */
+async function startSlowProxy(oracle: MeteredWorker) {
+  const cpu: number[] = [];
+  const server = createServer(async (request, response) => {
+    const [body] = await Promise.all([buffer(request), setTimeout(CONNECTION_MILLISECONDS)]);
+    const headers = { "Content-Type": request.headers["content-type"] ?? "" };
+    const before = oracle.cpu().own;
+    const answer = await fetch(oracle.url + request.url, { method: "POST", headers, body });
+    const text = await answer.text();
+    cpu.push(oracle.cpu().own - before);
+    response
+      .writeHead(answer.status, { "Assay-Verdict": answer.headers.get("Assay-Verdict") ?? "" })
+      .end(text);
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  return { server, cpu, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+}

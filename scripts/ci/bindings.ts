@@ -1,0 +1,25 @@
+/**
+ * `node scripts/ci/bindings.ts` writes src/api/http/worker_env.d.ts, the types of the bindings in wrangler.toml. With --check it only
+ * fails if the file is out of date.
+ */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+
+const FILE = "src/api/http/worker_env.d.ts";
+const RAW = "build/worker_env.d.ts";
+
+mkdirSync("build", { recursive: true });
+execFileSync("wrangler", ["types", RAW, "--include-runtime=false", "--strict-vars=false"], {
+  stdio: ["ignore", "ignore", "inherit"],
+});
+const [env] = /^interface __BaseEnv_Env \{[^}]*\}\n/m.exec(readFileSync(RAW, "utf8")) ?? [];
+if (env === undefined) throw new Error("wrangler types wrote no Env");
+const text = `// Written by \`node scripts/ci/bindings.ts\` from wrangler.toml.
+${env.replace("__BaseEnv_Env", "Env").replaceAll("\t", "  ")}`;
+if (!process.argv.includes("--check")) writeFileSync(FILE, text);
+else if (readFileSync(FILE, "utf8") !== text) {
+  console.error(
+    `${FILE} is not what wrangler.toml binds; expected the output of node scripts/ci/bindings.ts`,
+  );
+  process.exitCode = 1;
+}

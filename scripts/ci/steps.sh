@@ -1,0 +1,77 @@
+# Runs the steps of a check and counts them. Other scripts source this file.
+
+passed=0
+failed=0
+failures=()
+
+# step NAME COMMAND...: runs a command that counts as one check, and prints how many seconds it took.
+step() {
+  local name=$1 start=$SECONDS
+  shift
+  echo "--- $name"
+  if "$@"; then
+    passed=$((passed + 1))
+    echo "    $((SECONDS - start)) s"
+  else
+    failed=$((failed + 1))
+    failures+=("$name")
+    echo "    FAILED after $((SECONDS - start)) s"
+  fi
+}
+
+# tests quick|deep|all GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
+tests() {
+  local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
+  local folder="build/tests/$kind" options=(--maxWorkers=1 --hideSkippedTests --reporter=default --reporter=json)
+  shift
+  case $kind in
+    quick) options+=(--tags-filter='!deep') ;;
+    deep) options+=(--tags-filter=deep) ;;
+  esac
+  echo "--- $kind tests: $*"
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  # The groups run side by side, with one process per project: a second would load and optimize the same code again.
+  for group; do
+    local projects=()
+    for project in ${group//,/ }; do projects+=(--project "$project"); done
+    reports+=("$folder/$group.json")
+    # workerd warns whenever a test reads NDJSON as text.
+    vitest run "${projects[@]}" "${options[@]}" --outputFile.json="$folder/$group.json" 2>&1 |
+      grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' &
+    pids+=("$!")
+  done
+  wait "${pids[@]}" || true
+  {
+    read -r tests_passed tests_failed
+    while IFS= read -r failure; do failures+=("$failure"); done
+  } < <(node scripts/ci/totals.ts "$kind" "${reports[@]}")
+  passed=$((passed + tests_passed))
+  failed=$((failed + tests_failed))
+  echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
+}
+
+# counted NAME COMMAND...: runs a command that prints its own totals, `NAME: N passed, N failed`, and adds them.
+counted() {
+  local name=$1 start=$SECONDS log="build/$1.log" status=0 own_passed own_failed
+  shift
+  echo "--- $name"
+  mkdir -p build
+  "$@" 2>&1 | tee "$log" || status=$?
+  # Without totals, or with an exit code but no counted failure, it has failed.
+  read -r own_passed own_failed < <(sed -nE "s/^$name: ([0-9]+) passed, ([0-9]+) failed$/\\1 \\2/p" "$log" | tail -n 1) ||
+    { own_passed=0 own_failed=1; }
+  if [ "$status" != 0 ] && [ "$own_failed" = 0 ]; then own_failed=1; fi
+  if [ "$own_failed" != 0 ]; then failures+=("$name: see $log"); fi
+  passed=$((passed + own_passed))
+  failed=$((failed + own_failed))
+  echo "    $((SECONDS - start)) s"
+}
+
+# finish NAME: names the checks that failed, prints the totals, and fails if there are any.
+finish() {
+  if [ "${#failures[@]}" != 0 ]; then printf 'failed check: %s\n' "${failures[@]}"; fi
+  echo "$1 took $SECONDS s"
+  echo "$1: $passed passed, $failed failed"
+  [ "$failed" = 0 ]
+}

@@ -1,0 +1,39 @@
+/**
+ * `npm run docs` writes the generated documents and parts of documents again. It starts an oracle and runs all examples in the
+ * documents to get their output. `npm run docs -- docs/api.md` runs only the examples of the named pages.
+ */
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { documentPaths, withExamples } from "../exam/examples.ts";
+import { generatedDocuments, withGenerated } from "./generated.ts";
+import { LIBRARY_PAGE, updateExampleOutput } from "./library_example.ts";
+
+const named = process.argv.slice(2);
+const unknown = named.find((path) => !documentPaths().includes(path));
+if (unknown !== undefined) {
+  console.error(`there is no page ${unknown}; expected some of ${documentPaths().join(", ")}`);
+  process.exit(2);
+}
+
+// On its first run, bin/assay prints what it installs. That must not appear in an example.
+execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
+
+const whole = generatedDocuments();
+for (const [path, text] of Object.entries(whole)) writeFileSync(join(ROOT, path), text);
+
+const library = join(ROOT, LIBRARY_PAGE);
+writeFileSync(library, updateExampleOutput(readFileSync(library, "utf8")));
+
+const oracle = await startOracle();
+try {
+  for (const path of named.length > 0 ? named : documentPaths()) {
+    if (path in whole) continue;
+    const file = join(ROOT, path);
+    const document = readFileSync(file, "utf8");
+    writeFileSync(file, withGenerated(await withExamples(document, oracle.url)));
+  }
+} finally {
+  await oracle.stop();
+}

@@ -1,0 +1,88 @@
+/**
+ * `node scripts/exam/deep_exam.ts [PART...]` runs the checks that are too slow for cross_test.ts, by default all of them, and prints
+ * how long each took. `npm run nightly` runs the part `mistakes`, `npm run deep` the others.
+ */
+import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import { examineBrokenPorts } from "./broken_ports.ts";
+import { examineChanges } from "./changed_specification.ts";
+import { examineCheckedPorts } from "./checked_ports.ts";
+import type { DeepRun } from "./deep_part.ts";
+import { examineExamples } from "./examples.ts";
+import { sendFuzzRequests } from "./fuzz_requests.ts";
+import { examineKnownBugs } from "./known_bugs.ts";
+import { examineMistakes } from "./mistakes.ts";
+import { build, missingTool, PORTS, type Port } from "./ports.ts";
+import { examineRandomRuns } from "./random_runs.ts";
+import { printRow, secondsSince } from "./table.ts";
+import { Tally } from "./tally.ts";
+import { examineUploads } from "./uploads.ts";
+
+const FUZZ_REQUESTS = 2000;
+const SEED = { hi: 0, lo: 20 };
+
+interface Part {
+  readonly title: string;
+  readonly examine: (run: DeepRun) => Promise<void>;
+}
+
+const PARTS: Readonly<Record<string, Part>> = {
+  examples: { title: "the documents' examples print what they show", examine: examineExamples },
+  bugs: { title: "each known bug is diagnosed over HTTP", examine: examineKnownBugs },
+  bodies: { title: "random, damaged and broken bodies", examine: examineBodies },
+  ports: { title: "the ports: linters, bad flags, sanitizers", examine: examineCheckedPorts },
+  random: { title: "the ports: random runs, digests, events", examine: examineRandomRuns },
+  mistakes: { title: "common mistakes are explained", examine: examineMistakes },
+  bisect: { title: "broken Go ports are bisected", examine: examineBrokenPorts },
+  change: { title: "a changed specification, and a forgotten port", examine: examineChanges },
+};
+
+async function examineBodies(run: DeepRun): Promise<void> {
+  await examineUploads(run);
+  const wrong = await sendFuzzRequests(run.origin, new Draws(SEED), FUZZ_REQUESTS, 3);
+  run.tally.count(FUZZ_REQUESTS - wrong.length, FUZZ_REQUESTS);
+  run.tally.failures.push(...wrong);
+  printRow(`${FUZZ_REQUESTS - wrong.length}/${FUZZ_REQUESTS}`, [
+    "requests got the correct response",
+  ]);
+}
+
+const requestedParts = process.argv.slice(2);
+const unknown = requestedParts.find((name) => !(name in PARTS));
+if (unknown !== undefined) {
+  console.error(`there is no part ${unknown}; expected some of ${Object.keys(PARTS).join(", ")}`);
+  process.exit(2);
+}
+
+const tally = new Tally();
+
+async function buildPorts(): Promise<Port[]> {
+  const built: Port[] = [];
+  for (const port of PORTS) {
+    const problem = missingTool(port) ?? (await build(port));
+    if (tally.check(problem === null, `${port.name} did not run: ${problem}`)) built.push(port);
+  }
+  return built;
+}
+
+let building: Promise<Port[]> | undefined;
+const ports = () => {
+  building ??= buildPorts();
+  return building;
+};
+
+const oracle = await startOracle();
+try {
+  for (const name of requestedParts.length > 0 ? requestedParts : Object.keys(PARTS)) {
+    const { title, examine } = PARTS[name] as Part;
+    console.log(`--- ${name}: ${title}`);
+    const start = performance.now();
+    await examine({ tally, origin: oracle.url, ports });
+    console.log(`    ${secondsSince(start)} s`);
+  }
+} finally {
+  await oracle.stop();
+}
+for (const failure of tally.failures.slice(0, 20)) console.log(`FAILED: ${failure}`);
+console.log(`deep_exam: ${tally.passed} passed, ${tally.failed} failed`);
+process.exitCode = tally.failed > 0 ? 1 : 0;

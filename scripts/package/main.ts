@@ -1,0 +1,135 @@
+/**
+ * `node scripts/package/main.ts` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line and the
+ * library as plain JavaScript without external imports, the web UI, the Worker, and the type declarations.
+ *
+ * When npm installs Assay from git, it runs this through the script `postprepare` in package.json, because only npm's preparation
+ * from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would make npm warn everybody who installs the package.
+ */
+import { execFileSync } from "node:child_process";
+import {
+  chmodSync,
+  cpSync,
+  globSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { build, type Plugin } from "vite";
+import { toJSONSchema } from "zod";
+import { PAGE as BUILT_PAGE, buildPage } from "../../src/build/build_page.ts";
+import { LICENSES_FILE, licensePlugins } from "../../src/build/licenses.ts";
+import { PROTO_PARSER_ONLY } from "../../src/build/proto_parser_only.ts";
+import { bundle, compatibility, ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PAGE, SETTINGS, WORKER } from "../../src/cli/packaged/local_oracle.ts";
+import { reportSchema } from "../../src/report/schema.ts";
+import { COMMAND_CHUNKS } from "../support/command_chunks.js";
+import { declarationsOf } from "./schema_types.ts";
+
+const DIST = join(ROOT, "dist");
+const SRC = join(ROOT, "src");
+
+/** Modules that the package replaces by others, by path in src/. */
+const REPLACED_MODULES: Readonly<Record<string, string>> = {
+  "cli/oracles/local_oracle.ts": "cli/packaged/local_oracle.ts",
+};
+
+/** Redirects imports of the replaced modules. */
+const replaceModules: Plugin = {
+  name: "stand-ins",
+  enforce: "pre",
+  async resolveId(source, importer) {
+    if (importer === undefined) return null;
+    const found = await this.resolve(source, importer, { skipSelf: true });
+    const replacement = REPLACED_MODULES[found?.id.replace(`${SRC}/`, "") ?? ""];
+    return replacement === undefined ? null : join(SRC, replacement);
+  },
+};
+
+await buildPage();
+rmSync(DIST, { recursive: true, force: true });
+await buildCommands();
+cpSync(BUILT_PAGE, join(DIST, PAGE), { recursive: true });
+await buildWorker();
+shareTables();
+writeDeclarations();
+
+async function buildCommands(): Promise<void> {
+  await build({
+    root: ROOT,
+    configFile: false,
+    logLevel: "warn",
+    publicDir: false,
+    plugins: [replaceModules, PROTO_PARSER_ONLY, licensePlugins()],
+    ssr: { noExternal: true, external: ["miniflare"] },
+    build: {
+      ssr: true,
+      outDir: DIST,
+      target: "node22",
+      minify: "oxc",
+      rolldownOptions: {
+        input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
+        output: {
+          entryFileNames: "[name].js",
+          codeSplitting: COMMAND_CHUNKS,
+          chunkFileNames: "chunks/[name]-[hash].js",
+          // Keep names readable in stack traces, which users may report.
+          keepNames: true,
+          banner: (chunk) => (chunk.name === "assay" ? "#!/usr/bin/env node" : ""),
+        },
+      },
+    },
+  });
+  chmodSync(join(DIST, "assay.js"), 0o755);
+}
+
+async function buildWorker(): Promise<void> {
+  const folder = dirname(await bundle("src/api/worker.ts"));
+  const into = dirname(join(DIST, WORKER));
+  for (const module of globSync("**/*.js", { cwd: folder })) {
+    // Leave out the source map: it is larger than everything else together.
+    const code = readFileSync(join(folder, module), "utf8");
+    mkdirSync(dirname(join(into, module)), { recursive: true });
+    writeFileSync(join(into, module), code.replace(/\n\/\/# sourceMappingURL=.*\n?$/, ""));
+  }
+  cpSync(join(folder, LICENSES_FILE), join(into, LICENSES_FILE));
+  writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
+}
+
+/** Makes the command line use the Worker's tables of mutations, which are large and identical. */
+function shareTables(): void {
+  const modules = globSync(join(dirname(WORKER), "modules/*.js"), { cwd: DIST });
+  const texts = new Map(modules.map((path) => [readFileSync(join(DIST, path), "utf8"), path]));
+  for (const chunk of globSync("chunks/*.js", { cwd: DIST })) {
+    const code = readFileSync(join(DIST, chunk), "utf8");
+    const same = texts.get(code);
+    // A module with relative imports would break in the other folder.
+    if (same === undefined || /["'`]\.\.?\/[\w/-]+\.js["'`]/.test(code)) continue;
+    const names = /\bas default\b/.test(code) ? ["*", "{ default }"] : ["*"];
+    const lines = names.map((name) => `export ${name} from "../${same}";\n`);
+    writeFileSync(join(DIST, chunk), lines.join(""));
+  }
+}
+
+/** Writes the library's declarations: the compiler's own, and those of the report from its schema. */
+function writeDeclarations(): void {
+  const emitted = join(ROOT, "build/types");
+  execFileSync(join(ROOT, "node_modules/.bin/tsc"), ["-b"], {
+    cwd: ROOT,
+    stdio: ["ignore", "inherit", "inherit"],
+  });
+  const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
+  const library = read("library.d.ts")
+    .replaceAll("./report/schema.ts", "./report.js")
+    .replaceAll("./front_door/compare_options.ts", "./compare_options.js")
+    .replaceAll("./base/errors.ts", "./errors.js");
+  const left = /^(?:im|ex)port .*from "(?!\.\/(?:report|errors|compare_options)\.js")[^"]*"/m.exec(
+    library,
+  );
+  if (left !== null) throw new Error(`the library's declarations import ${left[0]}`);
+  writeFileSync(join(DIST, "library.d.ts"), library);
+  writeFileSync(join(DIST, "compare_options.d.ts"), read("diff/compare_options.d.ts"));
+  writeFileSync(join(DIST, "errors.d.ts"), read("base/errors.d.ts"));
+  writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
+}

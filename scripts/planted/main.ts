@@ -1,0 +1,98 @@
+/**
+ * `node scripts/planted/main.ts` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
+ * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
+ * a bug can't be built. Results are cached in build/planted.
+ *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
+ *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
+ */
+import { availableParallelism } from "node:os";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { randomCases } from "../../src/cli/exam/cases.ts";
+import { inParallel } from "../../src/cli/exam/examine.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import { type BuiltProgram, buildSequentially } from "./planted_builds.ts";
+import { CachedEngine } from "./planted_claims.ts";
+import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
+import { filesOf, type PlantedBug, readPlantedBugs } from "./planted_patches.ts";
+import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
+import { plantedText } from "./planted_text.ts";
+
+const RANDOM_SCENARIOS = 100;
+const SEED = 1;
+
+const words = process.argv.slice(2);
+const seekCount = words[0] === "seek" ? Number(words[1]) : 0;
+const patterns = seekCount > 0 ? words.slice(2) : words;
+
+const plants = readPlantedBugs();
+const wanted = plants.filter(
+  ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
+);
+await buildMutants();
+const expectedHashes = new ExpectedHashes();
+const engine = new CachedEngine();
+/** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
+const sortKey = (plant: PlantedBug): string => [plant.port, ...filesOf(plant)].join(" ");
+const buildOrder = wanted.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en"));
+const builds = buildSequentially(buildOrder, ({ lab }) => findLab(lab));
+const programOf = (plant: PlantedBug): Promise<BuiltProgram> =>
+  builds.get(plant) as Promise<BuiltProgram>;
+const trials = new Map(
+  LABS.map((lab) => {
+    const random = randomCases(lab, new Draws({ hi: 0, lo: SEED }), RANDOM_SCENARIOS);
+    return [
+      lab.id,
+      planScenarios(
+        lab,
+        random.map(({ scenario }) => scenario),
+      ),
+    ] as const;
+  }),
+);
+const examined = new Map<PlantedBug, PlantedResult>();
+// The engine explains one program while another one runs.
+await inParallel(buildOrder, availableParallelism(), async (plant) => {
+  const trial = trials.get(plant.lab) as ScenarioPlan;
+  // One patch that doesn't compile any more shouldn't cost the whole run.
+  const built = await programOf(plant).catch((error: Error) => {
+    console.error(`\n${plant.id} can't be built: ${error.message}`);
+    return null;
+  });
+  if (built === null) return;
+  examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
+  // Save now, in case the script is stopped.
+  expectedHashes.save();
+  engine.save();
+  process.stderr.write(`\r\u001b[K${examined.size} of ${wanted.length}: ${plant.id}`);
+});
+const all = wanted.flatMap((plant) => examined.get(plant) ?? []);
+process.stderr.write("\r\u001b[K");
+
+if (seekCount > 0) await seek(seekCount);
+else {
+  console.log(plantedText(LABS, all));
+  const unbuilt = wanted.filter((plant) => !examined.has(plant));
+  for (const { id } of unbuilt) console.log(`not built: ${id}`);
+  const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
+  process.exitCode = isWrong || unbuilt.length > 0 ? 1 : 0;
+}
+
+/** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */
+async function seek(count: number): Promise<void> {
+  for (const lab of LABS) {
+    const hidden = all.filter(({ plant, isDetected }) => plant.lab === lab.id && !isDetected);
+    const scenarios = randomCases(lab, new Draws({ hi: 0, lo: SEED }), count);
+    for (const { plant } of hidden) {
+      let found: string | null = null;
+      for (const { scenario } of scenarios) {
+        const [printed] = await outputHashes(await programOf(plant), [scenario], "digests");
+        if (printed === (await expectedHashes.get(scenario, "digests"))) continue;
+        found = scenario.flags;
+        break;
+      }
+      expectedHashes.save();
+      console.log(`${plant.id}: ${found ?? `not seen in ${count} random scenarios`}`);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import { Draws } from "../../../src/labs/kernel/draws.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { isMessage, type MessageArrival } from "../../../src/labs/parts/events.ts";
+import { endedAfter, isCluster, shortCluster } from "./scenarios.ts";
+import { type Transition, transitionsOf } from "./transitions.ts";
+
+/** Finds short runs that end just after a node has handled a message. The next message may overwrite what it did wrong. */
+
+const SHORT_RUNS = 15_000;
+
+/** Transitions, with kinds that name the node's last message in the step: `NewLeader current_epoch last_zxid history_len`. */
+function effectsOf(scenario: Scenario): Transition[] {
+  const delivered: MessageArrival[] = [];
+  const transitions = transitionsOf(scenario, 0, (event) => {
+    if (isMessage(event) && event.kind === "delivered") delivered.push(event);
+  });
+  const byTick = Map.groupBy(delivered, ({ tick }) => tick);
+  return transitions.flatMap((one) => {
+    const last = byTick.get(one.step)?.findLast(({ to }) => to === one.node);
+    return last === undefined ? [] : { ...one, kind: [last.type, ...one.changed].join(" ") };
+  });
+}
+
+/** The kinds of effect in the last step. */
+export function lastEffectsOf(scenario: Scenario): string[] {
+  return effectsOf(scenario).flatMap(({ kind, step }) => (step === scenario.steps - 1 ? kind : []));
+}
+
+/** A run that ends with each kind of effect. Effects that change more columns come first. */
+export function findHandshakes(lab: Lab, seed: number): Map<string, Scenario> {
+  const found = new Map<string, Scenario>();
+  if (!isCluster(lab)) return found;
+  const draws = new Draws({ hi: 0, lo: seed });
+  for (let i = 0; i < SHORT_RUNS; i++) {
+    const scenario = shortCluster(lab, draws);
+    for (const { kind, step } of effectsOf(scenario)) {
+      if (found.has(kind)) continue;
+      const ended = endedAfter(scenario, step);
+      if (lastEffectsOf(ended).includes(kind)) found.set(kind, ended);
+    }
+  }
+  return new Map([...found].toSorted(([a], [b]) => b.split(" ").length - a.split(" ").length));
+}

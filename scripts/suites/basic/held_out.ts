@@ -1,0 +1,45 @@
+import { ChangedRuns } from "../../../src/diagnose/changed_runs.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { OpenTargets } from "./open_targets.ts";
+import { randomScenario } from "./scenarios.ts";
+import { type Target, targetsOf } from "./targets.ts";
+import { Trial } from "./trial.ts";
+
+export interface HeldOutOptions {
+  readonly count: number;
+  readonly seed: number;
+  /** With 1, every mutation runs alone: exact, but slow. */
+  readonly groupSize?: number;
+}
+
+export interface HeldOutResult {
+  readonly caught: readonly Target[];
+  /** The targets that only random scenarios catch, with those scenarios. */
+  readonly missed: ReadonlyMap<Target, readonly Scenario[]>;
+}
+
+/** Compares a suite's final hashes with those of random scenarios that have only published flags. */
+export async function compareWithRandom(
+  lab: Lab,
+  suite: readonly Scenario[],
+  { count, seed, groupSize }: HeldOutOptions,
+): Promise<HeldOutResult> {
+  const runs = await ChangedRuns.of(lab);
+  // The longest runs are last, and catch the most.
+  const trials = suite.toReversed().map((scenario) => new Trial(runs, scenario));
+  const { caught = [], left = [] } = Object.groupBy(await targetsOf(runs), (target) =>
+    trials.some((trial) => trial.catches(target)) ? "caught" : "left",
+  );
+  const open = new OpenTargets(runs, left, groupSize);
+  // The search's seeds have 0 in the upper half, so it never draws this sequence.
+  const draws = new Draws({ hi: 1, lo: seed });
+  const missed = new Map<Target, Scenario[]>();
+  for (let i = 0; i < count; i++) {
+    const scenario = randomScenario(lab, draws);
+    for (const target of open.caughtBy(new Trial(runs, scenario))) {
+      missed.set(target, [...(missed.get(target) ?? []), scenario]);
+    }
+  }
+  return { caught, missed };
+}

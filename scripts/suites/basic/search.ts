@@ -1,0 +1,141 @@
+import { readTable } from "../../../src/build/build_mutants.ts";
+import { ChangedRuns } from "../../../src/diagnose/changed_runs.ts";
+import { listedScenarios } from "../../../src/labs/define.ts";
+import { runOf, workOf } from "../../../src/labs/expected.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { keyOf } from "../../../src/labs/parts/mutation_table.ts";
+import { findHandshakes, lastEffectsOf } from "./handshakes.ts";
+import { OpenTargets } from "./open_targets.ts";
+import { candidateScenario } from "./scenarios.ts";
+import { type Target, targetsOf } from "./targets.ts";
+import { endingsOf } from "./transitions.ts";
+import { Trial } from "./trial.ts";
+
+/**
+ * Searches for a lab's suite `basic`: scenarios with published flags whose final hashes catch every target that any candidate
+ * catches. Spare places go to runs that end in a transition, for bugs that aren't targets.
+ */
+
+export interface BasicOptions {
+  readonly candidates: number;
+  readonly seed: number;
+  readonly max: number;
+  readonly progress: (text: string) => void;
+}
+
+/** Once this many candidates catch a target, later candidates skip it. */
+const ENOUGH_DETECTIONS = 3;
+/** What one of the first candidates catches is common, so later ones skip it at once. */
+const EARLY_CANDIDATES = 100;
+/** How many candidates compete for a place in the suite. */
+const RIVALS = 6;
+/** New candidates vary this many of the latest useful ones. */
+const PARENTS = 30;
+/** The most steps and messages of a candidate, so that a diagnosis can try all mutations in it. */
+const MAX_WORK = 8000;
+
+interface Survey {
+  /** The candidates that caught an open target, the latest first. */
+  readonly useful: readonly Trial[];
+  /** The caught targets, the rarest first. */
+  readonly targets: readonly Target[];
+  /** The shortest candidate for each kind of ending. */
+  readonly endings: ReadonlyMap<string, Scenario>;
+}
+
+export async function searchBasic(lab: Lab, options: BasicOptions): Promise<Scenario[]> {
+  const found = await survey(lab, options);
+  const needed = withoutSuperfluous(cover(found), found.targets).map(({ scenario }) => scenario);
+  const withTransitions = withEndings(needed, found.endings, endingsOf);
+  const all = withEndings(withTransitions, findHandshakes(lab, options.seed), lastEffectsOf);
+  options.progress(
+    `${lab.id}: ${needed.length} scenarios catch ${found.targets.length} targets; ${all.length} also have all endings`,
+  );
+  // The rarest targets were covered first, so a cover that is too large loses its start.
+  const kept = needed.length > options.max ? needed.slice(-options.max) : all.slice(0, options.max);
+  return kept.toSorted((a, b) => a.steps - b.steps);
+}
+
+async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): Promise<Survey> {
+  const runs = await ChangedRuns.of(lab);
+  // The classification has seen no effect of these, even with all flags and digests.
+  const unseen = new Set(readTable(lab.id)?.unseen);
+  const sought = (await targetsOf(runs)).filter(({ id }) => !unseen.has(keyOf(id)));
+  const open = new OpenTargets(runs, sought);
+  const draws = new Draws({ hi: 0, lo: seed });
+  const taken = listedScenarios(lab);
+  const useful: Trial[] = [];
+  const detections = new Map<Target, number[]>();
+  const endings = new Map<string, Scenario>();
+  for (let i = 0; i < candidates; i++) {
+    if (i % 1000 === 0) progress(`${lab.id}: candidate ${i}; ${detections.size} targets caught`);
+    const parents = useful.slice(0, PARENTS).map(({ scenario }) => scenario);
+    const scenario = candidateScenario(lab, draws, parents);
+    if (scenario.listed !== null && taken.includes(scenario.listed)) continue;
+    if (workOf(runOf(scenario)) > MAX_WORK) continue;
+    for (const kind of endingsOf(scenario)) {
+      if (scenario.steps < (endings.get(kind)?.steps ?? Infinity)) endings.set(kind, scenario);
+    }
+    const trial = new Trial(runs, scenario);
+    const caught = open.caughtBy(trial);
+    if (caught.length > 0) useful.unshift(trial);
+    for (const target of caught) {
+      const found = [...(detections.get(target) ?? []), i];
+      detections.set(target, found);
+      if (i < EARLY_CANDIDATES || found.length === ENOUGH_DETECTIONS) open.close(target);
+    }
+  }
+  const targets = [...detections]
+    .toSorted(([, a], [, b]) => Math.max(...b) / b.length - Math.max(...a) / a.length)
+    .map(([target]) => target);
+  return { useful, targets, endings };
+}
+
+/** Takes the rarest target that is left, and of the candidates that catch it the one that leaves the fewest others. */
+function cover({ useful, targets }: Survey): Trial[] {
+  const chosen: Trial[] = [];
+  let left = targets;
+  for (let rarest = left[0]; rarest !== undefined; rarest = left[0]) {
+    const [best] = useful
+      .filter((trial) => trial.catches(rarest))
+      .slice(0, RIVALS)
+      .map((trial) => ({ trial, missed: left.filter((target) => !trial.catches(target)) }))
+      .toSorted(
+        (a, b) =>
+          a.missed.length - b.missed.length || a.trial.scenario.steps - b.trial.scenario.steps,
+      );
+    if (best === undefined) throw new Error(`${rarest.id} was caught once, but not again`);
+    chosen.push(best.trial);
+    left = best.missed;
+  }
+  return chosen;
+}
+
+function withoutSuperfluous(
+  chosen: readonly Trial[],
+  targets: readonly Target[],
+): readonly Trial[] {
+  let kept = chosen;
+  for (const one of chosen) {
+    const others = kept.filter((other) => other !== one);
+    if (targets.every((target) => others.some((other) => other.catches(target)))) kept = others;
+  }
+  return kept;
+}
+
+/** Adds a scenario for each ending that is missing, in the given order. */
+function withEndings(
+  needed: readonly Scenario[],
+  endings: Survey["endings"],
+  kindsOf: (scenario: Scenario) => string[],
+): Scenario[] {
+  const all = [...needed];
+  const present = new Set(needed.flatMap(kindsOf));
+  for (const [kind, scenario] of endings) {
+    if (present.has(kind)) continue;
+    all.push(scenario);
+    for (const other of kindsOf(scenario)) present.add(other);
+  }
+  return all;
+}

@@ -1,0 +1,41 @@
+import type { ChangedRuns, ProgramChange } from "../../../src/diagnose/changed_runs.ts";
+import { hypothesesOf } from "../../../src/diagnose/hypotheses.ts";
+import { EXPECTED_TIMING, timingId } from "../../../src/labs/cluster/timing.ts";
+
+export const TARGET_KINDS = ["bug variant", "mutation", "misreading", "timer"] as const;
+
+/** A wrong program that the suite `basic` should catch. */
+export interface Target {
+  readonly id: string;
+  /** Changes of the layout and the parameters count as misreadings. */
+  readonly kind: (typeof TARGET_KINDS)[number];
+  readonly change: ProgramChange;
+}
+
+/** Every mutation is a target of its own, because those of one class may differ in new scenarios. */
+export async function targetsOf({ lab, mutations }: ChangedRuns): Promise<Target[]> {
+  const { bugs, changes } = await hypothesesOf(lab);
+  return [
+    ...bugs.map(({ id, part }): Target => ({ id, kind: "bug variant", change: part })),
+    ...((await mutations?.describe()) ?? []).map(
+      ({ id, number }): Target => ({ id, kind: "mutation", change: { of: "simulation", number } }),
+    ),
+    ...changes
+      .filter(({ part }) => part.of !== "simulation")
+      .map(({ id, part }): Target => ({ id, kind: "misreading", change: part })),
+    ...(lab.timer_constants === undefined ? [] : changedTimers()),
+  ];
+}
+
+/** Each timer constant with every wrong value from half to twice the correct one. */
+function changedTimers(): Target[] {
+  const targets: Target[] = [];
+  for (const [name, expected] of Object.entries(EXPECTED_TIMING)) {
+    for (let value = Math.ceil(expected / 2); value <= 2 * expected; value++) {
+      if (value === expected) continue;
+      const id = timingId({ ...EXPECTED_TIMING, [name]: value });
+      targets.push({ id, kind: "timer", change: { of: "misreading", id } });
+    }
+  }
+  return targets;
+}

@@ -1,0 +1,188 @@
+/**
+ * `npm run suites` searches for each lab's suites again. It writes them to data/<lab>/suites.json, with the hashes of all digests
+ * and the result of every known bug in every scenario. Options:
+ *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
+ *      the hashes and results.
+ *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
+ *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
+ *   -- --seconds N: ends the search for `thorough` after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
+ *      the next call continues from there.
+ *   -- FOLDER…: only these labs' folders instead of all in src/labs.
+ * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
+ * same files. Run `node scripts/mutants.ts classify` afterwards to measure the suites.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import { mutationsOf } from "../../src/labs/mutations/index.ts";
+import { isBasic, type SuiteScenario } from "../../src/labs/parts/suite.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { basicFileBeside, writeBasic } from "./basic/basic_file.ts";
+import { searchBasic } from "./basic/search.ts";
+import { ambiguousScenarios, bugVariantsOf } from "./bug_kills.ts";
+import {
+  currentSuites,
+  killsOfScenarios,
+  prepare,
+  publishedDigestHashes,
+  suiteFileOf,
+  suiteOf,
+  writeSuites,
+} from "./suite_files.ts";
+import { searchSuite } from "./suite_search.ts";
+import { type Counts, searchThorough } from "./thorough_search.ts";
+
+const SEED = 1;
+/** Fixture scenarios with more steps or longer flags aren't used as starting points for the search. */
+const MAX_STEPS = 3000;
+const MAX_FLAGS_LENGTH = 3000;
+
+/** The maximum number of scenarios in `thorough`: a larger suite wouldn't be run often. */
+const MAX_THOROUGH = 30;
+const MAX_BASIC = 40;
+const THOROUGH_CANDIDATES = 400;
+const BASIC_CANDIDATES = 8000;
+
+const USAGE =
+  "usage: npm run suites [-- [keep | catalogue | thorough | basic] [--candidates N] [--seconds N] [folder]…]";
+const { values: options, positionals: words } = parseArgs({
+  allowPositionals: true,
+  options: {
+    candidates: { type: "string" },
+    seconds: { type: "string", default: "3600" },
+  },
+});
+const TASKS = ["keep", "catalogue", "thorough", "basic"];
+const task = words.find((word) => TASKS.includes(word)) ?? "all";
+const given = words.filter((word) => !TASKS.includes(word)).map((word) => resolve(word));
+const unknown = given.find((folder) => !existsSync(join(folder, "index.ts")));
+if (unknown !== undefined) {
+  console.error(`${unknown} is not a lab's folder; ${USAGE}`);
+  process.exit(2);
+}
+if (![options.candidates ?? "0", options.seconds].every((text) => /^[0-9]{1,6}$/.test(text))) {
+  console.error(USAGE);
+  process.exit(2);
+}
+
+/** The lab that a folder exports. */
+async function importLab(folder: string): Promise<Lab> {
+  const exported: object = await import(pathToFileURL(join(folder, "index.ts")).href);
+  const lab = Object.values(exported).find((value) => value?.suites !== undefined);
+  if (lab === undefined) throw new Error(`${folder}/index.ts exports no lab`);
+  return lab as Lab;
+}
+
+/** The scenarios in a column of a table in fixtures/<lab>; none if the table doesn't exist. */
+function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
+  const file = join(ROOT, "fixtures", lab.id, table);
+  if (!existsSync(file)) return [];
+  const lines = readFileSync(file, "utf8").trimEnd().split("\n");
+  return lines.map((line) => scenarioOfFlags(lab, line.split("\t")[column] as string));
+}
+
+/** The scenarios of the lab's fixtures, which are known to be hard for programs. */
+function fixtureScenarios(lab: Lab): Scenario[] {
+  return [...scenariosIn(lab, "bugs.tsv", 2), ...scenariosIn(lab, "vectors.tsv", 0)].filter(
+    ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= MAX_FLAGS_LENGTH,
+  );
+}
+
+/** The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly ever do. */
+function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scenario[] {
+  const listed = new Set(others.map(({ flags }) => flags));
+  return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
+}
+
+function progress(text: string): void {
+  console.error(`${(performance.now() / 1000).toFixed(0).padStart(5)} s  ${text}`);
+}
+
+function search(lab: Lab): readonly Scenario[] {
+  const { scenarios, candidates, confused } = searchSuite(
+    lab,
+    bugVariantsOf(lab),
+    fixtureScenarios(lab),
+    SEED,
+  );
+  console.log(
+    `${lab.id}: ${scenarios.length} scenarios of ${candidates} kill every bug; ${confused} pairs of bugs look alike on all`,
+  );
+  return scenarios;
+}
+
+/** Searches for the suite `thorough`. Returns no scenarios if the lab's simulation has no mutations. */
+async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
+  const mutations = await mutationsOf(lab);
+  if (mutations === null) return [];
+  const found = searchThorough(lab, mutations, {
+    base,
+    candidates: Number(options.candidates ?? THOROUGH_CANDIDATES),
+    seconds: Number(options.seconds),
+    seed: SEED,
+    max: MAX_THOROUGH,
+    progress,
+  });
+  const describeCounts = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
+  console.log(
+    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${describeCounts(found.shown)} of ${describeCounts(found.seen)} mutations that any of these shows`,
+  );
+  return found.scenarios;
+}
+
+async function write(lab: Lab, file: string): Promise<void> {
+  const before = currentSuites(lab);
+  const isSought = (suite: string): boolean => task === "all" || task === suite;
+  const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
+    list.map((one) => scenarioOfSuite(lab, one));
+  const catalogue = await suiteOf(
+    before.catalogue,
+    isSought("catalogue") ? search(lab) : scenariosOf(before.catalogue.scenarios),
+  );
+  const others = scenariosOf([...lab.scenarios, ...catalogue.scenarios]);
+  const own = isSought("thorough")
+    ? await thorough(lab, [...others, ...extraRareScenarios(lab, others)])
+    : scenariosOf(before.thorough.scenarios);
+  const rare = extraRareScenarios(lab, [...others, ...own]);
+  const found = {
+    digestHashes: await publishedDigestHashes(lab),
+    catalogue,
+    thorough: await suiteOf(before.thorough, [...own, ...rare], "T"),
+  };
+  const all = [...lab.scenarios, ...found.catalogue.scenarios, ...found.thorough.scenarios];
+  writeSuites(file, found, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
+  const basicBefore = lab.suites.find(isBasic);
+  if (basicBefore === undefined) return;
+  const candidates = Number(options.candidates ?? BASIC_CANDIDATES);
+  const basic = isSought("basic")
+    ? await searchBasic(lab, { candidates, seed: SEED, max: MAX_BASIC, progress })
+    : scenariosOf(basicBefore.scenarios);
+  await writeBasic(basicFileBeside(file), lab, await suiteOf(basicBefore, basic, "B"));
+}
+
+/** Makes a lab loadable. Returns a function that restores its files. */
+function prepareLab(folder: string): () => void {
+  const file = suiteFileOf(folder);
+  const restores = [file, ...[basicFileBeside(file)].filter(existsSync)].map(prepare);
+  return () => {
+    for (const restore of restores) restore();
+  };
+}
+
+const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
+// Loading one lab may load others, so prepare all of them first.
+const restores = new Map(folders.map((folder) => [folder, prepareLab(folder)]));
+try {
+  await buildMutants();
+  for (const folder of folders) {
+    await write(await importLab(folder), suiteFileOf(folder));
+    restores.delete(folder);
+  }
+} finally {
+  for (const restore of restores.values()) restore();
+}

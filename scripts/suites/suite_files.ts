@@ -1,0 +1,198 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
+import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import {
+  type Kills,
+  type MutationScore,
+  ownScenarios,
+  type Suite,
+  type SuiteScenario,
+  suiteById,
+} from "../../src/labs/parts/suite.ts";
+import {
+  type BasicSuiteData,
+  EMPTY_SUITE_DATA,
+  type GeneratedSuiteData,
+  type MutationScoreData,
+  type SuiteData,
+  UNGENERATED_SUITE,
+} from "../../src/labs/parts/suite_data.ts";
+import { bugVariantsOf, killColumn, killsOf } from "./bug_kills.ts";
+import { digestsSha256 } from "./digests_hash.ts";
+import { titleOf } from "./suite_search.ts";
+
+/** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants.ts classify`. */
+
+/** A suite as a search returns it. */
+export type FoundSuite = Pick<Suite, "version" | "scenarios">;
+
+export interface FoundSuites {
+  /** The hashes of the published scenarios' digests, by scenario id. */
+  readonly digestHashes: SuiteData["listings"];
+  readonly catalogue: FoundSuite;
+  /** Without the scenarios of the other suites. */
+  readonly thorough: FoundSuite;
+}
+
+/** The file with a lab's suites: in data/ for labs in src/labs, otherwise in the lab's own folder. */
+export function suiteFileOf(folder: string): string {
+  const isRegistered = dirname(folder) === join(ROOT, "src/labs");
+  return join(isRegistered ? join(ROOT, "data", basename(folder)) : folder, "suites.json");
+}
+
+/**
+ * Makes a lab loadable before a search. It removes what is known about bugs, which may not fit the current bugs and scenarios, and
+ * creates missing files. Returns a function that restores the old data.
+ */
+export function prepare(file: string): () => void {
+  const before = existsSync(file) ? readFileSync(file, "utf8") : null;
+  writeData(file, { ...read(file), kills: {} });
+  return () => {
+    if (before !== null) writeFileSync(file, before);
+  };
+}
+
+function read(file: string): SuiteData {
+  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : EMPTY_SUITE_DATA;
+}
+
+export function writeData(file: string, data: SuiteData | BasicSuiteData): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${JSON.stringify(data, null, 2)}\n`);
+}
+
+/** `kills` must have the results of all scenarios, published ones first. */
+export function writeSuites(
+  file: string,
+  found: FoundSuites,
+  kills: Kills,
+  ambiguous: readonly string[],
+): void {
+  const before = read(file);
+  const [catalogue, thorough] = [serializeSuite(found.catalogue), serializeSuite(found.thorough)];
+  const isUnchanged = catalogue.version === before.catalogue.version;
+  const earlier = isUnchanged ? earlierVersionSizes(before.thorough, thorough) : {};
+  writeData(file, {
+    listings: found.digestHashes,
+    catalogue,
+    thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
+    kills: serializeKills(kills),
+    ambiguous: ambiguous.join(" "),
+    mutation: before.mutation,
+  });
+}
+
+export function serializeSuite({ version, scenarios }: FoundSuite): GeneratedSuiteData {
+  return {
+    version,
+    scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
+      [id, size_bytes, sha256, digests_sha256, queryOf(parameters), title].join(" "),
+    ),
+  };
+}
+
+export function serializeKills(kills: Kills): SuiteData["kills"] {
+  return Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")]));
+}
+
+/** The scenario count of each earlier version that is a prefix of the new version. */
+function earlierVersionSizes(
+  before: GeneratedSuiteData,
+  now: GeneratedSuiteData,
+): NonNullable<GeneratedSuiteData["earlier"]> {
+  const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
+  const isUnchanged = (size: number) =>
+    before.scenarios.slice(0, size).every((line, i) => line === now.scenarios[i]);
+  return Object.fromEntries(
+    Object.entries(sizes).filter(
+      ([version, size]) => version !== now.version && size > 0 && isUnchanged(size),
+    ),
+  );
+}
+
+/** Writes the scores of a lab's suites. */
+export function writeScores(file: string, scores: Readonly<Record<string, MutationScore>>): void {
+  const all = Object.entries(scores);
+  const [, any] = all[0] ?? [];
+  if (any === undefined) return;
+  const { tried, seen, random } = any;
+  const shown = all.map(([id, { by_dump, by_listing }]) => [id, `${by_dump} ${by_listing}`]);
+  const by_scenario = Object.assign({}, ...all.map(([, score]) => score.by_scenario));
+  const mutation: MutationScoreData = {
+    tried,
+    seen,
+    random,
+    shown: Object.fromEntries(shown),
+    by_scenario: queryOf(by_scenario),
+  };
+  writeData(file, { ...read(file), mutation });
+}
+
+export function queryOf(values: Readonly<Record<string, string | number>>): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${value}`)
+    .join("&");
+}
+
+/** The lab's current suites, as a search would return them. */
+export function currentSuites(lab: Lab): FoundSuites {
+  const own = ownScenarios(lab.suites);
+  const currentSuite = (id: "catalogue" | "thorough"): FoundSuite => {
+    const suite = suiteById(lab.suites, id);
+    if (suite === null) return UNGENERATED_SUITE;
+    return { version: suite.version, scenarios: own.get(suite) ?? [] };
+  };
+  const digestHashes = lab.scenarios.map(({ id, digests_sha256 }) => [id, digests_sha256] as const);
+  return {
+    digestHashes: Object.fromEntries(digestHashes),
+    catalogue: currentSuite("catalogue"),
+    thorough: currentSuite("thorough"),
+  };
+}
+
+/** Converts found scenarios to a suite. Known scenarios keep their ids; new ones get unused ids with this letter. */
+export async function suiteOf(
+  before: FoundSuite,
+  found: readonly Scenario[],
+  letter: "K" | "T" | "B" = "K",
+): Promise<FoundSuite> {
+  let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
+  const scenarios: SuiteScenario[] = [];
+  for (const scenario of found) {
+    const { dump, sha256 } = await toExpected(scenario, simulate(scenario));
+    scenarios.push({
+      id: scenario.listed?.id ?? `${letter}${String(++last).padStart(2, "0")}`,
+      title: titleOf(scenario),
+      parameters: Object.fromEntries(scenario.query),
+      sha256,
+      digests_sha256: await digestsSha256(scenario),
+      size_bytes: dump.length,
+    });
+  }
+  scenarios.sort((a, b) => (a.id < b.id ? -1 : 1));
+  const isSame = JSON.stringify(scenarios) === JSON.stringify(before.scenarios);
+  return { version: isSame ? before.version : String(Number(before.version) + 1), scenarios };
+}
+
+/** The hashes of the published scenarios' digests. */
+export async function publishedDigestHashes(lab: Lab): Promise<FoundSuites["digestHashes"]> {
+  const digestHashes: Record<string, string> = {};
+  for (const scenario of lab.scenarios) {
+    digestHashes[scenario.id] = await digestsSha256(scenarioOfSuite(lab, scenario));
+  }
+  return digestHashes;
+}
+
+/** Runs every known bug of the lab in the scenarios. Returns nothing if there are no scenarios. */
+export function killsOfScenarios(lab: Lab, scenarios: readonly SuiteScenario[]): Kills {
+  if (scenarios.length === 0) return {};
+  const variants = bugVariantsOf(lab);
+  const columns = scenarios.map((one) => {
+    const scenario = scenarioOfSuite(lab, one);
+    return killColumn(runOf(scenario), scenario, variants);
+  });
+  return killsOf(variants, columns);
+}
