@@ -6,11 +6,11 @@
 
 import { WorkLimitError } from "../src/base/errors.ts";
 import { buildMutants } from "../src/build/build_mutants.ts";
-import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
-import type { Evidence } from "../src/diagnose/evidence.ts";
-import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
-import { combinableHypotheses } from "../src/diagnose/hypotheses.ts";
-import { type SetSearchResult, searchChangeSets } from "../src/diagnose/set_search.ts";
+import { ChangedRuns } from "../src/diagnose/hypotheses/changed_runs.ts";
+import type { Hypothesis } from "../src/diagnose/hypotheses/hypotheses.ts";
+import { combinableHypotheses } from "../src/diagnose/hypotheses/hypotheses.ts";
+import type { Evidence } from "../src/diagnose/program/evidence.ts";
+import { type SetSearchResult, searchChangeSets } from "../src/diagnose/program/set_search.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../src/labs/index.ts";

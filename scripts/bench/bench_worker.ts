@@ -26,7 +26,7 @@ function scenarioOf(parameters: URLSearchParams): Scenario {
 
 /** Diagnoses a hash that nothing explains, so that every known bug, pair, scenario and step is tried. */
 async function diagnoseUnexplained(scenario: Scenario): Promise<Response> {
-  const { diagnose } = await import("../../src/diagnose/diagnose.ts");
+  const { diagnose } = await import("../../src/diagnose/dump/diagnose.ts");
   const expected = await toExpected(scenario, simulate(scenario));
   const evidence = { sha256: "0".repeat(64), bytes: null, isHash: true, row: null, shape: null };
   return Response.json(await diagnose(expected, evidence, REGISTRY));

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { detectingScenarios } from "../../src/diagnose/equivalence_classes.ts";
+import { detectingScenarios } from "../../src/diagnose/hypotheses/equivalence_classes.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";

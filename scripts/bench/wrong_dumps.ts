@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
-import { dumpOfHypothesis } from "../../src/diagnose/hypothesis_dump.ts";
+import { dumpOfHypothesis } from "../../src/diagnose/dump/hypothesis_dump.ts";
+import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 

@@ -1,7 +1,7 @@
 import { textSha256 } from "../../src/base/sha256.ts";
 import { eventsSha256 } from "../../src/diagnose/events/events_of_run.ts";
-import type { CaseEvidence, Evidence } from "../../src/diagnose/evidence.ts";
-import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
+import type { CaseEvidence, Evidence } from "../../src/diagnose/program/evidence.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { stateSha256 } from "../../src/labs/digests/state_hashes.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";

@@ -9,7 +9,8 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LIMITS } from "../base/limits.ts";
-import { fileListText, filesOfCases } from "../diagnose/recorded/input_cases.ts";
+import { LABS } from "../labs/index.ts";
+import { fileListText, filesOfCases } from "../recorded/input_cases.ts";
 import {
   FILE_LIST,
   indexText,
@@ -17,15 +18,14 @@ import {
   LAB_INDEX,
   labAsset,
   type ServedLab,
-} from "../diagnose/recorded/lab_files.ts";
+} from "../recorded/lab_files.ts";
 import {
   needsRecording,
   openRecordedLab,
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
-} from "../diagnose/recorded/recorded_lab.ts";
-import { LABS } from "../labs/index.ts";
+} from "../recorded/recorded_lab.ts";
 import { folderFiles } from "./folder_files.ts";
 
 type Check = (lab: RecordedLab) => Promise<unknown>;

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { type Dirent, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
-import { type FilePattern, matchesAny } from "../diagnose/recorded/file_pattern.ts";
+import { type FilePattern, matchesAny } from "../recorded/file_pattern.ts";
 import {
   CONFIG_FILE,
   checkFileSize,
@@ -10,8 +10,8 @@ import {
   LabFileError,
   type LabFiles,
   type ListedFile,
-} from "../diagnose/recorded/lab_files.ts";
-import { CASES_FILE, isLfsPointer } from "../diagnose/recorded/recorded_lab.ts";
+} from "../recorded/lab_files.ts";
+import { CASES_FILE, isLfsPointer } from "../recorded/recorded_lab.ts";
 
 /** Parsing takes many times a file's size in memory. */
 const PARSED_BYTES = new Map<string, number>([

@@ -1,14 +1,14 @@
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
-import type { SkippedSearch } from "./budget.ts";
-import type { DifferenceShape } from "./difference_shape.ts";
-import type { PartialMatch } from "./dump_scorer.ts";
+import type { SkippedSearch } from "./dump/budget.ts";
+import type { DifferenceShape } from "./dump/difference_shape.ts";
+import type { PartialMatch } from "./dump/dump_scorer.ts";
+import type { RelatedDump } from "./dump/suspects.ts";
+import type { Harm } from "./effects/harm.ts";
 import type { BugDivergence } from "./events/run_divergence.ts";
-import type { EvidenceExtent } from "./evidence.ts";
-import type { Harm } from "./harm.ts";
-import type { MutationDescription } from "./hypotheses.ts";
-import type { RelatedDump } from "./suspects.ts";
+import type { MutationDescription } from "./hypotheses/hypotheses.ts";
+import type { EvidenceExtent } from "./program/evidence.ts";
 
 /** The findings of a diagnosis. The sentences are written in report/diagnosis/. */
 

@@ -2,14 +2,14 @@ import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { hashInFile } from "../base/text/sent_instead.ts";
-import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
-import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
+import type { RecordedCase } from "../recorded/read_cases.ts";
+import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 

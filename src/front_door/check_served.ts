@@ -1,10 +1,10 @@
 import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
-import { copyName, inputHref, queryValue } from "../diagnose/recorded/input_cases.ts";
-import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
-import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { ExpectedDump } from "../labs/any_lab.ts";
 import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
+import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
+import type { RecordedCase } from "../recorded/read_cases.ts";
+import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import type { Report } from "../report/schema.ts";
 import { postCommand } from "../report/words/curl_command.ts";
 import { checkRecorded, checkRecordedHash } from "./check_recorded.ts";

@@ -56,6 +56,6 @@ async function detectDamage([expected, actual]: TwoFiles): Promise<Bug | null> {
     return null;
   }
   if (areEqual(expected, actual)) return null;
-  const { findTransportBug } = await import("../diagnose/damage.ts");
+  const { findTransportBug } = await import("../diagnose/transport/damage.ts");
   return findTransportBug(expected, actual);
 }

@@ -1,10 +1,10 @@
 import { areEqual } from "../base/bytes.ts";
 import { countLines } from "../base/text/input_text.ts";
-import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import type { FormatDiff } from "../diff/files/format_diff.ts";
 import { LINE_ENDS } from "../formats/lines/text_value.ts";
 import { pathText } from "../formats/path.ts";
+import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import { compareLabDumps } from "./check_recorded.ts";
 import { absentMembers } from "./field_selection.ts";
 

@@ -1,11 +1,11 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
-import { type RecordedLab, readGoldenDump } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareOptions } from "../diff/compare_options.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
+import { CONFIG_FILE, LabFileError } from "../recorded/lab_files.ts";
+import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
 import { absentMembers, parseCompareSettings } from "./field_selection.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";

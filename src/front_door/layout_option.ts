@@ -1,9 +1,9 @@
 import { Problem } from "../base/errors.ts";
 import type { Work } from "../base/work.ts";
-import { LabFileError } from "../diagnose/recorded/lab_files.ts";
-import { parseLayoutTexts } from "../diagnose/recorded/load_layout.ts";
 import { LayoutError } from "../formats/kaitai/layout/layout_error.ts";
 import { type LayoutFile, readLayoutInSlices } from "../formats/kaitai/layout/read_layout.ts";
+import { LabFileError } from "../recorded/lab_files.ts";
+import { parseLayoutTexts } from "../recorded/load_layout.ts";
 import type { OptionFile } from "./compare_options.ts";
 
 /** Reads a layout with its imports; null if there are no files. Throws a Problem that names the wrong file and line. */

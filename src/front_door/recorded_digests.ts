@@ -1,8 +1,8 @@
-import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
-import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { DigestList } from "../labs/any_lab.ts";
 import type { StepRange } from "../labs/digests/digests.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
+import type { RecordedCase } from "../recorded/read_cases.ts";
+import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../report/runs/digests_report.ts";
 import { recordedVersions } from "./check_recorded.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { TRANSPORT_BUGS } from "../../src/diagnose/transports.ts";
+import { TRANSPORT_BUGS } from "../../src/diagnose/transport/transports.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { runCli } from "./support.ts";
 

@@ -9,9 +9,9 @@ import {
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildLabs } from "../../src/build/build_labs.ts";
-import { filesOfCases } from "../../src/diagnose/recorded/input_cases.ts";
-import { labAsset } from "../../src/diagnose/recorded/lab_files.ts";
-import { openRecordedLab, readListedFile } from "../../src/diagnose/recorded/recorded_lab.ts";
+import { filesOfCases } from "../../src/recorded/input_cases.ts";
+import { labAsset } from "../../src/recorded/lab_files.ts";
+import { openRecordedLab, readListedFile } from "../../src/recorded/recorded_lab.ts";
 import { orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 import { temporaryFolder } from "./support.ts";

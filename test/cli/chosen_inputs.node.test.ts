@@ -7,7 +7,7 @@ import { buildLabs, checkAssetCount } from "../../src/build/build_labs.ts";
 import { folderFiles } from "../../src/build/folder_files.ts";
 import { openLabFolder } from "../../src/cli/lab_folder/open_folder.ts";
 import { WatchedLab } from "../../src/cli/lab_folder/watched_lab.ts";
-import { openRecordedLab } from "../../src/diagnose/recorded/recorded_lab.ts";
+import { openRecordedLab } from "../../src/recorded/recorded_lab.ts";
 import { type Files, writeLab } from "./input_lab.ts";
 import { runCli, temporaryFolder, write } from "./support.ts";
 

@@ -5,7 +5,7 @@ import { wrongDumps } from "../../scripts/bench/wrong_dumps.ts";
 import { withExamples } from "../../scripts/exam/examples.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
+import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { brokenRuleOf } from "../../src/cli/quoted_rules.ts";
-import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { ruleOfEvent, ruleOfTimer } from "../../src/diagnose/rules/event_rule.ts";
 import { ruleOfField, ruleOfSilentChange } from "../../src/diagnose/rules/field_rule.ts";
 import { pathOf, upToCondition } from "../../src/diagnose/rules/rule_paths.ts";

@@ -10,7 +10,11 @@ import {
   readPlantedBugs,
 } from "../../scripts/planted/planted_patches.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { TRANSPORT_BUGS, WRONG_SCENARIO, WRONG_STEP } from "../../src/diagnose/transports.ts";
+import {
+  TRANSPORT_BUGS,
+  WRONG_SCENARIO,
+  WRONG_STEP,
+} from "../../src/diagnose/transport/transports.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 

@@ -10,8 +10,8 @@ import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file
 import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { diagnose } from "../../src/diagnose/diagnose.ts";
+import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
+import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { verify } from "../../src/front_door/verify.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
 import { type Expected, runOf, simulate, toExpected } from "../../src/labs/expected.ts";

@@ -6,8 +6,8 @@ import { searchBasic } from "../../scripts/suites/basic/search.ts";
 import { targetsOf } from "../../scripts/suites/basic/targets.ts";
 import { endingsOf } from "../../scripts/suites/basic/transitions.ts";
 import { Trial } from "../../scripts/suites/basic/trial.ts";
-import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import { bugsUndetectedBy } from "../../src/diagnose/check/undetected_bugs.ts";
+import { ChangedRuns } from "../../src/diagnose/hypotheses/changed_runs.ts";
 import {
   basicScenarios,
   listedScenarios,

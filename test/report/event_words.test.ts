@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
+import { effectsOfBug } from "../../src/diagnose/effects/bug_effects.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { describeMutation, ruleBrokenAt } from "../../src/report/diagnosis/mutation_words.ts";
 

@@ -1,5 +1,8 @@
 import { areEqual } from "../../src/base/bytes.ts";
-import { hypothesesOf, type MutationDescription } from "../../src/diagnose/hypotheses.ts";
+import {
+  hypothesesOf,
+  type MutationDescription,
+} from "../../src/diagnose/hypotheses/hypotheses.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { fileOfAsset, indexText, LAB_INDEX } from "../../src/diagnose/recorded/lab_files.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
 /** The lab myzab: ZAB's suite `catalogue`, by a specification whose dumps have one more byte. */
 

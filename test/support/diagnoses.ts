@@ -1,6 +1,6 @@
 import { checkSubmission, type Findings } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { diagnose } from "../../src/diagnose/diagnose.ts";
+import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
+import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";

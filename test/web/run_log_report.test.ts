@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
+import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";

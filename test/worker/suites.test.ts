@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { catalogueOf } from "../../src/diagnose/transports.ts";
+import { catalogueOf } from "../../src/diagnose/transport/transports.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";

@@ -1,4 +1,4 @@
-import { ChangedRuns } from "../../../src/diagnose/changed_runs.ts";
+import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { OpenTargets } from "./open_targets.ts";

@@ -1,4 +1,4 @@
-import type { ChangedRuns } from "../../../src/diagnose/changed_runs.ts";
+import type { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import type { Target } from "./targets.ts";
 import type { Trial } from "./trial.ts";
 

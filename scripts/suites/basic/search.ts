@@ -1,5 +1,5 @@
 import { readTable } from "../../../src/build/build_mutants.ts";
-import { ChangedRuns } from "../../../src/diagnose/changed_runs.ts";
+import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { runOf, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";

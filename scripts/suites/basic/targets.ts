@@ -1,5 +1,5 @@
-import type { ChangedRuns, ProgramChange } from "../../../src/diagnose/changed_runs.ts";
-import { hypothesesOf } from "../../../src/diagnose/hypotheses.ts";
+import type { ChangedRuns, ProgramChange } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { hypothesesOf } from "../../../src/diagnose/hypotheses/hypotheses.ts";
 import { EXPECTED_TIMING, timingId } from "../../../src/labs/cluster/timing.ts";
 
 export const TARGET_KINDS = ["bug variant", "mutation", "misreading", "timer"] as const;

@@ -3,7 +3,7 @@ import {
   HIGH_PATIENCE,
   isEncodingChange,
   scaledLimits,
-} from "../../../src/diagnose/changed_runs.ts";
+} from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { runOf, workOf } from "../../../src/labs/expected.ts";
 import type { Run, Scenario } from "../../../src/labs/lab.ts";
 import { isRunAborted } from "../../../src/labs/mutations/run.ts";

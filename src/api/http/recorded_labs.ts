@@ -6,8 +6,8 @@ import {
   type LabFiles,
   labAsset,
   type ServedLab,
-} from "../../diagnose/recorded/lab_files.ts";
-import type { RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+} from "../../recorded/lab_files.ts";
+import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { deploymentOf } from "./conditional.ts";
@@ -58,7 +58,7 @@ export async function openServedLab(c: AppContext, served: ServedLab): Promise<R
   };
   const known = opened.get(id);
   if (known?.version === version) return { ...known.lab, files };
-  const { openRecordedLab } = await import("../../diagnose/recorded/recorded_lab.ts");
+  const { openRecordedLab } = await import("../../recorded/recorded_lab.ts");
   const lab = await openRecordedLab(id, files);
   opened.set(id, { version, lab });
   return lab;

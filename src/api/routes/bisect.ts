@@ -2,7 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { InputText } from "../../base/text/input_text.ts";
-import { isDigestsHeading, parseHashLine } from "../../diagnose/digests/digest_line.ts";
+import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { choice, withArticle } from "../../labs/parts/parameter_types.ts";

@@ -31,7 +31,7 @@ export const listBugs = defineEndpoint({
   takes: "lab",
   responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
   async handle({ lab }) {
-    const { catalogueOf } = await import("../../diagnose/transports.ts");
+    const { catalogueOf } = await import("../../diagnose/transport/transports.ts");
     const bugs = catalogueOf(lab).map((bug) => bugWithHref(lab, bug));
     return jsonResponse({ lab: lab.id, bugs }, 200, DOCUMENT_CACHE);
   },
@@ -47,7 +47,7 @@ export const getBug = defineEndpoint({
   takes: "lab",
   responses: { 200: { description: "The bug", content: json(bugSchema) } },
   async handle({ c, lab }) {
-    const { catalogueOf } = await import("../../diagnose/transports.ts");
+    const { catalogueOf } = await import("../../diagnose/transport/transports.ts");
     const id = c.req.param("bug") ?? "";
     const known = `one of those in /v1/labs/${lab.id}/bugs`;
     const bug = findOrThrow(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);

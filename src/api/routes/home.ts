@@ -1,7 +1,7 @@
-import type { ServedLab } from "../../diagnose/recorded/lab_files.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
+import type { ServedLab } from "../../recorded/lab_files.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { hasWebUi, pageFile } from "../http/page.ts";

@@ -1,5 +1,5 @@
-import type { ServedLab } from "../../diagnose/recorded/lab_files.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
+import type { ServedLab } from "../../recorded/lab_files.ts";
 
 export function overview(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const [lab] = labs;

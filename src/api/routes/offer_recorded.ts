@@ -2,14 +2,16 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
-import {
-  CONFIG_FILE,
-  FILE_LIST,
-  LabFileError,
-  type ServedLab,
-} from "../../diagnose/recorded/lab_files.ts";
-import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
+import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
+import { recordedVersions } from "../../front_door/check_recorded.ts";
+import { caseUrl, checkServed, commandOf } from "../../front_door/check_served.ts";
+import { recordedDigestsReport } from "../../front_door/recorded_digests.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { CONFIG_FILE, FILE_LIST, LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { MANIFEST } from "../../recorded/manifest.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   CASES_FILE,
   createAnnotator,
@@ -19,14 +21,7 @@ import {
   readGoldenDigests,
   readGoldenDump,
   recordedCase,
-} from "../../diagnose/recorded/recorded_lab.ts";
-import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
-import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
-import { recordedVersions } from "../../front_door/check_recorded.ts";
-import { caseUrl, checkServed, commandOf } from "../../front_door/check_served.ts";
-import { recordedDigestsReport } from "../../front_door/recorded_digests.ts";
-import type { DigestList } from "../../labs/any_lab.ts";
-import type { Registry } from "../../labs/lab_entry.ts";
+} from "../../recorded/recorded_lab.ts";
 import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";

@@ -1,9 +1,9 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import type { RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
 import type { VerifyContext } from "../../front_door/verify.ts";
 import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CacheStatus } from "../http/expected_store.ts";

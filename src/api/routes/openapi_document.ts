@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { catalogueOf } from "../../diagnose/transports.ts";
+import { catalogueOf } from "../../diagnose/transport/transports.ts";
 import { offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Labs } from "../../labs/lab_entry.ts";

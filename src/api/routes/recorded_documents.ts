@@ -1,12 +1,12 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
-import { inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
-import { type RecordedLab, readGoldenDump } from "../../diagnose/recorded/recorded_lab.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { readDump } from "../../formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { commandOf } from "../../front_door/check_served.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
+import { inputHref, queryValue } from "../../recorded/input_cases.ts";
+import { type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
   LabDocument,

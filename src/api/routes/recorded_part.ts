@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
-import { readDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
+import { readDigests } from "../../recorded/digest_list.ts";
 
 /**
  * Parses digests that were submitted for the range `asked`, and narrows it to the recorded steps, which needn't begin with 0. Throws

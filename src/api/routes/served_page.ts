@@ -1,7 +1,7 @@
-import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
-import { recordedCase } from "../../diagnose/recorded/recorded_lab.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { recordedCase } from "../../recorded/recorded_lab.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { pageText } from "../http/page.ts";

@@ -1,10 +1,10 @@
 import { Problem } from "../../base/errors.ts";
 import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Instructions, StartRequest } from "../../front_door/suite/posted_suite.ts";
 import { PERTURBATION } from "../../front_door/verdict/perturbation.ts";
+import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { visible } from "../../report/words/visible.ts";
 import type { OfferedLab } from "./offered_lab.ts";
 

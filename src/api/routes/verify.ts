@@ -3,7 +3,7 @@ import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { describeFileName, hashInFile } from "../../base/text/sent_instead.ts";
-import type { Recognition } from "../../diagnose/recognise.ts";
+import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
@@ -110,7 +110,7 @@ export const verifyAny = defineEndpoint({
         return reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program]);
     }
     // Imported on demand, because few requests need it.
-    const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
+    const { recognise, recogniseHash } = await import("../../diagnose/recognition/recognise.ts");
     const found =
       dump === null
         ? await recogniseHash(sha256 ?? "", registry)

@@ -1,9 +1,9 @@
 import { Problem } from "../../base/errors.ts";
-import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
-import { readGoldenDump } from "../../diagnose/recorded/recorded_lab.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
 import { checkServed } from "../../front_door/check_served.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { withGuess } from "../../report/guessed_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { AppContext } from "../http/app_env.ts";

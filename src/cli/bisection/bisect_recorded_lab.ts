@@ -1,10 +1,10 @@
 import { shellWord } from "../../base/text/shell_word.ts";
-import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+import { areComparable, compareDigests } from "../../recorded/digest_list.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";

@@ -1,7 +1,7 @@
-import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { describeIgnoredFields } from "../../front_door/check_recorded.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
 import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
+import { digestText } from "../../recorded/digest_list.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";

@@ -1,7 +1,7 @@
 import { basename, join, resolve } from "node:path";
 import { plural } from "../../base/text/plural.ts";
-import { LAB_ID } from "../../diagnose/recorded/lab_files.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { LAB_ID } from "../../recorded/lab_files.ts";
 import { type ExportedLab, exportLab } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
 import { type NewFiles, writeNewFiles } from "../export/new_files.ts";

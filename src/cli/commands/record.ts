@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";

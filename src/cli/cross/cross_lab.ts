@@ -1,15 +1,11 @@
-import {
-  areComparable,
-  compareDigests,
-  describeStepMismatch,
-} from "../../diagnose/recorded/digest_list.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
+import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { MissingFlags } from "../../report/exam/advice.ts";
 import type { Cross } from "../../report/exam/exam.ts";
 import type { Collected } from "../program/collect_scenario.ts";

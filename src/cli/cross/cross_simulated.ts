@@ -1,6 +1,5 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { Comparer } from "../../front_door/compare.ts";
 import { comparePeers } from "../../front_door/compare_peers.ts";
 import { expectedHash } from "../../front_door/expected.ts";
@@ -12,6 +11,7 @@ import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { versionsOf } from "../../labs/version.ts";
+import { digestText } from "../../recorded/digest_list.ts";
 import type { MissingFlags } from "../../report/exam/advice.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";

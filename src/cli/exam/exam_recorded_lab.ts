@@ -1,5 +1,3 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
@@ -10,6 +8,8 @@ import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { checkDigestList } from "../../front_door/verdict/read_outputs.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";

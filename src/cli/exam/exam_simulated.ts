@@ -1,12 +1,16 @@
 import { LIMITS } from "../../base/limits.ts";
 import { checkProgram, withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
-import { type CaseEvidence, coversAllSuites, type Evidence } from "../../diagnose/evidence.ts";
 import {
   diagnoseAndConfirm,
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { isKnownBug, isReproducing } from "../../diagnose/findings.ts";
+import {
+  type CaseEvidence,
+  coversAllSuites,
+  type Evidence,
+} from "../../diagnose/program/evidence.ts";
 import type { WrongRun } from "../../front_door/divergence_finder.ts";
 import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
 import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";

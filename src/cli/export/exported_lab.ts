@@ -1,18 +1,18 @@
 import { LIMITS } from "../../base/limits.ts";
-import { digestText } from "../../diagnose/recorded/digest_list.ts";
-import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
-import { MANIFEST, type ManifestCase, manifestText } from "../../diagnose/recorded/manifest.ts";
+import { kaitaiText } from "../../formats/dump/kaitai_text.ts";
+import { simulatedLab } from "../../front_door/local_checker.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
+import { digestText } from "../../recorded/digest_list.ts";
+import { LAYOUT_FILE } from "../../recorded/lab_files.ts";
+import { MANIFEST, type ManifestCase, manifestText } from "../../recorded/manifest.ts";
 import {
   CASES_FILE,
   digestsSha256,
   goldenFile,
   openRecordedLab,
   type RecordedLab,
-} from "../../diagnose/recorded/recorded_lab.ts";
-import { kaitaiText } from "../../formats/dump/kaitai_text.ts";
-import { simulatedLab } from "../../front_door/local_checker.ts";
-import type { Lab } from "../../labs/lab.ts";
-import { idInLab } from "../../labs/parts/suite.ts";
+} from "../../recorded/recorded_lab.ts";
 import { suiteCases } from "../exam/cases.ts";
 import { ATTRIBUTES, ATTRIBUTES_TEXT, renderDumpForReview } from "../lab_folder/golden_folder.ts";
 import type { NewFiles } from "./new_files.ts";

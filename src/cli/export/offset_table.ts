@@ -16,26 +16,21 @@
 import { areEqual } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import {
-  CONFIG_FILE,
-  LAYOUT_FILE,
-  LabFileError,
-  readLabText,
-} from "../../diagnose/recorded/lab_files.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import {
-  CASES_FILE,
-  goldenFile,
-  ignoredBy,
-  type RecordedLab,
-  readGoldenDump,
-} from "../../diagnose/recorded/recorded_lab.ts";
 import { isDecoding } from "../../front_door/decoded_files.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabByMagic } from "../../labs/lab_entry.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { CONFIG_FILE, LAYOUT_FILE, LabFileError, readLabText } from "../../recorded/lab_files.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import {
+  CASES_FILE,
+  goldenFile,
+  ignoredBy,
+  type RecordedLab,
+  readGoldenDump,
+} from "../../recorded/recorded_lab.ts";
 import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";

@@ -1,11 +1,7 @@
-import { searchedPatterns } from "../../diagnose/recorded/choose_inputs.ts";
-import { readConfig } from "../../diagnose/recorded/lab_config.ts";
-import { CONFIG_FILE, LAYOUT_FILE, readLabText } from "../../diagnose/recorded/lab_files.ts";
-import {
-  CASES_FILE,
-  needsRecording,
-  type RecordedLab,
-} from "../../diagnose/recorded/recorded_lab.ts";
+import { searchedPatterns } from "../../recorded/choose_inputs.ts";
+import { readConfig } from "../../recorded/lab_config.ts";
+import { CONFIG_FILE, LAYOUT_FILE, readLabText } from "../../recorded/lab_files.ts";
+import { CASES_FILE, needsRecording, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
 /** The rows of the table at `table` by which a test notices a changed file or a new input. `used` has the files of the cases. */
 export async function watchedFileRows(

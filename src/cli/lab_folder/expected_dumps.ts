@@ -1,14 +1,14 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { errorSummary } from "../../front_door/verdict/ending.ts";
+import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   createAnnotator,
   expectedFrom,
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
-} from "../../diagnose/recorded/recorded_lab.ts";
-import { errorSummary } from "../../front_door/verdict/ending.ts";
-import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+} from "../../recorded/recorded_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";

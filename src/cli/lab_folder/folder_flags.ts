@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { CONFIG_FILE, LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
+import { CONFIG_FILE, LAYOUT_FILE } from "../../recorded/lab_files.ts";
 import { isAbsent } from "../files.ts";
 import type { Invocation } from "../usage.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";

@@ -1,17 +1,13 @@
 import { basename, resolve } from "node:path";
 import { shellWord } from "../../base/text/shell_word.ts";
-import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
-import { type RecordedCase, readCases } from "../../diagnose/recorded/read_cases.ts";
-import {
-  type CasesOverride,
-  type RecordedLab,
-  recordedCase,
-} from "../../diagnose/recorded/recorded_lab.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
 import { checkLabOptions, labSettingsWith } from "../../front_door/lab_settings.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { LabFileError } from "../../recorded/lab_files.ts";
+import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
+import { type CasesOverride, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
 import { isAbsent, readText } from "../files.ts";

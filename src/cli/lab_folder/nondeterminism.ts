@@ -1,6 +1,6 @@
-import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
+import { compareDigests } from "../../recorded/digest_list.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { digestsOfProgram } from "../program/collect_case.ts";

@@ -1,10 +1,10 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { CONFIG_FILE } from "../../diagnose/recorded/lab_files.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { CONFIG_FILE } from "../../recorded/lab_files.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { inParallel } from "../exam/examine.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { showProgress } from "../output.ts";

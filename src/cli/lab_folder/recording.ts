@@ -1,6 +1,6 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import type { UserProgram } from "../program/user_program.ts";

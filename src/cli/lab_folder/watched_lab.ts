@@ -1,6 +1,6 @@
 import { basename, join, resolve } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
-import { openRecordedLab, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+import { openRecordedLab, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import { statsOf } from "../files.ts";
 
 /** A lab with more files than this is checked once a second, not for each request. */

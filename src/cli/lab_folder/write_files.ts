@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { UNFINISHED } from "../../diagnose/recorded/lab_files.ts";
+import { UNFINISHED } from "../../recorded/lab_files.ts";
 import { UsageError } from "../usage.ts";
 
 /** A function reads a content that is too large to keep in memory. null removes the file. */

@@ -1,6 +1,6 @@
 import { fileWord, shellWord } from "../../base/text/shell_word.ts";
-import { copyName } from "../../diagnose/recorded/input_cases.ts";
-import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
+import { copyName } from "../../recorded/input_cases.ts";
+import type { CaseInput } from "../../recorded/read_cases.ts";
 
 /** The placeholder for the input's path in a command. Without it, the program gets the input on standard input. */
 const INPUT_PLACEHOLDER = "{input}";

@@ -1,4 +1,3 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import {
   decideSuite,
@@ -14,6 +13,7 @@ import {
   readHash,
 } from "../../front_door/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { type Collected, withUnknownFlag } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
 

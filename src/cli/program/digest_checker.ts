@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { StepLineCounter } from "../../diagnose/recorded/digest_list.ts";
 import type { Output } from "../../front_door/verdict/outputs.ts";
 import { checkedDigests, uncheckedOutput } from "../../front_door/verdict/outputs.ts";
 import { readFailedStart, unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
+import { parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { StepLineCounter } from "../../recorded/digest_list.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";

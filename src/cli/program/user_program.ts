@@ -10,12 +10,12 @@ import {
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import { copyName } from "../../diagnose/recorded/input_cases.ts";
-import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { CaseKind } from "../../front_door/verdict/ending.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { requireDump } from "../../front_door/verdict/read_outputs.ts";
+import { copyName } from "../../recorded/input_cases.ts";
+import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";

@@ -1,6 +1,6 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";

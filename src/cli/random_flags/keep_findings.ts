@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { CASES_FILE } from "../../diagnose/recorded/recorded_lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";

@@ -1,4 +1,3 @@
-import { expectedFrom } from "../../diagnose/recorded/recorded_lab.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
@@ -6,6 +5,7 @@ import { decideSuite, EMPTY_TALLY } from "../../front_door/verdict/decide_suite.
 import { errorSummary } from "../../front_door/verdict/ending.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
+import { expectedFrom } from "../../recorded/recorded_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
 import { inParallel } from "../exam/examine.ts";

@@ -1,4 +1,4 @@
-import type { SkippedSearch } from "../budget.ts";
+import type { SkippedSearch } from "../dump/budget.ts";
 
 /**
  * The files of the cause index. A listed scenario has one: a header in JSON, then a line for each wrong dump that a known bug or a

@@ -6,10 +6,10 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import { runScenario } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
-import type { Matches } from "../budget.ts";
-import type { Hypothesis } from "../hypotheses.ts";
-import { dumpOfHypothesis, runHypothesis } from "../hypothesis_dump.ts";
-import type { SingleCauses } from "../single_causes.ts";
+import type { Matches } from "../dump/budget.ts";
+import { dumpOfHypothesis, runHypothesis } from "../dump/hypothesis_dump.ts";
+import type { SingleCauses } from "../dump/single_causes.ts";
+import type { Hypothesis } from "../hypotheses/hypotheses.ts";
 import {
   directoryPath,
   indexPath,

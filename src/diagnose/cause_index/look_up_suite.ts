@@ -1,6 +1,6 @@
 import type { RunContext } from "../../base/run_context.ts";
-import type { CaseEvidence, Evidence } from "../evidence.ts";
-import type { Hypothesis } from "../hypotheses.ts";
+import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import type { CaseEvidence, Evidence } from "../program/evidence.ts";
 import { numberingOf } from "./numbering.ts";
 import { digestsTablePath, dumpTablePath, type TableQuery, tableMatcher } from "./suite_table.ts";
 

@@ -2,9 +2,9 @@ import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
-import { HIGH_PATIENCE, scaledLimits } from "../changed_runs.ts";
-import type { Hypothesis } from "../hypotheses.ts";
-import { workOfCorrectRun } from "../reproduction.ts";
+import { HIGH_PATIENCE, scaledLimits } from "../hypotheses/changed_runs.ts";
+import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import { workOfCorrectRun } from "../program/reproduction.ts";
 import { numberingOf } from "./numbering.ts";
 import { formatTable } from "./suite_table.ts";
 

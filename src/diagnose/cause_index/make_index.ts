@@ -2,9 +2,9 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { finished } from "../../base/work.ts";
 import { runOf, toExpected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { SkippedSearch } from "../budget.ts";
-import { hypothesesOf } from "../hypotheses.ts";
-import { Suspects } from "../suspects.ts";
+import type { SkippedSearch } from "../dump/budget.ts";
+import { Suspects } from "../dump/suspects.ts";
+import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { formatIndex, type IndexEntry, type IndexHeader, type SearchExtent } from "./index_file.ts";
 import { fingerprintOf, numberingOf } from "./numbering.ts";
 

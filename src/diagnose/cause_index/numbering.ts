@@ -1,7 +1,7 @@
 import { textSha256 } from "../../base/sha256.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { mutationsOf } from "../../labs/mutations/index.ts";
-import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 
 /** Maps the numbers in a lab's cause index to hypotheses. */
 export interface IndexNumbering {

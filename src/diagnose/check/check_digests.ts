@@ -8,8 +8,8 @@ import {
   type DigestsLimits,
 } from "../digests/digests_comparator.ts";
 import { type Feed, runComparator } from "../digests/feed.ts";
-import type { ObservedState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
+import type { ObservedState } from "../program/evidence.ts";
 import { diagnoseStates } from "./check_program.ts";
 
 /** The findings about submitted digests. */
@@ -71,6 +71,6 @@ async function diagnoseDigests(
 ): Promise<Diagnosis> {
   const diagnosis = await diagnoseStates(scenario, states, runContext);
   if (diagnosis.findings.length > 0) return diagnosis;
-  const { withPartialCause } = await import("../partial_cause.ts");
+  const { withPartialCause } = await import("../digests/partial_cause.ts");
   return withPartialCause(diagnosis, scenario, states, runContext);
 }

@@ -3,10 +3,10 @@ import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { FoundationDefect } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
-import { withEffects } from "../bug_effects.ts";
-import { diagnoseEvents } from "../diagnose_events.ts";
 import { type Feed, runComparator } from "../digests/feed.ts";
+import { withEffects } from "../effects/bug_effects.ts";
 import { BufferedEvents } from "../events/buffered_events.ts";
+import { diagnoseEvents } from "../events/diagnose_events.ts";
 import {
   type ComparatorOptions,
   EventComparator,

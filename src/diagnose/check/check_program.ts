@@ -1,9 +1,9 @@
 import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
-import { type Evidence, isWrong, type ObservedState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
-import type { ReproductionOptions } from "../reproduction.ts";
+import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
+import { type Evidence, isWrong, type ObservedState } from "../program/evidence.ts";
+import type { ReproductionOptions } from "../program/reproduction.ts";
 
 /** Finds bugs that explain these states of one scenario. At least one state must be wrong. */
 export async function diagnoseStates(
@@ -11,7 +11,7 @@ export async function diagnoseStates(
   states: readonly ObservedState[],
   runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
-  const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
+  const { diagnoseEvidence } = await import("../program/diagnose_evidence.ts");
   const seen = { scenario, final: null, digestsHash: null, states };
   const evidence = { lab: scenario.lab, cases: [seen] };
   return withFirstFailureEffects(
@@ -27,7 +27,7 @@ export async function checkProgram(
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis | null> {
   if (!evidence.cases.some(isWrong)) return null;
-  const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
+  const { diagnoseEvidence } = await import("../program/diagnose_evidence.ts");
   return diagnoseEvidence(evidence, options);
 }
 
@@ -51,7 +51,7 @@ export async function withFirstFailureEffects<D extends Diagnosis>(
 ): Promise<D> {
   const failed = cases.find(isWrong);
   if (failed === undefined) return diagnosis;
-  const { withEffects } = await import("../bug_effects.ts");
+  const { withEffects } = await import("../effects/bug_effects.ts");
   return withEffects(diagnosis, failed.scenario, {
     sha256: failed.final?.sha256 ?? null,
     runContext,

@@ -17,7 +17,7 @@ import {
   detectReordering,
   detectWrongParameter,
   shapeOf,
-} from "../difference_shape.ts";
+} from "../dump/difference_shape.ts";
 import { type Diagnosis, isReproducing } from "../findings.ts";
 import {
   differencesByKind,
@@ -232,7 +232,7 @@ async function addDiagnosis(
 ): Promise<Findings> {
   const { expected, submission, verdict, alignment, row, shape, comparison } = findings;
   if (verdict === "match") return { ...findings, stage };
-  const { diagnose } = await import("../diagnose.ts");
+  const { diagnose } = await import("../dump/diagnose.ts");
   const { kind, sha256 } = submission;
   const bytes = kind === "dump" ? submission.bytes : null;
   const isUnaligned = bytes === null || alignment === null || "skipped" in alignment;

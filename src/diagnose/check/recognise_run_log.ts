@@ -6,8 +6,8 @@ import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { eventLine } from "../events/event_lines.ts";
 import { observeAll } from "../events/events_of_run.ts";
-import { inferParametersFromDigests } from "../inferred_parameters.ts";
-import type { Recognition } from "../recognise.ts";
+import { inferParametersFromDigests } from "../recognition/inferred_parameters.ts";
+import type { Recognition } from "../recognition/recognise.ts";
 
 /** Digests and event logs are recognised by this many leading lines. */
 const COMPARED_LINES = 200;

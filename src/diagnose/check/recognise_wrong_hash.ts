@@ -2,7 +2,7 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
-import type { Recognition } from "../recognise.ts";
+import type { Recognition } from "../recognition/recognise.ts";
 import { checkSubmission } from "./check_submission.ts";
 
 /**

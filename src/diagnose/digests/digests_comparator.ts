@@ -4,11 +4,11 @@ import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ascii } from "../../formats/dump/value.ts";
+import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
-import { isDigestsHeading, parseHashLine } from "./digest_line.ts";
 
 /**
  * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet rows are accepted too. The lines

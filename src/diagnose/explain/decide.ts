@@ -1,10 +1,10 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { ChangedRuns } from "../changed_runs.ts";
-import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
-import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
-import { type Candidate, hashRun } from "../outcome.ts";
+import type { ChangedRuns } from "../hypotheses/changed_runs.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
+import { type Candidate, hashRun } from "../program/outcome.ts";
 
 /** A scenario that tells candidates apart. */
 export interface DecidingScenario {

@@ -1,8 +1,8 @@
 import { InterruptedError } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { ChangedRuns } from "../changed_runs.ts";
 import { checkProgram } from "../check/check_program.ts";
-import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
+import { ChangedRuns } from "../hypotheses/changed_runs.ts";
+import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
 import {
   type CaseEvidence,
   coversAllSuites,
@@ -10,10 +10,10 @@ import {
   hasAllStates,
   isFullyObserved,
   isWrong,
-} from "../evidence.ts";
-import { freshScenarios } from "../fresh_scenarios.ts";
-import { candidateKey } from "../outcome.ts";
-import type { ReproductionOptions } from "../reproduction.ts";
+} from "../program/evidence.ts";
+import { freshScenarios } from "../program/fresh_scenarios.ts";
+import { candidateKey } from "../program/outcome.ts";
+import type { ReproductionOptions } from "../program/reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
 import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";
 

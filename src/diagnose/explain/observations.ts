@@ -4,7 +4,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { digestListSha256, StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
-import type { CaseEvidence, Evidence } from "../evidence.ts";
+import type { CaseEvidence, Evidence } from "../program/evidence.ts";
 
 /** The hashes that a program printed for one scenario, correct or wrong, in lower case. */
 export interface Observation {

@@ -1,7 +1,7 @@
 import { splitWords } from "../../base/text/split_words.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { RecordedCase } from "../recorded/read_cases.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
 /** An exported lab's cases can be named by their parameters, like the scenarios of the built-in lab. */

@@ -1,7 +1,7 @@
 import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
-import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
+import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
 /** The built-in lab that a recorded lab was exported from, and replaces in an oracle that serves both. */
 export interface LabSource {

@@ -1,9 +1,9 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { offeredScenarios } from "../../labs/define.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import { recogniseLab, similarityTo } from "../recognise.ts";
-import type { RecordedCase } from "../recorded/read_cases.ts";
-import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
+import { recogniseLab, similarityTo } from "../recognition/recognise.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
 export interface ServedRecognition {

@@ -1,8 +1,8 @@
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
-import type { CaseEvidence } from "../../diagnose/evidence.ts";
 import { type Finding, isKnownBug, isReproducing } from "../../diagnose/findings.ts";
-import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transports.ts";
+import type { CaseEvidence } from "../../diagnose/program/evidence.ts";
+import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";

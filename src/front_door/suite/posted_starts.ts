@@ -1,4 +1,4 @@
-import { copyName } from "../../diagnose/recorded/input_cases.ts";
+import { copyName } from "../../recorded/input_cases.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, failureOf } from "../verdict/ending.ts";
 import { badOutput, type Output, type Start, UNKNOWN_FLAG } from "../verdict/outputs.ts";

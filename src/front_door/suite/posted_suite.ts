@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
+import type { CaseInput } from "../../recorded/read_cases.ts";
 import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
 import { formatNote, parseNote } from "./output_note.ts";
 

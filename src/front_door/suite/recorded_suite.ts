@@ -1,13 +1,13 @@
 import { textSha256 } from "../../base/sha256.ts";
-import { digestText } from "../../diagnose/recorded/digest_list.ts";
-import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import { digestText } from "../../recorded/digest_list.ts";
+import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
-} from "../../diagnose/recorded/recorded_lab.ts";
-import type { CompareSettings } from "../../diff/files/files_findings.ts";
+} from "../../recorded/recorded_lab.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";

@@ -1,8 +1,8 @@
 import { textSha256 } from "../../base/sha256.ts";
-import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
+import { digestText } from "../../recorded/digest_list.ts";
 import { badOutput, type CaseOutputs, failedOutput, type Output } from "../verdict/outputs.ts";
 import {
   digestsByHash,

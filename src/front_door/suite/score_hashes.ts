@@ -7,8 +7,8 @@ import {
   type SuiteScore,
   scoreOf,
 } from "../../diagnose/check/check_suite.ts";
-import type { Evidence } from "../../diagnose/evidence.ts";
 import type { Diagnosis } from "../../diagnose/findings.ts";
+import type { Evidence } from "../../diagnose/program/evidence.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulateInSlices, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";

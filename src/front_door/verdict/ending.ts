@@ -1,4 +1,4 @@
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 
 /** What the end of a process means: a success, a refusal, a rejection or a crash. */

@@ -2,16 +2,16 @@ import { areEqual } from "../../base/bytes.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { encodingOf, InputText } from "../../base/text/input_text.ts";
+import { isText } from "../../formats/contents.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import {
   areComparable,
   compareDigests,
   describeStepMismatch,
   readDigests,
   type UnparsedDigests,
-} from "../../diagnose/recorded/digest_list.ts";
-import { isText } from "../../formats/contents.ts";
-import type { DigestList } from "../../labs/any_lab.ts";
-import type { Scenario } from "../../labs/lab.ts";
+} from "../../recorded/digest_list.ts";
 import { type CaseKind, isErrorExit } from "./ending.ts";
 import {
   badOutput,

@@ -1,8 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
-import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/budget.ts";
-import { fixOf } from "../../diagnose/corruption_bugs.ts";
-import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
-import type { PartialMatch } from "../../diagnose/dump_scorer.ts";
+import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/dump/budget.ts";
+import type { DifferenceShape } from "../../diagnose/dump/difference_shape.ts";
+import type { PartialMatch } from "../../diagnose/dump/dump_scorer.ts";
 import type {
   Diagnosis,
   Finding,
@@ -10,7 +9,8 @@ import type {
   NextObservation,
 } from "../../diagnose/findings.ts";
 import { REQUIRED_PREDICTIONS } from "../../diagnose/findings.ts";
-import type { MutationDescription } from "../../diagnose/hypotheses.ts";
+import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
+import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";

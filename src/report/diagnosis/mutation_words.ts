@@ -1,4 +1,4 @@
-import type { MutationDescription } from "../../diagnose/hypotheses.ts";
+import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";

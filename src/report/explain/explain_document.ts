@@ -7,8 +7,8 @@ import type {
 } from "../../diagnose/explain/explain.ts";
 import type { Finding } from "../../diagnose/findings.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import type { Hypothesis } from "../../diagnose/hypotheses.ts";
-import type { ClosestSet } from "../../diagnose/set_search.ts";
+import type { Hypothesis } from "../../diagnose/hypotheses/hypotheses.ts";
+import type { ClosestSet } from "../../diagnose/program/set_search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import {

@@ -1,7 +1,7 @@
+import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { BugDivergence } from "../../diagnose/events/run_divergence.ts";
 import type { DifferingField } from "../../diagnose/events/step_difference.ts";
-import type { Harm } from "../../diagnose/harm.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { describeEventBriefly } from "./event_words.ts";
 

@@ -1,9 +1,9 @@
 import { finished } from "../../base/work.ts";
-import { effectsOfBug } from "../../diagnose/bug_effects.ts";
-import { ChangedRuns } from "../../diagnose/changed_runs.ts";
-import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
+import { effectsOfBug } from "../../diagnose/effects/bug_effects.ts";
+import { type ChangedScenario, changedScenarios } from "../../diagnose/effects/changed_scenario.ts";
+import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
-import type { Harm } from "../../diagnose/harm.ts";
+import { ChangedRuns } from "../../diagnose/hypotheses/changed_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { capitalise, withoutFullStop } from "../../labs/parts/narration.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_words.ts";

@@ -1,7 +1,7 @@
 import type { Findings } from "../../diagnose/check/check_submission.ts";
+import { nameOfScenario } from "../../diagnose/effects/other_scenario.ts";
 import type { Finding } from "../../diagnose/findings.ts";
-import { nameOfScenario } from "../../diagnose/other_scenario.ts";
-import { recognise } from "../../diagnose/recognise.ts";
+import { recognise } from "../../diagnose/recognition/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";

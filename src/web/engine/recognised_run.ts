@@ -1,5 +1,9 @@
-import { fitsParameters } from "../../diagnose/inferred_parameters.ts";
-import { type Recognition, recognise, recogniseHash } from "../../diagnose/recognise.ts";
+import { fitsParameters } from "../../diagnose/recognition/inferred_parameters.ts";
+import {
+  type Recognition,
+  recognise,
+  recogniseHash,
+} from "../../diagnose/recognition/recognise.ts";
 import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";

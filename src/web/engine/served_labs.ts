@@ -1,16 +1,16 @@
-import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import {
-  openRecordedLab,
-  type RecordedLab,
-  readGoldenDump,
-  recordedCase,
-} from "../../diagnose/recorded/recorded_lab.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
 import { checkServed } from "../../front_door/check_served.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { LabFileError } from "../../recorded/lab_files.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import {
+  openRecordedLab,
+  type RecordedLab,
+  readGoldenDump,
+  recordedCase,
+} from "../../recorded/recorded_lab.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { fileOfScenario } from "../model/dump_script.ts";

@@ -28,7 +28,7 @@ export async function scenarioOfRun(
 ): Promise<Scenario> {
   const scenario = await scenarioOfSubject(subject);
   if (bug === null) return scenario;
-  const { changedScenarios } = await import("../../diagnose/changed_scenario.ts");
+  const { changedScenarios } = await import("../../diagnose/effects/changed_scenario.ts");
   const [changed] = await changedScenarios(scenario, bug);
   return changed[form];
 }

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { finished } from "../../../src/base/work.ts";
-import { changedScenarios } from "../../../src/diagnose/changed_scenario.ts";
+import { changedScenarios } from "../../../src/diagnose/effects/changed_scenario.ts";
+import { nameOfScenario } from "../../../src/diagnose/effects/other_scenario.ts";
 import { findRunDivergence } from "../../../src/diagnose/events/run_divergence.ts";
-import { nameOfScenario } from "../../../src/diagnose/other_scenario.ts";
 import { scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { runOf } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";

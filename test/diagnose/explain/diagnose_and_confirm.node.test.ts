@@ -7,18 +7,18 @@ import {
   programWith,
 } from "../../../scripts/support/evidence.ts";
 import { InterruptedError } from "../../../src/base/run_context.ts";
-import {
-  diagnoseEvidence,
-  type EvidenceDiagnosis,
-} from "../../../src/diagnose/diagnose_evidence.ts";
 import { eventsSha256 } from "../../../src/diagnose/events/events_of_run.ts";
-import type { CaseEvidence, Evidence } from "../../../src/diagnose/evidence.ts";
 import {
   diagnoseAndConfirm,
   type RunnableProgram,
 } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
 import type { Observation } from "../../../src/diagnose/explain/observations.ts";
 import { REQUIRED_PREDICTIONS } from "../../../src/diagnose/findings.ts";
+import {
+  diagnoseEvidence,
+  type EvidenceDiagnosis,
+} from "../../../src/diagnose/program/diagnose_evidence.ts";
+import type { CaseEvidence, Evidence } from "../../../src/diagnose/program/evidence.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hypothesesOf } from "../../../src/diagnose/hypotheses.ts";
+import { hypothesesOf } from "../../../src/diagnose/hypotheses/hypotheses.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 

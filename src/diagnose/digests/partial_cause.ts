@@ -1,0 +1,102 @@
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import { StateHashes } from "../../labs/digests/state_hashes.ts";
+import { workOf } from "../../labs/expected.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { Budget, type SkippedSearch } from "../dump/budget.ts";
+import { changedScenarios } from "../effects/changed_scenario.ts";
+import type { Diagnosis, Finding } from "../findings.ts";
+import type { ObservedState } from "../program/evidence.ts";
+
+/** A run reproduces the states before step `until`, which is infinite if it reproduces all of them. */
+interface MatchedPrefix {
+  readonly until: number;
+  /** Whether the budget ended the comparison, and no difference was seen. */
+  readonly isCutShort: boolean;
+}
+
+/**
+ * For a diagnosis without findings, adds the known bug that reproduces the most digests, including the first wrong one. A program
+ * with several bugs behaves like its first bug until the next takes effect.
+ */
+export async function withPartialCause(
+  diagnosis: Diagnosis,
+  scenario: Scenario,
+  states: readonly ObservedState[],
+  runContext?: RunContext,
+): Promise<Diagnosis> {
+  const wrong = states.find(({ agrees }) => !agrees);
+  if (wrong === undefined) return diagnosis;
+  const budget = new Budget(runContext?.diagnosis_work);
+  const tried = new Set<Bug>();
+  let best: (MatchedPrefix & { readonly bug: Bug }) | null = null;
+  for (const bug of scenario.lab.bugs) {
+    if (bug.kind === "transport") continue;
+    for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
+      // One state is much quicker to compare than all.
+      const first = await matchPrefix(changed, [wrong], budget, runContext);
+      if (!first.isCutShort) tried.add(bug);
+      if (first.until <= wrong.step) continue;
+      const all = await matchPrefix(changed, states, budget, runContext);
+      if (all.until > (best?.until ?? wrong.step)) best = { ...all, bug };
+    }
+  }
+  if (best === null) return diagnosis;
+  const { bug, isCutShort } = best;
+  // A bug may match every line here, if the main diagnosis ran out of budget before trying it.
+  const until = Number.isFinite(best.until) ? best.until : null;
+  const finding: Finding = {
+    certainty: until === null ? "reproduces" : "consistent",
+    bugs: [bug],
+    support: { kind: "listing", until, ...(isCutShort && { isCutShort }) },
+    changes: [],
+    changes_total: 0,
+    confirm: [],
+  };
+  if (isCutShort) budget.skip("more-lines", "work-spent");
+  const untried = diagnosis.left_out.map(
+    (one): SkippedSearch =>
+      one.what === "every-hypothesis" ? { ...one, what: "more-hypotheses" } : one,
+  );
+  return {
+    ...diagnosis,
+    findings: [finding],
+    ...(until === null && { shared: { bugs: 1, changes: 0, classes: 1 } }),
+    tried: { ...diagnosis.tried, bugs: diagnosis.tried.bugs || tried.size },
+    left_out: [...untried, ...budget.leftOut],
+  };
+}
+
+async function matchPrefix(
+  scenario: Scenario,
+  states: readonly ObservedState[],
+  budget: Budget,
+  runContext: RunContext | undefined,
+): Promise<MatchedPrefix> {
+  if (budget.work < 0) return { until: 0, isCutShort: true };
+  const run = scenario.start({ message_limit: Math.min(LIMITS.messages, budget.work) });
+  const bytesOf = () => {
+    const bytes = run.digestInput();
+    budget.bytes -= bytes.length;
+    return bytes;
+  };
+  const hashes = new StateHashes(run, { runContext, bytesOf });
+  let next = 0;
+  try {
+    for (const { step, sha256 } of states) {
+      if (step >= run.steps) return { until: next, isCutShort: false };
+      if (budget.bytes < 0) return { until: next, isCutShort: true };
+      if ((await hashes.after(step)) !== sha256) return { until: step, isCutShort: false };
+      next = step + 1;
+    }
+    return { until: Number.POSITIVE_INFINITY, isCutShort: false };
+  } catch (error) {
+    if (error instanceof WorkLimitError) return { until: next, isCutShort: true };
+    throw error;
+  } finally {
+    budget.spendWork(workOf(run));
+    hashes.end();
+  }
+}

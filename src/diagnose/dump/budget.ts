@@ -1,0 +1,97 @@
+import { LIMITS } from "../../base/limits.ts";
+
+/** A part of a diagnosis that was left out or not completed. */
+export type SearchPart =
+  | "every-bug"
+  | "pairs"
+  | "states"
+  | "near-states"
+  | "more-states"
+  | "extra-step"
+  | "more-scenarios"
+  | "more-pairs"
+  | "more-carriers"
+  | "more-hashes"
+  | "every-change"
+  | "more-changes"
+  | "every-hypothesis"
+  | "more-hypotheses"
+  | "more-observations"
+  | "more-events"
+  | "more-sets"
+  | "more-lines"
+  | "effects"
+  /** The ids of a bug or a pair of bugs. `reading` is the variant, from 0; null if the bug has only one. */
+  | { readonly bugs: readonly string[]; readonly reading: number | null }
+  /** A related scenario, as the lab describes it. */
+  | { readonly scenario: string };
+
+export type SkipReason =
+  | "work-spent"
+  | "bytes-spent"
+  | "beyond-limit"
+  | "large-dump"
+  | "untriable-dump"
+  | "unkept-submission"
+  | "many-steps"
+  | "large-run"
+  /** This oracle has a smaller budget than the usual limits. */
+  | "small-budget"
+  /** The search adds one change to a set at a time, and no addition matched the program better. */
+  | "not-closer"
+  /** The user ended the search. */
+  | "ended";
+
+/** Something that a diagnosis didn't try, and the reason. */
+export interface SkippedSearch {
+  readonly what: SearchPart;
+  readonly why: SkipReason;
+}
+
+/** The causes of one kind that reproduce a submission, the likeliest first, with what the search tried and skipped. */
+export interface Matches<T> {
+  readonly found: readonly T[];
+  readonly tried: number;
+  readonly leftOut: readonly SkippedSearch[];
+}
+
+/**
+ * The budget of a diagnosis. It counts simulated messages and steps, and bytes that are written, compared or hashed. It doesn't count
+ * time, so that a submission always gets the same answer.
+ */
+export class Budget {
+  work: number;
+  bytes: number;
+  private readonly isSmall: boolean;
+  readonly leftOut: SkippedSearch[] = [];
+  private readonly cutShort = new Set<string>();
+
+  /** `work` is the number of messages and steps. The number of bytes is proportional to it. */
+  constructor(work: number = LIMITS.diagnosis_work) {
+    const share = Math.min(1, work / LIMITS.diagnosis_work);
+    this.isSmall = share < 1;
+    this.work = Math.floor(LIMITS.diagnosis_work * share);
+    this.bytes = Math.floor(LIMITS.diagnosis_bytes * share);
+  }
+
+  spendWork(amount: number): void {
+    this.work -= amount;
+  }
+
+  /** Returns false if the bytes are used up, and records once that `what` was left out. */
+  spendBytes(amount: number, what: SearchPart): boolean {
+    this.bytes -= amount;
+    if (this.bytes >= 0) return true;
+    const key = JSON.stringify(what);
+    if (!this.cutShort.has(key)) {
+      this.cutShort.add(key);
+      this.skip(what, "bytes-spent");
+    }
+    return false;
+  }
+
+  skip(what: SearchPart, why: SkipReason): void {
+    const isSpent = why === "work-spent" || why === "bytes-spent";
+    this.leftOut.push({ what, why: isSpent && this.isSmall ? "small-budget" : why });
+  }
+}

@@ -1,0 +1,107 @@
+import { LIMITS } from "../../base/limits.ts";
+import { releaseLarge } from "../../base/memory.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { unitsOfDump } from "../../base/work.ts";
+import { type Expected, workOf } from "../../labs/expected.ts";
+import type { Run } from "../../labs/lab.ts";
+import { MIN_RUNS } from "../hypotheses/changed_runs.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import type { Matches, SkippedSearch } from "./budget.ts";
+import { dumpOfHypothesis } from "./hypothesis_dump.ts";
+
+/** The dump that a change gives, and the work that it took. */
+interface MutationResult {
+  /** Null if the mutation gives no dump, or the expected dump. */
+  readonly sha256: string | null;
+  readonly work: number;
+  readonly bytes: number;
+}
+
+/** Finds mutations that reproduce a wrong dump. Results are cached with the expected dump, for later submissions. */
+export class ChangedDumps {
+  private readonly expected: Expected;
+  private readonly results = new Map<Hypothesis, MutationResult>();
+
+  constructor(expected: Expected) {
+    this.expected = expected;
+  }
+
+  /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */
+  async findMatches(
+    sha256: string,
+    correctRun: Run | null,
+    runContext?: RunContext,
+  ): Promise<Matches<Hypothesis>> {
+    const found: Hypothesis[] = [];
+    let tried = 0;
+    const stopEarly = (what: "every-change" | "more-changes", why: SkippedSearch["why"]) => {
+      return { found, tried, leftOut: [{ what, why }] };
+    };
+    // This takes some hundred runs, so it needs the full budget.
+    if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
+    const patience = runContext?.patience ?? 1;
+    let work = patience * LIMITS.changed_work;
+    let bytes = patience * LIMITS.changed_bytes;
+    if (correctRun === null || workOf(correctRun) * MIN_RUNS > work) {
+      return stopEarly("every-change", "large-run");
+    }
+    const { changes } = await hypothesesOf(this.expected.scenario.lab);
+    for (const change of changes) {
+      if (this.mayGive(change, sha256)) {
+        if (work < workOf(correctRun)) return stopEarly("more-changes", "work-spent");
+        if (bytes < 0) return stopEarly("more-changes", "bytes-spent");
+        // Count the work of earlier results too, so that a submission always gets the same answer.
+        const result =
+          this.results.get(change) ?? (await this.runMutation(change, correctRun, runContext));
+        this.results.set(change, result);
+        work -= result.work;
+        bytes -= result.bytes;
+        if (result.sha256 === sha256) found.push(change);
+      }
+      tried += change.changes;
+    }
+    return { found, tried, leftOut: [] };
+  }
+
+  /** The hash of the wrong dump that a change gives; null if it gives none. */
+  async hashOf(change: Hypothesis, correctRun: Run): Promise<string | null> {
+    const outcome = this.tableId === null ? null : change.precomputedOutcome(this.tableId);
+    if (outcome !== null && outcome !== "d") return null;
+    return (await this.runMutation(change, correctRun, undefined)).sha256;
+  }
+
+  /** The scenario's id in the precomputed tables; null if they don't cover this dump. */
+  private get tableId(): string | null {
+    const { listed, after } = this.expected.scenario;
+    return after === null ? (listed?.id ?? null) : null;
+  }
+
+  private mayGive(change: Hypothesis, sha256: string): boolean {
+    return this.tableId === null || (change.mayGive?.(this.tableId, sha256) ?? true);
+  }
+
+  private async runMutation(
+    change: Hypothesis,
+    correctRun: Run,
+    runContext: RunContext | undefined,
+  ): Promise<MutationResult> {
+    // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
+    // in a wrong dump get a higher limit.
+    const isKnown = this.tableId !== null && change.precomputedOutcome(this.tableId) === "d";
+    const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
+    const { dump, work } = await dumpOfHypothesis(
+      change,
+      this.expected.scenario,
+      correctRun,
+      runContext,
+      limits,
+    );
+    if (dump === null) return { sha256: null, work, bytes: 0 };
+    const bytes = dump.length;
+    if (runContext?.counter.shouldYieldAfter(unitsOfDump(bytes))) await runContext.pause();
+    const sha256 = await sha256Hex(dump);
+    releaseLarge(dump);
+    return { sha256: sha256 === this.expected.sha256 ? null : sha256, work, bytes };
+  }
+}

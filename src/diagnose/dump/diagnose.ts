@@ -1,0 +1,557 @@
+import { firstDifference } from "../../base/bytes.ts";
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { lightRunContext, type RunContext, runInSlices } from "../../base/run_context.ts";
+import { unitsOfDump, type Work } from "../../base/work.ts";
+import type { Comparison } from "../../diff/stream/comparator.ts";
+import { dumpParseError } from "../../formats/dump/fields.ts";
+import type { Expected } from "../../labs/expected.ts";
+import type { Lab, RunbookRow } from "../../labs/lab.ts";
+import { findLabByMagic, loadLabs, type Registry } from "../../labs/lab_entry.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { distinguishingScenarios, idsPreferringSmallSuites } from "../../labs/parts/suite.ts";
+import { lookUpCauses } from "../cause_index/look_up.ts";
+import { withEffects } from "../effects/bug_effects.ts";
+import type { Diagnosis, Finding, FindingEvidence, NextObservation } from "../findings.ts";
+import { bestDistinguishingScenario } from "../hypotheses/distinguish_causes.ts";
+import {
+  countCauses,
+  describeClass,
+  detectingScenarios,
+  type EquivalenceClass,
+  groupIntoClasses,
+} from "../hypotheses/equivalence_classes.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { recognise } from "../recognition/recognise.ts";
+import { LOSSLESS_BUGS, POWERSHELL } from "../transport/corruption_bugs.ts";
+import {
+  possibleCorruptions,
+  printedByPowerShell,
+  type TransportCorruption,
+} from "../transport/transport_corruption.ts";
+import {
+  applyTransportBugs,
+  EMPTY,
+  TRANSPORT_BUGS,
+  TRUNCATED,
+  WRONG_LAB,
+  WRONG_SCENARIO,
+  WRONG_STEP,
+} from "../transport/transports.ts";
+import { Budget, type Matches, type SkippedSearch } from "./budget.ts";
+import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
+import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
+import { type SingleCauses, searchCauses } from "./single_causes.ts";
+import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./submission_matcher.ts";
+import {
+  cacheSuspects,
+  type SuspectDump,
+  type SuspectGroup,
+  Suspects,
+  takeSuspects,
+} from "./suspects.ts";
+
+/** A submission that differs from the expected dump. */
+export interface Mismatch {
+  readonly sha256: string;
+  /** The submission; null if only a hash was submitted or the dump was too large to buffer. */
+  readonly bytes: Uint8Array | null;
+  readonly isHash: boolean;
+  /** The runbook row of the first divergence, if there is one. */
+  readonly row: RunbookRow | null;
+  /** A pattern in the differences, if there is one. */
+  readonly shape: DifferenceShape | null;
+  /** Where the dump differs, if it was compared. */
+  readonly comparison?: Comparison | null;
+}
+
+export interface DiagnosisOptions {
+  readonly runContext?: RunContext | undefined;
+  /** Whether to try mutations too, which takes the most work. */
+  readonly changes?: boolean;
+  /** Whether to simulate what the first cause does to the run. */
+  readonly effects?: boolean;
+}
+
+/**
+ * Finds known bugs and mutations that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
+ * first, including related scenarios and neighbouring steps, then mutations. If nothing fits, all other steps and pairs of bugs are
+ * tried too. A hit in the cause index replaces the simulations.
+ */
+export async function diagnose(
+  expected: Expected,
+  mismatch: Mismatch,
+  registry: Registry,
+  { runContext, changes = true, effects = false }: DiagnosisOptions = {},
+): Promise<Diagnosis> {
+  const { scenario } = expected;
+  const { sha256 } = mismatch;
+  async function run(
+    suspects: Suspects,
+    indexed: SingleCauses | null,
+    runContext: RunContext | undefined,
+  ) {
+    const diagnoser = new DumpDiagnoser(
+      expected,
+      mismatch,
+      registry,
+      suspects,
+      runContext,
+      changes,
+    );
+    const found = await diagnoser.run(indexed);
+    return effects ? withEffects(found, scenario, { sha256, runContext }) : found;
+  }
+  const indexed = await lookUpCauses(scenario, sha256, runContext);
+  if (indexed !== null && (changes || indexed.hasKnownBug)) {
+    // The index replaces the search. Simulating a known bug then needs little memory; a mutation may need a lot.
+    const unused = new Suspects(expected, runContext?.diagnosis_work);
+    return run(unused, indexed, indexed.hasKnownBug ? lightRunContext(runContext) : runContext);
+  }
+  await runContext?.queue?.();
+  const suspects = takeSuspects(expected, runContext?.diagnosis_work);
+  const diagnosis = await run(suspects, null, runContext);
+  // An aborted diagnosis doesn't get here, so its incomplete suspects aren't cached.
+  cacheSuspects(expected, suspects);
+  return diagnosis;
+}
+
+/** Comparing a dump field by field takes as long as writing and hashing it this many times. */
+const SCORING_COST_FACTOR = 20;
+
+class DumpDiagnoser {
+  private readonly expected: Expected;
+  private readonly mismatch: Mismatch;
+  /** The submitted bytes, of any size. A large submission is only checked for transport corruption. */
+  private readonly received: Uint8Array | null;
+  private readonly registry: Registry;
+  private readonly runContext: RunContext | undefined;
+  private readonly triesChanges: boolean;
+  /** The budget for hashing and comparing. The suspects have their own. */
+  private readonly budget: Budget;
+  private readonly leftOut = new Set<SkippedSearch>();
+  private readonly suspects: Suspects;
+  /** The kinds of transport corruption that could have produced the submission. */
+  private corruptions: readonly TransportCorruption[] = [];
+  private readonly bugMatches: BugMatch[] = [];
+  private readonly changes: Hypothesis[] = [];
+  private hasTriedAllSteps = false;
+  private readonly tried = { bugs: 0, changes: 0, pairs: 0, scenarios: 0, steps: 0 };
+
+  constructor(
+    expected: Expected,
+    mismatch: Mismatch,
+    registry: Registry,
+    suspects: Suspects,
+    runContext: RunContext | undefined,
+    triesChanges: boolean,
+  ) {
+    this.runContext = runContext;
+    this.triesChanges = triesChanges;
+    this.budget = new Budget(runContext?.diagnosis_work);
+    this.expected = expected;
+    const { comparison } = mismatch;
+    this.received = mismatch.bytes;
+    const isLarge = (mismatch.bytes?.length ?? 0) > LIMITS.diagnosed_dump_bytes;
+    const bytes = isLarge ? null : mismatch.bytes;
+    const impossible =
+      bytes && comparison && detectImpossibleNumber(this.lab.field_map, comparison, bytes);
+    this.mismatch = { ...mismatch, bytes, shape: impossible ?? mismatch.shape };
+    this.registry = registry;
+    this.suspects = suspects;
+  }
+
+  async run(indexed: SingleCauses | null): Promise<Diagnosis> {
+    const foreign = await this.detectOtherLab(indexed !== null);
+    if (foreign !== null) return this.buildDiagnosis([foreign], []);
+    this.corruptions =
+      this.received === null ? [] : await possibleCorruptions(this.received, this.registry);
+    const matcher = this.createMatcher();
+    if (matcher === null) this.detectCorruption();
+    else {
+      const isSubmitted = (dump: Uint8Array) => this.matchesSubmission(matcher, dump);
+      const { suspects, mismatch, runContext } = this;
+      await this.tryTransportBugs(matcher);
+      await this.trySingleCauses(
+        matcher,
+        indexed ?? searchCauses(suspects, mismatch.sha256, isSubmitted, runContext),
+      );
+      if (this.isUnexplained) await this.pairs(matcher);
+    }
+    const classes = groupIntoClasses(
+      this.bugMatches.flatMap(({ bugs }) => (bugs.length === 1 ? bugs : [])),
+      this.changes,
+    );
+    const findings = await this.exactFindings(classes, matcher);
+    if (this.isUnexplained) {
+      if (matcher !== null && !this.isExplainedByShape)
+        findings.push(...(await this.partialFindings()));
+      const wrapped = this.corruptionFindings();
+      findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
+    }
+    const diagnosis = await this.buildDiagnosis(findings, classes);
+    const { bytes } = this.mismatch;
+    const unreadable = this.isUnexplained && bytes && dumpParseError(this.lab.field_map, bytes);
+    return unreadable ? { ...diagnosis, unreadable } : diagnosis;
+  }
+
+  private async buildDiagnosis(
+    findings: readonly Finding[],
+    classes: readonly EquivalenceClass[],
+  ): Promise<Diagnosis> {
+    const best = await this.findDecidingScenario(classes);
+    return {
+      findings,
+      shared: countCauses(classes),
+      told_apart_by: this.distinguishingScenarios(),
+      decided_by: best ?? undefined,
+      foretold: null,
+      next: this.next(best),
+      tried: this.tried,
+      left_out: [...this.leftOut, ...this.budget.leftOut],
+    };
+  }
+
+  /** A scenario that distinguishes the candidate causes. For known bugs alone, it can usually be looked up. */
+  private async findDecidingScenario(classes: readonly EquivalenceClass[]): Promise<string | null> {
+    const [known = null] = this.distinguishingScenarios();
+    if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
+    const { listed } = this.expected.scenario;
+    const { bugs: variants } = await hypothesesOf(this.lab);
+    const rivals = classes.map(({ bugs, hypotheses }) =>
+      hypotheses.length > 0 ? hypotheses : variants.filter((one) => one.bugs[0] === bugs[0]),
+    );
+    return bestDistinguishingScenario(
+      this.lab,
+      rivals,
+      new Set(listed === null ? [] : [listed.id]),
+      this.runContext,
+    );
+  }
+
+  /** Detects a dump of another lab, which no bug of this lab can explain. */
+  private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
+    if (this.received === null) return null;
+    const magicLab = findLabByMagic(this.registry, this.received);
+    // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
+    if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
+    const found = await recognise(this.received, this.registry, this.runContext);
+    if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
+    const { lab, scenario, is_right } = found;
+    this.tried.scenarios++;
+    const other = { bugs: [WRONG_LAB], changes: [], changes_total: 0, confirm: [] };
+    if (is_right && scenario !== null) {
+      this.addMatch([WRONG_LAB], { kind: "listed-hash", lab, scenario });
+      return { certainty: "reproduces", ...other, support: { kind: "listed-hash", lab, scenario } };
+    }
+    return { certainty: "likely", ...other, support: { kind: "other-magic", lab, scenario } };
+  }
+
+  /** Whether the dump was damaged in transport. Then the program isn't the cause. */
+  private get isTransportCorruption(): boolean {
+    const elsewhere = [WRONG_SCENARIO, WRONG_LAB, WRONG_STEP];
+    return this.bugMatches.some(
+      ({ bugs: [bug] }) => bug?.kind === "transport" && !elsewhere.includes(bug),
+    );
+  }
+
+  /** Whether another order or one impossible number explains every difference. Then a bug that explains only a part would mislead. */
+  private get isExplainedByShape(): boolean {
+    const { shape } = this.mismatch;
+    return shape?.kind === "impossible" || (shape?.kind === "other-order" && shape.isAll);
+  }
+
+  private get isUnexplained(): boolean {
+    return this.bugMatches.length === 0 && this.changes.length === 0;
+  }
+
+  /** Findings for the bugs that give the submission, and then for unnamed changes, the likeliest first. */
+  private async exactFindings(
+    classes: readonly EquivalenceClass[],
+    matcher: SubmissionMatcher | null,
+  ): Promise<Finding[]> {
+    const findings: Finding[] = [];
+    for (const { bugs, support } of this.bugMatches) {
+      const [bug, other] = bugs as readonly [Bug, Bug?];
+      const own = classes.find((one) => other === undefined && one.bugs.includes(bug));
+      const changes = await describeClass(own ?? { bugs, hypotheses: [] });
+      const confirm = other === undefined ? this.confirmingScenarios(bug) : [];
+      findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
+    }
+    const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
+    for (const one of unnamed.slice(0, LIMITS.listed_classes)) {
+      const support = (matcher as SubmissionMatcher).support;
+      findings.push({
+        certainty: "reproduces",
+        bugs: [],
+        ...(await describeClass(one)),
+        support,
+        confirm: [],
+      });
+    }
+    // The state of a distant step may match by chance, so it ranks last. The initial and final states are exempt.
+    const isChance = ({ support }: Finding) =>
+      this.hasTriedAllSteps &&
+      support.kind === "other-steps" &&
+      !support.found.some((step) => step === -1 || step === support.total - 1);
+    return [...findings.filter((one) => !isChance(one)), ...findings.filter(isChance)];
+  }
+
+  /** Prepares the comparison with suspects. Returns null if the submission is too large, and records that. */
+  private createMatcher(): SubmissionMatcher | null {
+    const { bytes, isHash, sha256 } = this.mismatch;
+    if (this.expected.dump.length > LIMITS.diagnosed_dump_bytes) {
+      this.budget.skip("every-bug", "untriable-dump");
+      return null;
+    }
+    if (isHash) return new HashMatcher(sha256, this.budget);
+    if (bytes !== null) return new DumpMatcher(bytes, this.corruptions, this.budget);
+    this.budget.skip("every-bug", "unkept-submission");
+    return null;
+  }
+
+  /** Checks whether the submission is the expected dump, corrupted in transport. */
+  private async tryTransportBugs(matcher: SubmissionMatcher): Promise<void> {
+    this.detectEmptyOrTruncated();
+    const { dump } = this.expected;
+    this.tried.bugs += TRANSPORT_BUGS.length;
+    for (const bug of await this.transportBugs(matcher, dump))
+      this.addTransportMatch(bug, matcher.support);
+    const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
+    if (printed !== null && (await this.matchesSubmission(matcher, printed))) {
+      this.addMatch([POWERSHELL], matcher.support);
+    }
+  }
+
+  private async trySingleCauses(matcher: SubmissionMatcher, causes: SingleCauses): Promise<void> {
+    for (const bug of this.recordSearch("bugs", await causes.bugs()))
+      this.addMatch([bug], matcher.support);
+    await this.recogniseByHash();
+    const found = this.recordSearch("scenarios", await causes.scenarios());
+    if (found.length > 0) this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found });
+    this.addStepMatches(await causes.nearSteps());
+    this.hasTriedAllSteps = this.bugMatches.length === 0;
+    if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
+    if (this.isTransportCorruption || !this.triesChanges) return;
+    this.changes.push(...this.recordSearch("changes", await causes.mutations()));
+  }
+
+  /** Records what was tried and what was left out. */
+  private recordSearch<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
+    this.tried[kind] += matches.tried;
+    for (const one of matches.leftOut) this.leftOut.add(one);
+    return matches.found;
+  }
+
+  private async matchesSubmission(matcher: SubmissionMatcher, bytes: Uint8Array): Promise<boolean> {
+    if (this.runContext?.counter.shouldYieldAfter(unitsOfDump(bytes.length)))
+      await this.runContext.pause();
+    return matcher.matches(bytes);
+  }
+
+  private async transportBugs(matcher: SubmissionMatcher, bytes: Uint8Array): Promise<Bug[]> {
+    const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
+    if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
+    return matcher.transportBugs(bytes);
+  }
+
+  private encodings(): Promise<readonly SuspectDump[]> {
+    return this.loadSuspects(this.suspects.encodings());
+  }
+
+  private protocols(): Promise<readonly SuspectDump[]> {
+    return this.loadSuspects(this.suspects.protocols());
+  }
+
+  /** Gets suspects, and records which ones are left out. */
+  private async loadSuspects<T>(work: Work<SuspectGroup<T>>): Promise<readonly T[]> {
+    const { suspects, leftOut } = await runInSlices(work, this.runContext);
+    for (const one of leftOut) this.leftOut.add(one);
+    return suspects;
+  }
+
+  /** Recognises bugs by the submission alone. */
+  private detectEmptyOrTruncated(): void {
+    const { bytes, sha256 } = this.mismatch;
+    const { dump } = this.expected;
+    if (bytes?.length === 0) this.addMatch([EMPTY], { kind: "empty" });
+    else if (sha256 === EMPTY_SHA256) this.addMatch([EMPTY], { kind: "empty-hash" });
+    else if (bytes !== null && isPrefix(bytes, dump)) {
+      const [size_bytes, of_bytes] = [bytes.length, dump.length];
+      this.addMatch([TRUNCATED], { kind: "prefix", size_bytes, of_bytes });
+    }
+  }
+
+  /** Checks only for transport corruption, when a dump is too large for a full diagnosis. */
+  private detectCorruption(): void {
+    if (this.received === null) return;
+    const support = { kind: "same-bytes", size_bytes: this.received.length } as const;
+    for (const { bug, matches } of this.corruptions) {
+      if (matches(this.expected.dump)) this.addTransportMatch(bug, support);
+    }
+    this.tried.bugs += this.corruptions.length;
+  }
+
+  /** Detects a dump that is both wrong and corrupted in transport: with the corruption undone, it begins with the magic. */
+  private corruptionFindings(): Finding[] {
+    const { dump } = this.expected;
+    const [magic] = this.lab.field_map.leaves;
+    const size = magic?.type === "bytes" ? (magic.size ?? 0) : 0;
+    const isDump = (bytes: Uint8Array | null): boolean =>
+      size > 0 && bytes !== null && firstDifference(bytes, dump) >= size;
+    return this.corruptions
+      .filter(({ restored }) => isDump(restored))
+      .map(({ bug }) => {
+        const support = { kind: "undone", bug } as const;
+        const nothing = { bugs: [], changes: [], changes_total: 0, confirm: [] };
+        return { certainty: "likely", ...nothing, support };
+      });
+  }
+
+  /**
+   * Looks for a published scenario with the submitted hash. This ranks below the program's own bugs, because many scenarios have the
+   * same dump while nothing has happened yet.
+   */
+  private async recogniseByHash(): Promise<void> {
+    const { sha256 } = this.mismatch;
+    const { scenario } = this.expected;
+    for (const lab of await loadLabs(this.registry)) {
+      for (const other of lab.scenarios) {
+        // The final dump of this scenario counts as another step, not as another scenario.
+        if (other === scenario.listed) continue;
+        this.tried.scenarios++;
+        if (other.sha256 !== sha256) continue;
+        const bug = lab === scenario.lab ? WRONG_SCENARIO : WRONG_LAB;
+        this.addMatch([bug], { kind: "listed-hash", lab, scenario: other });
+      }
+    }
+  }
+
+  private addStepMatches(matches: Matches<number>): void {
+    const found = this.recordSearch("steps", matches);
+    if (found.length === 0) return;
+    const total = this.expected.scenario.steps;
+    this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
+  }
+
+  private async pairs(matcher: SubmissionMatcher): Promise<void> {
+    for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
+      this.tried.pairs++;
+      for (const transportBug of await this.transportBugs(matcher, bytes)) {
+        this.addMatch([...bugs, transportBug], matcher.support);
+      }
+    }
+    // A correct dump may be corrupted twice in transport.
+    for (const { bug, bytes } of applyTransportBugs(this.expected.dump)) {
+      this.tried.pairs++;
+      for (const second of await this.transportBugs(matcher, bytes.slice())) {
+        if (second !== bug) this.addMatch([bug, second], matcher.support);
+      }
+    }
+    for (const { bugs, bytes } of await this.loadSuspects(this.suspects.pairs())) {
+      this.tried.pairs++;
+      if (await this.matchesSubmission(matcher, bytes)) this.addMatch(bugs, matcher.support);
+    }
+  }
+
+  /** Bugs that explain most of the submission, the best first. */
+  private async partialFindings(): Promise<Finding[]> {
+    const { bytes } = this.mismatch;
+    if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
+    const { field_map } = this.lab;
+    const scorer = new DumpScorer(field_map, this.expected.dump, bytes);
+    const scored: { suspect: SuspectDump; found: PartialMatch }[] = [];
+    for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
+      const { encoding } = suspect;
+      const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
+      if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
+      const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
+      const found = scorer.score(map, suspect.bytes);
+      if (found !== null) scored.push({ suspect, found });
+    }
+    scored.sort((a, b) => a.found.differing - b.found.differing);
+    // Only keep the best variant of each bug.
+    const best = new Map(scored.toReversed().map((one) => [one.suspect.bugs[0], one]));
+    return scored
+      .filter((one) => best.get(one.suspect.bugs[0]) === one)
+      .slice(0, LIMITS.consistent_findings)
+      .map(({ suspect, found }) => partialFinding(suspect.bugs, found));
+  }
+
+  /** Findings from the pattern of the differences and from the runbook. */
+  private likelyFindings(): Finding[] {
+    const { row, shape } = this.mismatch;
+    const likely = {
+      certainty: "likely",
+      bugs: [],
+      changes: [],
+      changes_total: 0,
+      confirm: [],
+    } as const;
+    return [
+      ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
+      // If a byte is damaged or an element is moved, the first wrong field means nothing.
+      ...(row === null || shape?.kind === "damaged-byte" || this.isExplainedByShape
+        ? []
+        : [{ ...likely, support: { kind: "runbook", row } as const }]),
+    ];
+  }
+
+  private get lab(): Lab {
+    return this.expected.scenario.lab;
+  }
+
+  /** The scenarios that tell apart the bugs that give the submission. */
+  private distinguishingScenarios(): string[] {
+    const bugs = this.bugMatches.map(({ bugs: [first] }) => (first as Bug).id);
+    if (bugs.length < 2) return [];
+    return idsPreferringSmallSuites(this.lab.suites, (suite) =>
+      distinguishingScenarios(suite, bugs),
+    );
+  }
+
+  /** The other scenarios that detect this bug. */
+  private confirmingScenarios(bug: Bug): string[] {
+    const { listed } = this.expected.scenario;
+    return detectingScenarios(this.lab, bug).filter((other) => other !== listed?.id);
+  }
+
+  /** Records a transport bug that turns the expected dump into the submission. */
+  private addTransportMatch(bug: Bug, support: FindingEvidence): void {
+    const isIntact = support.kind === "same-bytes" && LOSSLESS_BUGS.includes(bug);
+    this.addMatch([bug], isIntact ? { ...support, isIntact } : support);
+  }
+
+  private addMatch(bugs: readonly Bug[], support: FindingEvidence): void {
+    const isKnown = this.bugMatches.some(
+      (known) => known.bugs[0] === bugs[0] && known.bugs[1] === bugs[1],
+    );
+    // Two variants of a bug may give the same bytes.
+    if (!isKnown) this.bugMatches.push({ bugs, support });
+  }
+
+  /** The next step: usually the digests, which cover every state and not only the last. */
+  private next(best: string | null): NextObservation | null {
+    if (this.isUnexplained || this.isTransportCorruption) return null;
+    // If the program belongs to another lab, more states don't help.
+    if (this.bugMatches.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;
+    const { steps, after } = this.expected.scenario;
+    if (steps > 0 && after === null) return { kind: "listing" };
+    return best === null ? null : { kind: "scenario", id: best };
+  }
+}
+
+/** A bug or a pair that gives the submission. */
+interface BugMatch {
+  readonly bugs: readonly Bug[];
+  readonly support: FindingEvidence;
+}
+
+function partialFinding(bugs: readonly Bug[], explanation: PartialMatch): Finding {
+  const support = { kind: "partial", explanation } as const;
+  return { certainty: "consistent", bugs, changes: [], changes_total: 0, support, confirm: [] };
+}
+
+function isPrefix(bytes: Uint8Array, dump: Uint8Array): boolean {
+  return bytes.length < dump.length && firstDifference(bytes, dump) === bytes.length;
+}

@@ -1,0 +1,63 @@
+import { firstDifference } from "../../base/bytes.ts";
+import type { FieldMap } from "../../formats/dump/field_map.ts";
+import { type FieldBytes, fieldsOf } from "../../formats/dump/fields.ts";
+
+/** How well a suspected dump explains a submission that differs from it. */
+export interface PartialMatch {
+  /** Fields that agree and that differ. If the submission is a beginning of the dump, `agreeing` counts bytes. */
+  readonly agreeing: number;
+  readonly differing: number;
+  /** The path of the first field that differs; null if the submission only ends early. */
+  readonly first: string | null;
+}
+
+function byPath(fields: readonly FieldBytes[]): Map<string, Uint8Array> {
+  return new Map(fields.map(({ path, bytes }) => [path, bytes]));
+}
+
+/** Compares two dumps field by field; null if one of them can't be read by `map`. */
+function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): PartialMatch | null {
+  const [fieldsA, fieldsB] = [fieldsOf(map, a), fieldsOf(map, b)];
+  if (fieldsA === null || fieldsB === null) return null;
+  const expected = byPath(fieldsA);
+  let agreeing = 0;
+  let first: string | null = null;
+  for (const { path, bytes } of fieldsB) {
+    const other = expected.get(path);
+    const isEqual =
+      other?.length === bytes.length && firstDifference(other, bytes) === bytes.length;
+    if (isEqual) agreeing++;
+    else first ??= path;
+  }
+  // A field that only one of them has counts as a difference.
+  const differing = Math.max(fieldsA.length, fieldsB.length) - agreeing;
+  return { agreeing, differing, first: first ?? (fieldsA[fieldsB.length]?.path as string) };
+}
+
+/**
+ * Finds suspected dumps that explain a part of a submission. Such a dump agrees with the submission beyond its first difference from
+ * the expected dump. Also, either the submission only ends early, or at most half as many fields differ as from the expected dump.
+ */
+export class DumpScorer {
+  private readonly submission: Uint8Array;
+  private readonly divergence: number;
+  /** The number of fields that differ from the expected dump; null if the correct layout can't read the submission. */
+  private readonly unexplained: number | null;
+
+  constructor(map: FieldMap, expected: Uint8Array, submission: Uint8Array) {
+    this.submission = submission;
+    this.divergence = firstDifference(expected, submission);
+    this.unexplained = compareFields(map, expected, submission)?.differing ?? null;
+  }
+
+  /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */
+  score(map: FieldMap, suspected: Uint8Array): PartialMatch | null {
+    const agreeing = firstDifference(suspected, this.submission);
+    if (agreeing <= this.divergence) return null;
+    if (agreeing === this.submission.length) return { agreeing, differing: 0, first: null };
+    const found = compareFields(map, suspected, this.submission);
+    if (found === null || found.differing === 0) return null;
+    const bound = this.unexplained ?? found.agreeing;
+    return found.differing * 2 <= bound ? found : null;
+  }
+}

@@ -1,0 +1,320 @@
+import { areEqual } from "../../base/bytes.ts";
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { unitsOfDump, type Work, YieldCounter } from "../../base/work.ts";
+import { advance, type Expected, runScenario, workOf } from "../../labs/expected.ts";
+import type { Run, RunOptions, Scenario } from "../../labs/lab.ts";
+import { type Bug, type BugVariant, bugsOf } from "../../labs/parts/bug.ts";
+import { isKnownToPass } from "../../labs/parts/suite.ts";
+import { Budget, type SearchPart, type SkippedSearch } from "./budget.ts";
+import { ChangedDumps } from "./changed_dumps.ts";
+
+/** A dump that a program with a known bug would have written. */
+export interface SuspectDump {
+  /** One bug, or a protocol bug followed by an encoding bug. */
+  readonly bugs: readonly Bug[];
+  /** The variant of the last bug in `bugs`. */
+  readonly variant: number;
+  /** The variant of the encoding bug, if there is one. It is needed to decode the dump. */
+  readonly encoding: BugVariant | null;
+  readonly bytes: Uint8Array;
+}
+
+/** The expected dump of a related scenario, which a user may submit by mistake. */
+export interface RelatedDump {
+  /** The lab's description of the scenario: "replica 3, of the same run". */
+  readonly what: string;
+  /** The command line that prints the dump. */
+  readonly command: string;
+  readonly scenario: Scenario;
+  readonly bytes: Uint8Array;
+}
+
+/** A state of the correct run: after a step, or before the first (-1). */
+export interface StepDump {
+  readonly step: number;
+  readonly bytes: Uint8Array;
+}
+
+/** All suspects of one kind, without the expected dump, and what was left out for lack of budget. */
+export interface SuspectGroup<T> {
+  readonly suspects: readonly T[];
+  readonly leftOut: readonly SkippedSearch[];
+}
+
+interface BuggyRun extends SuspectDump {
+  /** Null for large runs and dumps, because retaining every run would exhaust the memory. */
+  readonly run: Run | null;
+}
+
+const suspectsCache = new WeakMap<Expected, Suspects>();
+
+/**
+ * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
+ * one may be incomplete.
+ */
+export function takeSuspects(expected: Expected, work?: number): Suspects {
+  const cached = suspectsCache.get(expected);
+  suspectsCache.delete(expected);
+  return cached ?? new Suspects(expected, work);
+}
+
+/** Caches the suspects for the next submission, for the lifetime of the expected dump. */
+export function cacheSuspects(expected: Expected, suspects: Suspects): void {
+  suspectsCache.set(expected, suspects);
+}
+
+/** The wrong dumps that somebody might submit for an expected one. Each kind is made on first use. */
+export class Suspects {
+  private readonly expected: Expected;
+  private readonly budget: Budget;
+  private readonly groups = new Map<string, SuspectGroup<unknown>>();
+  /** The dumps that the lab's mutations give. */
+  readonly changed: ChangedDumps;
+  /** The known bugs of which at least one variant was tried. */
+  readonly triedBugs = new Set<Bug>();
+  private correctRun: Run | null = null;
+  private readonly counter = new YieldCounter();
+  /** Messages and steps of the retained runs. */
+  private retainedWork = 0;
+  private isBufferFull = false;
+
+  constructor(expected: Expected, work?: number) {
+    this.expected = expected;
+    this.changed = new ChangedDumps(expected);
+    this.budget = new Budget(work);
+  }
+
+  /** The correct final state, written with each encoding bug. */
+  encodings(): Work<SuspectGroup<SuspectDump>> {
+    return this.cacheGroup("encodings", () => this.encodeCorrectRun());
+  }
+
+  /** The final dumps of runs with each protocol bug. */
+  protocols(): Work<SuspectGroup<SuspectDump>> {
+    return this.buggyRuns();
+  }
+
+  /** The final state of each protocol bug, written with each encoding bug. */
+  *pairs(): Work<SuspectGroup<SuspectDump>> {
+    const { suspects } = yield* this.buggyRuns();
+    return yield* this.cacheGroup("pairs", () => this.encodeBuggyRuns(suspects));
+  }
+
+  /** The expected dumps of scenarios that are easily confused with this one. */
+  relatedDumps(): Work<SuspectGroup<RelatedDump>> {
+    return this.cacheGroup("mistaken", () => this.dumpsOfRelatives());
+  }
+
+  /** The correct states one step before and one step after the expected one. */
+  neighbours(): Work<SuspectGroup<StepDump>> {
+    const { after, steps } = this.expected.scenario;
+    const step = after ?? steps - 1;
+    return this.cacheGroup("neighbours", () => this.statesAfter(step - 1, step + 1));
+  }
+
+  /** The correct states before the first step, after each one, and after one too many. */
+  states(): Work<SuspectGroup<StepDump>> {
+    return this.cacheGroup("states", () => this.allStates());
+  }
+
+  private *encodeCorrectRun(): Work<SuspectDump[]> {
+    const run = yield* this.getCorrectRun();
+    return run === null ? [] : yield* this.applyEncodingBugs(run, [], this.expected.dump);
+  }
+
+  private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<SuspectDump[]> {
+    const found: SuspectDump[] = [];
+    if (yield* this.isLarge()) this.budget.skip("pairs", "large-dump");
+    for (const { bugs, run, bytes } of suspects) {
+      if (run === null) continue;
+      found.push(...(yield* this.applyEncodingBugs(run, bugs, bytes)));
+      run.release?.();
+    }
+    return found;
+  }
+
+  private *dumpsOfRelatives(): Work<RelatedDump[]> {
+    const { scenario, dump } = this.expected;
+    const { after } = scenario;
+    const found: RelatedDump[] = [];
+    for (const { what, scenario: whole } of scenario.relatives()) {
+      const part = { scenario: what };
+      const other = { ...whole, after };
+      const run = yield* this.run(part, other, {});
+      const bytes = run && this.attempt(part, () => run.dump());
+      run?.release?.();
+      if (bytes === null || !this.budget.spendBytes(bytes.length, "more-scenarios")) continue;
+      const flag = after === null ? "" : ` --dump-after ${after}`;
+      const command = other.command + flag;
+      if (!areEqual(bytes, dump)) found.push({ what, command, scenario: other, bytes });
+    }
+    return found;
+  }
+
+  private *allStates(): Work<StepDump[]> {
+    const { steps } = this.expected.scenario;
+    if (steps > LIMITS.diagnosed_states) {
+      this.budget.skip("states", "many-steps");
+      return [];
+    }
+    return yield* this.statesAfter(-1, steps);
+  }
+
+  private *statesAfter(first: number, last: number): Work<StepDump[]> {
+    const found: StepDump[] = [];
+    if ((yield* this.getCorrectRun()) === null || !this.hasWorkFor("near-states")) return found;
+    const run = this.expected.scenario.start();
+    yield* advance(run, Math.max(0, first));
+    for (let step = run.step_index - 1; step <= last; step++) {
+      if (step >= run.step_index && this.attempt("extra-step", () => run.step() ?? true) === null) {
+        break;
+      }
+      if (step < first) continue;
+      const bytes = run.dump();
+      if (this.counter.shouldYieldAfter(unitsOfDump(bytes.length))) yield;
+      if (!this.budget.spendBytes(bytes.length, "more-states")) break;
+      if (!areEqual(bytes, this.expected.dump)) found.push({ step, bytes });
+    }
+    this.budget.spendWork(workOf(run));
+    run.release?.();
+    return found;
+  }
+
+  private buggyRuns(): Work<SuspectGroup<BuggyRun>> {
+    return this.cacheGroup("protocols", () => this.runsWithBugs());
+  }
+
+  private *runsWithBugs(): Work<BuggyRun[]> {
+    const found: BuggyRun[] = [];
+    if ((yield* this.getCorrectRun()) === null) return found;
+    for (const bug of bugsOf(this.expected.scenario.lab.bugs, "protocol")) {
+      if (bug.is_observable) found.push(...(yield* this.runVariants(bug)));
+    }
+    return found;
+  }
+
+  private *runVariants(bug: Bug): Work<BuggyRun[]> {
+    const found: BuggyRun[] = [];
+    for (let variant = 0; variant < bug.variants; variant++) {
+      const what = { bugs: [bug.id], reading: bug.variants === 1 ? null : variant };
+      const bugVariant = { bug: bug.id, variant };
+      if (this.isKnownToPass(bugVariant)) {
+        this.triedBugs.add(bug);
+        continue;
+      }
+      const options = { bugs: [bugVariant] };
+      const run = yield* this.run(what, this.expected.scenario, options);
+      const bytes = run && this.attempt(what, () => run.dump());
+      if (bytes !== null) this.triedBugs.add(bug);
+      if (run === null || bytes === null || areEqual(bytes, this.expected.dump)) continue;
+      if (!this.budget.spendBytes(bytes.length, what)) continue;
+      const isRetained = !(yield* this.isLarge()) && this.tryRetain(workOf(run));
+      if (!isRetained) run.release?.();
+      found.push({ bugs: [bug], variant, encoding: null, bytes, run: isRetained ? run : null });
+    }
+    return found;
+  }
+
+  /** The suites' tables say which bugs don't change a scenario's dump. Those aren't run. */
+  private isKnownToPass(variant: BugVariant): boolean {
+    const { lab, listed, after } = this.expected.scenario;
+    return listed !== null && after === null && isKnownToPass(lab.suites, listed.id, variant);
+  }
+
+  /** Reserves capacity to retain a run. If there is none, returns false and records the skipped pairs. */
+  private tryRetain(work: number): boolean {
+    if (this.retainedWork + work <= LIMITS.kept_work) {
+      this.retainedWork += work;
+      return true;
+    }
+    if (!this.isBufferFull) this.budget.skip("more-pairs", "beyond-limit");
+    this.isBufferFull = true;
+    return false;
+  }
+
+  private *applyEncodingBugs(
+    run: Run,
+    bugs: readonly Bug[],
+    plain: Uint8Array,
+  ): Work<SuspectDump[]> {
+    const found: SuspectDump[] = [];
+    for (const bug of bugsOf(this.expected.scenario.lab.bugs, "encoding")) {
+      const both = [...bugs, bug];
+      for (let variant = 0; variant < bug.variants; variant++) {
+        const encoding = { bug: bug.id, variant };
+        if (!this.budget.spendBytes(plain.length, "more-pairs")) return found;
+        const what = { bugs: both.map(({ id }) => id), reading: null };
+        const bytes = this.attempt(what, () => run.dump(encoding));
+        if (this.counter.shouldYieldAfter(unitsOfDump(plain.length))) yield;
+        if (bytes !== null) this.triedBugs.add(bug);
+        if (bytes !== null && !areEqual(bytes, plain))
+          found.push({ bugs: both, variant, encoding, bytes });
+      }
+    }
+    return found;
+  }
+
+  private *isLarge(): Work<boolean> {
+    const run = yield* this.getCorrectRun();
+    const work = run === null ? 0 : workOf(run);
+    return this.expected.dump.length > LIMITS.weighed_dump_bytes || work > LIMITS.paired_work;
+  }
+
+  /** The correct run at its end; null if it is too large. */
+  *getCorrectRun(): Work<Run | null> {
+    this.correctRun ??= yield* this.run("every-bug", this.expected.scenario, {});
+    return this.correctRun;
+  }
+
+  /** A finished run; null, and noted as left out, if the budget doesn't allow it. */
+  private *run(what: SearchPart, scenario: Scenario, options: RunOptions): Work<Run | null> {
+    if (!this.hasWorkFor(what)) return null;
+    const message_limit = Math.min(this.budget.work, LIMITS.messages);
+    let run: Run | null = null;
+    try {
+      run = yield* runScenario(scenario, { ...options, message_limit });
+    } catch (error) {
+      if (!(error instanceof WorkLimitError)) throw error;
+      this.budget.skip(what, message_limit < LIMITS.messages ? "work-spent" : "beyond-limit");
+    }
+    const spent = run === null ? message_limit : workOf(run);
+    this.budget.spendWork(spent);
+    // A long run has its own yield points, but a series of short runs needs this one.
+    if (this.counter.shouldYieldAfter(spent)) yield;
+    return run;
+  }
+
+  private hasWorkFor(what: SearchPart): boolean {
+    // A run costs about as much as the correct one.
+    const needed = this.correctRun === null ? 1 : workOf(this.correctRun);
+    if (this.budget.work >= needed) return true;
+    this.budget.skip(what, "work-spent");
+    return false;
+  }
+
+  /** The result of some work; null, and noted as left out, if it exceeds a limit. */
+  private attempt<T>(what: SearchPart, work: () => T): T | null {
+    try {
+      return work();
+    } catch (error) {
+      this.leaveOut(what, error);
+      return null;
+    }
+  }
+
+  private leaveOut(what: SearchPart, error: unknown): void {
+    if (!(error instanceof WorkLimitError)) throw error;
+    this.budget.skip(what, "beyond-limit");
+  }
+
+  private *cacheGroup<T>(name: string, make: () => Work<T[]>): Work<SuspectGroup<T>> {
+    const cached = this.groups.get(name) as SuspectGroup<T> | undefined;
+    if (cached !== undefined) return cached;
+    const before = this.budget.leftOut.length;
+    const suspects = yield* make();
+    const group = { suspects, leftOut: this.budget.leftOut.slice(before) };
+    this.groups.set(name, group);
+    return group;
+  }
+}

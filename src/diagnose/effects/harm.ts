@@ -1,0 +1,84 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { workOf } from "../../labs/expected.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { isKnownToPass } from "../../labs/parts/suite.ts";
+import { violationsOf } from "../check/violations.ts";
+import { changedScenarios } from "./changed_scenario.ts";
+
+/** Where the run with a bug first breaks an invariant. */
+export interface Harm {
+  /** The scenario's id (null outside the suites), its parameters, and whether it is the requested scenario. */
+  readonly scenario: string | null;
+  readonly query: Scenario["query"];
+  readonly isHere: boolean;
+  readonly step: number;
+  /** The invariant's id, and a clause on how the run breaks it. */
+  readonly invariant: string;
+  readonly how: string;
+}
+
+type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
+
+/** Checking the invariants of a step takes as long as handling this many messages. */
+const UNITS_PER_CHECK = 20;
+
+/**
+ * Finds an invariant that a bug breaks: in the given scenario, then in others if the bug is known to be unsafe. `bug` is a name for
+ * {@link changedScenarios}. Null if no invariant breaks within LIMITS.changed_work.
+ */
+export async function harmOfBug(
+  own: Scenario,
+  bug: string,
+  runContext?: RunContext,
+): Promise<Harm | null> {
+  const budget = { work: LIMITS.changed_work };
+  for (const scenario of [own, ...harmfulScenarios(own.lab, bug)]) {
+    if (budget.work < 0) break;
+    const [{ simulated }] = await changedScenarios(scenario, bug);
+    const violation = await runInSlices(findFirstViolation(simulated, budget), runContext);
+    if (violation === null) continue;
+    const { listed, query } = scenario;
+    return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...violation };
+  }
+  return null;
+}
+
+function* findFirstViolation(
+  scenario: Scenario,
+  budget: { work: number },
+): Work<InvariantViolation | null> {
+  const run = scenario.start();
+  try {
+    const counter = new YieldCounter();
+    while (run.step_index < run.steps) {
+      const [step, spent] = [run.step_index, workOf(run)];
+      run.step();
+      const [found] = run.violations();
+      if (found) return { step, invariant: found[0], how: found[1] };
+      const units = workOf(run) - spent + UNITS_PER_CHECK;
+      budget.work -= units;
+      if (budget.work < 0) return null;
+      if (counter.shouldYieldAfter(units)) yield;
+    }
+    // Some invariants are only checked in dumps, and the run of a mutation checks none itself.
+    const [broken] = violationsOf(scenario.lab, run.dump());
+    if (broken === undefined) return null;
+    const how = `in the final dump, ${broken.details[0]}`;
+    return { step: run.steps - 1, invariant: broken.invariant, how };
+  } finally {
+    run.release?.();
+  }
+}
+
+/** The scenarios in which an unsafe bug may break an invariant. */
+function harmfulScenarios(lab: Lab, name: string): Scenario[] {
+  const bug = lab.bugs.find(({ id, unsafe }) => unsafe && id === name.replace(/:\d+$/, ""));
+  if (bug === undefined) return [];
+  if (bug.unsafe_in) return [lab.scenario(new Map(new URLSearchParams(bug.unsafe_in)))];
+  return listedScenarios(lab)
+    .filter(({ id }) => !isKnownToPass(lab.suites, id, { bug: bug.id, variant: 0 }))
+    .map((listed) => scenarioOfSuite(lab, listed));
+}

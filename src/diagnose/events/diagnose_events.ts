@@ -1,0 +1,98 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import { workOf } from "../../labs/expected.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Diagnosis } from "../findings.ts";
+import { HIGH_PATIENCE, isEncodingChange, scaledLimits } from "../hypotheses/changed_runs.ts";
+import {
+  countCauses,
+  findingsOfClasses,
+  groupHypotheses,
+} from "../hypotheses/equivalence_classes.ts";
+import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
+import { UNITS_PER_RUN, workOfCorrectRun } from "../program/reproduction.ts";
+import { findDivergentStep, type ObservedEvents, tryChangedRun } from "./first_divergent_step.ts";
+import type { FittedTimers } from "./fit_timers.ts";
+
+/**
+ * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line, finds those that match longest,
+ * including the first wrong step. The fitted `timers` are already simulated, and are ranked with the other causes.
+ */
+export async function diagnoseEvents(
+  scenario: Scenario,
+  seen: ObservedEvents,
+  timers: FittedTimers | null,
+  runContext?: RunContext,
+): Promise<Diagnosis> {
+  await runContext?.queue?.();
+  const { bugs, changes } = await hypothesesOf(scenario.lab);
+  const correctWork = await workOfCorrectRun(scenario, runContext);
+  const lowLimits = scaledLimits(correctWork, 1);
+  // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
+  // whole log.
+  const highLimits = scaledLimits(correctWork + seen.events.count, HIGH_PATIENCE);
+  const tried = { bugs: new Set<unknown>(), changes: 0 };
+  const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
+  let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
+  const counter = runContext?.counter ?? new YieldCounter();
+  function* compareFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
+    // Yield between runs: there are thousands, and most are too short to reach a yield point.
+    if (counter.shouldYieldAfter(UNITS_PER_RUN)) yield;
+    const run = tryChangedRun(() => hypothesis.start(scenario, options));
+    if (run === null) return seen.wrong;
+    try {
+      return yield* findDivergentStep(scenario, run, seen, from, counter);
+    } finally {
+      work -= workOf(run);
+      run.release?.();
+    }
+  }
+  /** For each hypothesis, the first step in which its run differs from the event log. */
+  function* findDivergentSteps(hypotheses: readonly Hypothesis[]): Work<number[]> {
+    const divergentSteps: number[] = [];
+    for (const one of hypotheses) {
+      // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
+      const isBeyond = (yield* compareFrom(one, seen.wrong)) > seen.wrong;
+      divergentSteps.push(isBeyond ? yield* compareFrom(one, seen.from, highLimits) : seen.wrong);
+    }
+    return divergentSteps;
+  }
+  let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
+  for (const hypothesis of [...bugs, ...changes]) {
+    if (work < 0) break;
+    if (isEncodingChange(hypothesis.part) || hypothesis.isMemoryOnly) continue;
+    // Changes with the same states in all suites may still send other messages.
+    const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
+    for (const one of each) await one.prepare?.(scenario, runContext);
+    const divergentSteps = await runInSlices(findDivergentSteps(each), runContext);
+    const max = Math.max(...divergentSteps);
+    if (max > best) [found, best] = [[], max];
+    if (max === best) found.push(only(each.filter((_, i) => divergentSteps[i] === max)));
+    tried.changes += hypothesis.changes;
+    if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
+  }
+  if (timers !== null && timers.reach >= best) {
+    if (timers.reach > best) [found, best] = [[], timers.reach];
+    const ids = timers.fits.map(({ misreading }) => misreading.id);
+    const fitted = await timerHypotheses(scenario.lab, ids);
+    tried.changes += fitted.length;
+    // A known bug that matches is stronger evidence than constants that were fitted to match.
+    if (found.every(({ changes }) => changes > 0)) {
+      found = timers.fits[0]?.isConfirmed ? [...fitted, ...found] : [...found, ...fitted];
+    }
+  }
+  const classes = groupHypotheses(found);
+  const until = Number.isFinite(best) ? best : null;
+  const certainty = until === null ? "reproduces" : "consistent";
+  return {
+    findings: await findingsOfClasses(scenario.lab, classes, certainty, { kind: "listing", until }),
+    shared: countCauses(until === null ? classes : []),
+    told_apart_by: [],
+    foretold: null,
+    next: null,
+    tried: { bugs: tried.bugs.size, changes: tried.changes, pairs: 0, scenarios: 0, steps: 0 },
+    left_out:
+      work < 0 ? [{ what: "more-hypotheses", why: share < 1 ? "small-budget" : "work-spent" }] : [],
+  };
+}

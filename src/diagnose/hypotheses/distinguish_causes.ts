@@ -1,0 +1,124 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { simulate } from "../../labs/expected.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { isRunAborted } from "../../labs/mutations/run.ts";
+import { letterOf } from "../../labs/parts/mutation_table.ts";
+import { isKnownToPass, SURVIVES, type SuiteScenario } from "../../labs/parts/suite.ts";
+import type { Hypothesis } from "./hypotheses.ts";
+
+/** The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect other scenarios. */
+export type CauseVariants = readonly Hypothesis[];
+
+/** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
+const BUDGET_SHARE = 1 / 100;
+
+/** Parsing the flags of all scenarios takes longer than ranking them. */
+const parsedScenarios = new WeakMap<SuiteScenario, Scenario>();
+
+/**
+ * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
+ * the likeliest cause first, and `seen` has the scenarios that were already run.
+ */
+export async function bestDistinguishingScenario(
+  lab: Lab,
+  all: readonly CauseVariants[],
+  seen: ReadonlySet<string>,
+  runContext?: RunContext,
+): Promise<string | null> {
+  const known = all.filter(isKnownBug);
+  const rivals = [
+    ...known,
+    ...all.filter((one) => !isKnownBug(one)).slice(0, LIMITS.listed_classes),
+  ];
+  // An upper bound for each scenario: assume that every unknown dump differs from all others.
+  const ranked = listedScenarios(lab)
+    .filter(({ id }) => !seen.has(id))
+    .map((listed) => {
+      const letters = lettersOf(rivals, (one) => precomputedLetter(lab, one, listed) ?? one.id);
+      return { listed, max: scoreDistinctPairs(letters, known.length) };
+    })
+    .toSorted((a, b) => b.max - a.max);
+  let steps = BUDGET_SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
+  let best = { id: null as string | null, pairs: 0 };
+  for (const { listed, max } of ranked) {
+    if (max <= best.pairs) break;
+    const scenario = parsedScenarios.get(listed) ?? scenarioOfSuite(lab, listed);
+    parsedScenarios.set(listed, scenario);
+    const ran = new Map<Hypothesis, string>();
+    for (const one of rivals.flat()) {
+      const isTooLong = scenario.steps > Math.min(steps, LIMITS.naming_steps);
+      if (isTooLong || precomputedLetter(lab, one, listed) !== null) continue;
+      steps -= scenario.steps;
+      ran.set(one, await letterOfRun(one, scenario, listed));
+      await runContext?.pause();
+    }
+    const letters = lettersOf(
+      rivals,
+      (one) => precomputedLetter(lab, one, listed) ?? ran.get(one) ?? UNKNOWN,
+    );
+    const pairs = scoreDistinctPairs(letters, known.length);
+    if (pairs > best.pairs) best = { id: listed.id, pairs };
+  }
+  return best.id;
+}
+
+const isKnownBug = ([first]: CauseVariants): boolean =>
+  first === undefined || first.bugs.length > 0;
+
+/** Placeholder for an unknown dump, which may equal any other. */
+const UNKNOWN = "?";
+
+function lettersOf(
+  rivals: readonly CauseVariants[],
+  letter: (one: Hypothesis) => string,
+): string[][] {
+  return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
+}
+
+/**
+ * Scores the pairs of causes that can't give the same dump. The first `known` causes are known bugs, and one pair with a known bug
+ * outweighs all other pairs.
+ */
+function scoreDistinctPairs(letters: readonly (readonly string[])[], known: number): number {
+  let pairs = 0;
+  for (const [i, own] of letters.entries()) {
+    for (const other of letters.slice(i + 1)) {
+      const isAlike =
+        [...own, ...other].includes(UNKNOWN) || own.some((one) => other.includes(one));
+      if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
+    }
+  }
+  // On a tie, prefer a scenario that the likeliest cause fails: a wrong dump says more than a correct one.
+  return pairs > 0 && !letters[0]?.includes(SURVIVES) ? 2 * pairs + 1 : 2 * pairs;
+}
+
+/** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
+function precomputedLetter({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
+  if ("bugVariant" in one.part && isKnownToPass(suites, id, one.part.bugVariant)) return SURVIVES;
+  return one.dumpLetterIn?.(id) ?? null;
+}
+
+async function letterOfRun(
+  one: Hypothesis,
+  scenario: Scenario,
+  listed: SuiteScenario,
+): Promise<string> {
+  const start = (options = {}) => one.start(scenario, options) ?? scenario.start(options);
+  const dump = finalDump({ ...scenario, start });
+  if (dump === null) return UNKNOWN;
+  const sha256 = await sha256Hex(dump);
+  return sha256 === listed.sha256 ? SURVIVES : letterOf(sha256);
+}
+
+/** Returns null if the run doesn't end or exceeds a limit. */
+function finalDump(scenario: Scenario): Uint8Array | null {
+  try {
+    return simulate(scenario);
+  } catch (error) {
+    if (isRunAborted(error)) return null;
+    throw error;
+  }
+}

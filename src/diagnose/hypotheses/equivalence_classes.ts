@@ -1,0 +1,99 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { failingScenariosOf, idsPreferringSmallSuites } from "../../labs/parts/suite.ts";
+import type { CauseCounts, Certainty, Finding, FindingEvidence } from "../findings.ts";
+import type { Hypothesis, MutationDescription } from "./hypotheses.ts";
+
+/** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
+export interface EquivalenceClass {
+  readonly bugs: readonly Bug[];
+  readonly hypotheses: readonly Hypothesis[];
+}
+
+/**
+ * Groups hypotheses that all explain the same evidence into classes: first those of known bugs, in order, then unnamed changes. Two bugs
+ * share a class if a change is equivalent to both. If a change's bug isn't in `bugs`, the change is treated as unnamed.
+ */
+export function groupIntoClasses(
+  bugs: readonly Bug[],
+  hypotheses: readonly Hypothesis[],
+): readonly EquivalenceClass[] {
+  const classes: { bugs: Bug[]; hypotheses: Hypothesis[] }[] = bugs.map((bug) => ({
+    bugs: [bug],
+    hypotheses: [],
+  }));
+  for (const hypothesis of hypotheses) {
+    const named = classes.filter((one) => one.bugs.some((bug) => hypothesis.bugs.includes(bug)));
+    const [first, ...others] = named;
+    if (first === undefined) {
+      classes.push({ bugs: [], hypotheses: [hypothesis] });
+      continue;
+    }
+    first.hypotheses.push(hypothesis);
+    for (const other of others) {
+      first.bugs.push(...other.bugs);
+      first.hypotheses.push(...other.hypotheses);
+      classes.splice(classes.indexOf(other), 1);
+    }
+  }
+  return classes;
+}
+
+/** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */
+export function groupHypotheses(found: readonly Hypothesis[]): readonly EquivalenceClass[] {
+  const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+  const changes = found.filter((one) => one.changes > 0);
+  return groupIntoClasses([...bugs], changes);
+}
+
+export function countCauses(classes: readonly EquivalenceClass[]): CauseCounts {
+  const hypotheses = classes.flatMap((one) => one.hypotheses);
+  return {
+    bugs: new Set(classes.flatMap(({ bugs }) => bugs)).size,
+    changes: hypotheses.reduce((sum, { changes }) => sum + changes, 0),
+    classes: classes.length,
+  };
+}
+
+/** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `seen`. */
+export async function findingsOfClasses(
+  lab: Lab,
+  classes: readonly EquivalenceClass[],
+  certainty: Certainty,
+  support: FindingEvidence,
+  seen: ReadonlySet<string> = new Set(),
+): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  let unnamed = 0;
+  for (const one of classes) {
+    const changes = await describeClass(one);
+    if (one.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
+      findings.push({ certainty, bugs: [], ...changes, support, confirm: [] });
+    }
+    for (const bug of one.bugs) {
+      const confirm = detectingScenarios(lab, bug).filter((id) => !seen.has(id));
+      findings.push({ certainty, bugs: [bug], ...changes, support, confirm });
+    }
+  }
+  return findings;
+}
+
+/** Describes up to LIMITS.listed_members mutations of a class, and counts them all. */
+export async function describeClass({
+  hypotheses,
+}: EquivalenceClass): Promise<Pick<Finding, "changes" | "changes_total">> {
+  const changes: MutationDescription[] = [];
+  for (const hypothesis of hypotheses) {
+    if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.describe()));
+  }
+  return {
+    changes: changes.slice(0, LIMITS.listed_members),
+    changes_total: hypotheses.reduce((sum, one) => sum + one.changes, 0),
+  };
+}
+
+/** The scenarios of the suites that detect all variants of a bug. */
+export function detectingScenarios({ suites }: Lab, { id }: Bug): readonly string[] {
+  return idsPreferringSmallSuites(suites, (suite) => failingScenariosOf(suite, id).always);
+}

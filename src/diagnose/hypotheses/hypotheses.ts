@@ -1,0 +1,323 @@
+import type { RunContext } from "../../base/run_context.ts";
+import type { ByteChange } from "../../formats/dump/layout.ts";
+import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import type { MutationClass, Mutations } from "../../labs/mutations/index.ts";
+import { layoutChangesOf } from "../../labs/mutations/layout_mutations.ts";
+import type { Misreading } from "../../labs/parts/bug.ts";
+import { type Bug, variantsOf } from "../../labs/parts/bug.ts";
+import { isWrongDumpLetter, letterOf } from "../../labs/parts/mutation_table.ts";
+import { type ParameterChange, parameterChangesOf } from "../../labs/parts/parameter_changes.ts";
+import type { BrokenRule } from "../../labs/parts/places.ts";
+import { PROGRAM_TRANSPORT_BUGS } from "../transport/transports.ts";
+import { type ChangedRunOptions, ChangedRuns, type ProgramChange } from "./changed_runs.ts";
+
+/** Describes a mutation of a correct program. */
+export interface MutationDescription {
+  /** A stable id, made of the location and the kind of change. */
+  readonly id: string;
+  /** What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab declares easy to misread. */
+  readonly of: "simulation" | "layout" | "parameters" | "misreading";
+  /** One sentence that says exactly what is different. */
+  readonly sentence: string;
+  /** The name of the function, kind of field or parameter. */
+  readonly where: string;
+  /** The section of the specification with the rule, and what to look for there; null if there is none. */
+  readonly section: string | null;
+  readonly word: string;
+  /** The rule that a change of the simulation breaks; null for other changes. */
+  readonly rule: BrokenRule | null;
+  /** The line of our source, `src/FILE:LINE`; null if there is none. */
+  readonly source: string | null;
+}
+
+/** A way in which a program may deviate from the specification. It is tested by a run. */
+export interface Hypothesis {
+  /** A stable id: `bug:ID/VARIANT`, or the mutation's id. */
+  readonly id: string;
+  /** The known bugs that this hypothesis is a variant of, or is equivalent to in all suites. */
+  readonly bugs: readonly Bug[];
+  /** The number of equivalent mutations that this hypothesis represents; 0 for a known bug. */
+  readonly changes: number;
+  readonly part: ProgramChange;
+  /**
+   * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
+   * difference; null if unknown. Only used to skip runs.
+   */
+  precomputedOutcome(scenario: string): string | null;
+  /** The precomputed letter for the final dump in a listed scenario: `.` for the expected dump; null if unknown. */
+  dumpLetterIn?(scenario: string): string | null;
+  /** Whether the precomputed outcome in a listed scenario is compatible with this hash. Absent if nothing is precomputed. */
+  mayGive?(scenario: string, sha256: string): boolean;
+  /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
+  prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
+  /** Starts a run with only this change; null if it has no effect here. The run throws a MutantAborted if it can't continue. */
+  start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
+  /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
+  readonly isMemoryOnly?: boolean;
+  /** Describes the mutations that this hypothesis represents. */
+  describe(): Promise<readonly MutationDescription[]>;
+  /** The individual mutations of a class. Scenarios outside the suites may distinguish them. */
+  readonly members?: ClassMembers;
+}
+
+/** Mutations that are equivalent in all suites. In other scenarios they run separately. */
+export interface ClassMembers {
+  readonly each: readonly Hypothesis[];
+  /** Narrows the class to a non-empty subset. Its first mutation runs on behalf of the rest. */
+  only(remaining: readonly Hypothesis[]): Hypothesis;
+}
+
+/** Every hypothesis of a lab: variants of known bugs, and mutations, the likeliest first. */
+export interface Hypotheses {
+  readonly bugs: readonly Hypothesis[];
+  readonly changes: readonly Hypothesis[];
+}
+
+const hypothesesByLab = new WeakMap<Lab, Hypotheses>();
+
+export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
+  const runs = await ChangedRuns.of(lab);
+  const classes = (await runs.mutations?.classes()) ?? [];
+  const hypotheses = hypothesesByLab.get(lab) ?? buildHypotheses(runs, classes);
+  hypothesesByLab.set(lab, hypotheses);
+  return hypotheses;
+}
+
+/**
+ * The hypotheses to combine when no single one explains a program. Includes transport bugs that may occur inside a program, before
+ * it hashes. Omits mutations that duplicate a known bug.
+ */
+export async function combinableHypotheses(
+  lab: Lab,
+  timer_fits: readonly string[] = [],
+): Promise<readonly Hypothesis[]> {
+  const runs = await ChangedRuns.of(lab);
+  const { bugs, changes } = await hypothesesOf(lab);
+  const transportBugs = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
+    createHypothesis(
+      runs,
+      `bug:${transportBug.id}`,
+      { of: "carrying", transportBug },
+      { bugs: [transportBug.bug] },
+    ),
+  );
+  const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isMemoryOnly);
+  return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...transportBugs, ...unnamed];
+}
+
+/** Hypotheses for timer constants that an event log suggests, given by the ids of their misreadings. */
+export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise<Hypothesis[]> {
+  const runs = await ChangedRuns.of(lab);
+  return [...new Set(ids)]
+    .flatMap((id) => lab.timer_constants?.misreading(id) ?? [])
+    .map((one) => misreadingHypothesis(runs, one));
+}
+
+function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
+  const { lab, mutations } = runs;
+  const simulation = classes
+    // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
+    .filter(({ number }) => !mutations?.isImplementationDetail(number, "halves"))
+    .map((one) => new SimulationChange(runs, mutations as Mutations, one))
+    .toSorted((a, b) => a.rank - b.rank);
+  return {
+    bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => bugVariantsOf(runs, bug)),
+    changes: [
+      ...parameterChangesOf(lab.parameters).map((one) => parameterHypothesis(runs, one)),
+      ...layoutChangesOf(lab).map((one) => layoutHypothesis(runs, one)),
+      ...(lab.misreadings ?? []).map((one) => misreadingHypothesis(runs, one)),
+      ...simulation,
+    ],
+  };
+}
+
+/** A known bug, or one mutation. */
+function createHypothesis(
+  runs: ChangedRuns,
+  id: string,
+  part: ProgramChange,
+  { bugs = [], change }: { readonly bugs?: readonly Bug[]; readonly change?: MutationDescription },
+): Hypothesis {
+  return {
+    id,
+    bugs,
+    changes: change === undefined ? 0 : 1,
+    part,
+    precomputedOutcome: () => null,
+    start: (scenario, options) => startAlone(runs, part, scenario, options),
+    describe: async () => (change === undefined ? [] : [change]),
+  };
+}
+
+function startAlone(
+  runs: ChangedRuns,
+  part: ProgramChange,
+  scenario: Scenario,
+  options: ChangedRunOptions = {},
+): Run | null {
+  if (!runs.isReached(part, scenario)) return null;
+  return runs.start([part], scenario, { patience: 1, ...options });
+}
+
+function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
+  const of = bug.kind === "protocol" ? "rules" : "encoding";
+  return variantsOf(bug).map((bugVariant) =>
+    createHypothesis(
+      runs,
+      `bug:${bug.id}/${bugVariant.variant}`,
+      { of, bugVariant },
+      { bugs: [bug] },
+    ),
+  );
+}
+
+function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
+  const { id, kind, sentence } = change;
+  const bug = runs.bugOf(change);
+  return createHypothesis(
+    runs,
+    `layout:${id}`,
+    { of: "layout", change },
+    {
+      bugs: bug === null ? [] : [bug],
+      change: {
+        id,
+        of: "layout",
+        sentence,
+        where: kind || "all fields",
+        section: runs.lab.layout_section ?? null,
+        // The dump's table has a row for `history_len`, not for `nodes[].history_len`.
+        word: kind.split(".").at(-1) as string,
+        source: null,
+        rule: null,
+      },
+    },
+  );
+}
+
+function parameterHypothesis(runs: ChangedRuns, change: ParameterChange): Hypothesis {
+  const { id, parameter, sentence } = change;
+  const { lab } = runs;
+  const reported: MutationDescription = {
+    id,
+    of: "parameters",
+    sentence,
+    where: parameter,
+    section: `${lab.id}.md, "Parameters"`,
+    word: `\`${lab.parameters[parameter]?.flag}`,
+    source: null,
+    rule: null,
+  };
+  return createHypothesis(
+    runs,
+    `parameters:${id}`,
+    { of: "parameters", change },
+    { change: reported },
+  );
+}
+
+function misreadingHypothesis(
+  runs: ChangedRuns,
+  { id, sentence, where, section }: Misreading,
+): Hypothesis {
+  const reported = { id, of: "misreading", sentence, where, section, word: where } as const;
+  const change = { ...reported, source: null, rule: null };
+  return createHypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
+}
+
+/** A class of equivalent mutations of the simulation. The first runs on behalf of the rest. */
+class SimulationChange implements Hypothesis {
+  readonly id: string;
+  readonly bugs: readonly Bug[];
+  readonly changes: number;
+  readonly part: ProgramChange;
+  readonly rank: number;
+  private readonly runs: ChangedRuns;
+  private readonly mutations: Mutations;
+  private readonly of: MutationClass;
+
+  constructor(runs: ChangedRuns, mutations: Mutations, of: MutationClass) {
+    this.runs = runs;
+    this.mutations = mutations;
+    this.of = of;
+    this.id = mutations.idOf(of.number);
+    const bugs = new Set(of.bugs.map(({ bug }) => bug));
+    this.bugs = bugs.size === 0 ? [] : runs.lab.bugs.filter(({ id }) => bugs.has(id));
+    this.changes = of.members.length;
+    this.part = { of: "simulation", number: of.number };
+    this.rank = Math.min(...of.members.map((number) => mutations.rankOf(number)));
+  }
+
+  get isMemoryOnly(): boolean {
+    return this.of.members.every((number) =>
+      this.mutations.isImplementationDetail(number, "memory"),
+    );
+  }
+
+  get members(): ClassMembers {
+    const of = (numbers: readonly number[]): SimulationChange => {
+      const [number = this.of.number] = numbers;
+      const own = { ...this.of, number, members: numbers };
+      return new SimulationChange(this.runs, this.mutations, own);
+    };
+    const each = this.of.members.map((number) => of([number]));
+    return {
+      each,
+      only: (remaining) =>
+        of(this.of.members.filter((_, i) => remaining.includes(each[i] as Hypothesis))),
+    };
+  }
+
+  precomputedOutcome(scenario: string): string | null {
+    const letter = this.of.outcomeIn(scenario);
+    return letter !== null && isWrongDumpLetter(letter) ? "d" : letter;
+  }
+
+  dumpLetterIn(scenario: string): string | null {
+    const letter = this.of.outcomeIn(scenario);
+    return letter === "l" ? "." : letter;
+  }
+
+  mayGive(scenario: string, sha256: string): boolean {
+    const letter = this.of.outcomeIn(scenario);
+    return letter === null || letter === letterOf(sha256);
+  }
+
+  /** A recorded wrong dump means that the run ends. */
+  private isKnownToEnd({ listed, after }: Scenario): boolean {
+    return listed !== null && after === null && this.precomputedOutcome(listed.id) === "d";
+  }
+
+  async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
+    if (!this.isKnownToEnd(scenario)) await this.runs.prepare(scenario, runContext);
+  }
+
+  start(scenario: Scenario, options?: ChangedRunOptions): Run | null {
+    if (!this.isKnownToEnd(scenario)) return startAlone(this.runs, this.part, scenario, options);
+    return this.runs.start([this.part], scenario, {
+      ...options,
+      patience: Number.POSITIVE_INFINITY,
+    });
+  }
+
+  async describe(): Promise<readonly MutationDescription[]> {
+    const texts = await this.mutations.describe();
+    return this.of.members
+      .map((number) => texts[number - 1])
+      .filter((text) => text !== undefined)
+      .toSorted((a, b) => this.mutations.rankOf(a.number) - this.mutations.rankOf(b.number))
+      .map(({ id, file, line, where, section, sentence, rule }) => {
+        const place = this.runs.lab.places?.[rule.place ?? ""];
+        return {
+          id,
+          of: "simulation",
+          sentence,
+          where,
+          section: place?.section ?? section,
+          word: place?.word ?? where,
+          source: `src/${file}:${line}`,
+          rule,
+        };
+      });
+  }
+}

@@ -1,0 +1,147 @@
+import type { Bug } from "../../labs/parts/bug.ts";
+import { diagnosticSuites, distinguishingScenarios } from "../../labs/parts/suite.ts";
+import type { Certainty, Diagnosis, Finding, NextObservation, Predictions } from "../findings.ts";
+import { bestDistinguishingScenario } from "../hypotheses/distinguish_causes.ts";
+import {
+  countCauses,
+  type EquivalenceClass,
+  findingsOfClasses,
+  groupHypotheses,
+} from "../hypotheses/equivalence_classes.ts";
+import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import type { EventsMatch } from "./certainty.ts";
+import { certaintyOf } from "./certainty.ts";
+import {
+  coversAllSuites,
+  type Evidence,
+  extentOf,
+  hasAllStates,
+  isDecisive,
+  isWrong,
+} from "./evidence.ts";
+import { countPredictions } from "./fresh_scenarios.ts";
+import type { Candidate } from "./outcome.ts";
+import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
+
+/** A diagnosis with the remaining candidates, one for each class. Their predictions are tested in fresh scenarios. */
+export interface EvidenceDiagnosis extends Diagnosis {
+  readonly candidates: readonly Candidate[];
+  /** Whether the findings also give the program's events. */
+  readonly messages: EventsMatch;
+}
+
+/**
+ * Finds known bugs and mutations that explain all evidence about a program. At least one observation must be wrong. A hypothesis
+ * that only explains a part isn't a finding, unless the budget ran out before the rest was tested.
+ */
+export async function diagnoseEvidence(
+  all: Evidence,
+  options?: ReproductionOptions,
+): Promise<EvidenceDiagnosis> {
+  const {
+    found,
+    on: evidence,
+    tried,
+    left_out,
+    messages,
+    hasUncheckedDigests,
+  } = await reproduceEvidence(all, options);
+  const classes = groupHypotheses(found);
+  if (messages === "other")
+    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen: all.cases.length });
+  const candidates = classes.map((one): Candidate => {
+    const variant = found.find(({ changes, bugs }) => changes === 0 && bugs[0] === one.bugs[0]);
+    return [variant ?? (one.hypotheses[0] as Hypothesis)];
+  });
+  const [candidate] = candidates;
+  const foretold =
+    candidate === undefined
+      ? null
+      : await countPredictions(evidence, candidate, options?.runContext);
+  const is_alone = classes.length === 1;
+  const certainty = certaintyOf({ evidence, messages, is_alone, left_out, foretold });
+  const best = await bestDistinguishingScenario(
+    evidence.lab,
+    candidates,
+    seenScenarios(evidence),
+    options?.runContext,
+  );
+  const findings = await findingsOf(evidence, classes, certainty, all.cases.length);
+  const support = { kind: "final-dumps", scenarios: all.cases.length } as const;
+  return {
+    findings: findings.map((one) =>
+      hasUncheckedDigests && one.bugs.length === 0 ? { ...one, support } : one,
+    ),
+    shared: countCauses(classes),
+    told_apart_by: distinguishedBy(evidence, classes),
+    decided_by: best ?? undefined,
+    foretold,
+    next: certainty === "proven" ? null : chooseNextObservation(evidence, classes, best, foretold),
+    tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
+    left_out,
+    candidates,
+    messages,
+  };
+}
+
+/** The diagnosis when causes reproduce every state of the program, but not its messages. Only known bugs are reported then. */
+async function stateOnlyDiagnosis(
+  evidence: Evidence,
+  classes: readonly EquivalenceClass[],
+  { tried, left_out, seen }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: number },
+): Promise<EvidenceDiagnosis> {
+  const named = classes.filter(({ bugs }) => bugs.length > 0);
+  return {
+    findings: await findingsOf(evidence, named, "consistent", seen),
+    shared: countCauses([]),
+    told_apart_by: [],
+    foretold: null,
+    next: null,
+    tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
+    left_out,
+    candidates: [],
+    messages: "other",
+  };
+}
+
+function findingsOf(
+  evidence: Evidence,
+  classes: readonly EquivalenceClass[],
+  certainty: Certainty,
+  seen: number,
+): Promise<Finding[]> {
+  const support = { kind: "evidence", extent: extentOf(evidence), seen } as const;
+  return findingsOfClasses(evidence.lab, classes, certainty, support, seenScenarios(evidence));
+}
+
+function seenScenarios({ cases }: Evidence): Set<string> {
+  return new Set(cases.flatMap(({ scenario: { listed } }) => (listed === null ? [] : [listed.id])));
+}
+
+function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[]): string[] {
+  const bugs: readonly Bug[] = classes.flatMap((one) => one.bugs);
+  if (classes.length < 2 || classes.some((one) => one.bugs.length !== 1)) return [];
+  const seen = seenScenarios(evidence);
+  const ids = bugs.map(({ id }) => id);
+  return diagnosticSuites(evidence.lab.suites)
+    .flatMap((suite) => [...distinguishingScenarios(suite, ids)])
+    .filter((id) => !seen.has(id));
+}
+
+/** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
+function chooseNextObservation(
+  evidence: Evidence,
+  classes: readonly EquivalenceClass[],
+  best: string | null,
+  predicted: Predictions | null,
+): NextObservation | null {
+  if (classes.length === 0) return null;
+  if (!evidence.cases.some((one) => isWrong(one) && hasAllStates(one))) return { kind: "listing" };
+  if (best !== null) return { kind: "scenario", id: best };
+  const all = evidence.lab.suites.at(-1);
+  if (all === undefined) return null;
+  if (isDecisive(evidence)) return { kind: "fresh", runs: 0, wrong: 0, ...predicted };
+  const isWithoutEvents = evidence.cases.every(({ events = null }) => events === null);
+  const areStatesSeen = coversAllSuites(evidence) && evidence.cases.every(hasAllStates);
+  return isWithoutEvents && areStatesSeen ? { kind: "events" } : { kind: "suite", id: all.id };
+}

@@ -1,0 +1,106 @@
+import { listedScenarios } from "../../labs/define.ts";
+import type { StateKind } from "../../labs/digests/search.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+
+/**
+ * All observations of one program. A hypothesis must explain all of them: the wrong states, the correct states before them, and the
+ * scenarios that the program passes.
+ */
+export interface Evidence {
+  readonly lab: Lab;
+  /** One case for each scenario, passed or failed. */
+  readonly cases: readonly CaseEvidence[];
+  /** Timer constants fitted to the program's event logs, as ids of misreadings. Hashes can confirm such values, but not reveal them. */
+  readonly timer_fits?: readonly string[] | undefined;
+}
+
+/** The observations of a program in one scenario. */
+export interface CaseEvidence {
+  readonly scenario: Scenario;
+  /** The hash of the scenario's dump; null if unknown. */
+  readonly final: ObservedHash | null;
+  /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
+  readonly digestsHash: ObservedDigests | null;
+  /** Single states, sorted by step. */
+  readonly states: readonly ObservedState[];
+  /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
+  readonly events?: string | null;
+}
+
+/** A program's SHA-256 in lower case, and whether it is correct. */
+export interface ObservedHash {
+  readonly sha256: string;
+  readonly agrees: boolean;
+}
+
+export interface ObservedDigests {
+  readonly sha256: string;
+  /** Null if they weren't compared with the correct run, because the final dump already shows that the case is wrong. */
+  readonly agrees: boolean | null;
+}
+
+export interface ObservedState extends ObservedHash {
+  readonly step: number;
+  readonly of: StateKind;
+}
+
+/** Whether any hash of the case is wrong. */
+export function isWrong({ final, digestsHash, states }: CaseEvidence): boolean {
+  return (
+    final?.agrees === false || digestsHash?.agrees === false || states.some(({ agrees }) => !agrees)
+  );
+}
+
+/** Whether the state after every step is known. */
+export function hasAllStates({ scenario, digestsHash, states }: CaseEvidence): boolean {
+  if (digestsHash !== null) return true;
+  const steps = new Set(states.flatMap(({ step, of }) => (of === "digest" ? [step] : [])));
+  return scenario.steps > 0 && steps.size === scenario.steps;
+}
+
+/** The amount of evidence, in numbers. */
+export interface EvidenceExtent {
+  readonly scenarios: number;
+  readonly wrong_scenarios: number;
+  /** Scenarios with all states known. */
+  readonly whole: number;
+  /** The number of single states. */
+  readonly states: number;
+  readonly wrong_states: number;
+}
+
+export function extentOf({ cases }: Evidence): EvidenceExtent {
+  const states = cases.flatMap((one) => one.states);
+  return {
+    scenarios: cases.length,
+    wrong_scenarios: cases.filter(isWrong).length,
+    whole: cases.filter(hasAllStates).length,
+    states: states.length,
+    wrong_states: states.filter(({ agrees }) => !agrees).length,
+  };
+}
+
+/** Whether the program was run in all scenarios of the lab's suites. */
+export function coversAllSuites({ lab, cases }: Evidence): boolean {
+  const seen = new Set(
+    cases.flatMap(({ scenario: { listed, after }, final, digestsHash }) =>
+      listed !== null && after === null && (final ?? digestsHash) !== null ? [listed.id] : [],
+    ),
+  );
+  return listedScenarios(lab).every(({ id }) => seen.has(id));
+}
+
+/** Whether the final dump, all states and all events are known. */
+export function isFullyObserved(one: CaseEvidence): boolean {
+  if (one.final === null) return false;
+  return one.scenario.steps === 0 || (hasAllStates(one) && (one.events ?? null) !== null);
+}
+
+/**
+ * Whether the evidence is complete enough to prove a bug: all scenarios of the lab's suites were run, and all states and events of
+ * all runs are known. Final dumps alone prove nothing, because runs recover, and many bugs end in the same bytes. States alone prove
+ * nothing either, because two bugs may give the same states and other messages.
+ */
+export function isDecisive(evidence: Evidence): boolean {
+  return coversAllSuites(evidence) && evidence.cases.every(isFullyObserved);
+}

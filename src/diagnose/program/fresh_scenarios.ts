@@ -1,0 +1,227 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { listedScenarios, tryScenario } from "../../labs/define.ts";
+import { Draws } from "../../labs/kernel/draws.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Parameter } from "../../labs/parts/parameter_types.ts";
+import { type Predictions, REQUIRED_PREDICTIONS } from "../findings.ts";
+import type { ChangedRuns } from "../hypotheses/changed_runs.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
+import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
+
+/** The maximum number of scenarios to draw for a candidate. */
+const MAX_DRAWS = 12_000;
+/** How many random scenarios are simulated for ranking. The maximum applies if the candidate fails too few. */
+const MIN_SCORED = 250;
+const MAX_SCORED = 1_000;
+/** Drawing this many scenarios takes up to 20 ms, because some labs run a cluster to find its leader. */
+const DRAWS_PER_SLICE = 25;
+/** The scenarios should distinguish the candidate from up to this many similar mutations. */
+const MAX_RIVALS = 3;
+/** How many rivals may be equivalent to the candidate in all suites. */
+const MAX_EQUIVALENT_RIVALS = 2;
+/** Runs are compared by a sample of their states. Their size is limited, because a chosen scenario's states are hashed several times. */
+const STATE_SAMPLING = { every: 32, max_bytes: LIMITS.fresh_bytes };
+/** The maximum number of steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
+const MAX_STEPS = 4_000;
+const MAX_MESSAGES = 30_000;
+
+/**
+ * Draws scenarios for a candidate. They only depend on the candidate, so nobody can choose them, and they needn't be stored. Half of them
+ * are failed scenarios with another seed and perhaps other sizes or faults; the others are random. Yields null when it is time to pause.
+ */
+function* drawScenarios(
+  { lab, cases }: Evidence,
+  candidate: Candidate,
+): Generator<Scenario | null> {
+  const failing = cases.filter((one) => one.scenario.listed !== null && isWrong(one));
+  const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
+  const known = new Set<string>();
+  for (let i = 0; i < MAX_DRAWS; i++) {
+    if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
+    const random = i % 8 < 4 ? lab.random(draws) : (lab.directed ?? lab.random)(draws);
+    const parameters =
+      failing.length === 0 || i % 4 === 0
+        ? random
+        : varyScenario(lab, draws.pick(failing).scenario, random, draws);
+    const scenario = tryScenario(lab, parameters);
+    if (scenario === null || scenario.listed !== null || known.has(scenario.flags)) continue;
+    if (scenario.steps === 0 || scenario.steps > MAX_STEPS) continue;
+    known.add(scenario.flags);
+    yield scenario;
+  }
+}
+
+/** Varies a scenario: another seed, and usually another change. */
+function varyScenario(
+  lab: Lab,
+  { query }: Scenario,
+  other: ReadonlyMap<string, string>,
+  draws: Draws,
+): Map<string, string> {
+  const parameters = new Map(query);
+  const isOnlySeed = draws.below(2) === 0;
+  for (const [name, parameter] of Object.entries(lab.parameters)) {
+    if (parameter.is_opt_in) continue;
+    const text = parameters.get(name);
+    if (parameter.type.name === "u64") parameters.set(name, draws.u64());
+    else if (isOnlySeed || draws.below(3) > 0) continue;
+    else if (text !== undefined && isNumber(parameter))
+      parameters.set(name, drawNearbyNumber(text, draws));
+    else if (other.has(name)) parameters.set(name, other.get(name) as string);
+  }
+  return parameters;
+}
+
+function isNumber({ type }: Parameter<unknown>): boolean {
+  return type.minimum !== undefined;
+}
+
+/** A similar number: one more or less, or a difference of up to one half. */
+function drawNearbyNumber(text: string, draws: Draws): string {
+  const value = Number(text);
+  const half = Math.floor(value / 2);
+  return String(draws.pick([value + 1, Math.max(0, value - 1), draws.between(half, value + half)]));
+}
+
+function hashOf(text: string): number {
+  let hash = 0;
+  for (const character of text) {
+    hash = Math.imul(hash ^ (character.codePointAt(0) as number), 0x01000193) >>> 0;
+  }
+  return hash;
+}
+
+/** Counts the observations that a candidate has predicted. */
+export async function countPredictions(
+  evidence: Evidence,
+  candidate: Candidate,
+  runContext?: RunContext,
+): Promise<Predictions> {
+  const fresh = new Map<string, CaseEvidence>(
+    evidence.cases.flatMap((one) =>
+      one.scenario.listed === null && one.final !== null
+        ? [[one.scenario.flags, one] as const]
+        : [],
+    ),
+  );
+  let [runs, wrong] = [0, 0];
+  if (fresh.size === 0) return { runs, wrong };
+  for (const scenario of drawScenarios(evidence, candidate)) {
+    if (scenario === null) await runContext?.pause();
+    const seen = scenario === null ? undefined : fresh.get(scenario.flags);
+    if (seen === undefined) continue;
+    runs++;
+    if (isWrong(seen)) wrong++;
+    if (runs === fresh.size) break;
+  }
+  return { runs, wrong };
+}
+
+export interface FreshOptions {
+  readonly runContext?: RunContext | undefined;
+  /** The maximum number of steps to simulate when choosing scenarios. */
+  readonly work?: number | undefined;
+  /** The flags of scenarios that were already run without a result. */
+  readonly asked?: ReadonlySet<string>;
+}
+
+/**
+ * Chooses scenarios that test the first candidate's predictions. In half of them it predicts a wrong run. Prefers scenarios in which
+ * similar mutations behave differently, because they would reveal that the program has such a mutation instead.
+ */
+export async function freshScenarios(
+  evidence: Evidence,
+  candidates: readonly Candidate[],
+  runs: ChangedRuns,
+  { runContext, work = Number.POSITIVE_INFINITY, asked = new Set() }: FreshOptions = {},
+): Promise<readonly Scenario[]> {
+  const [first, ...others] = candidates;
+  if (first === undefined) return [];
+  // If the bug only shows in long runs, these short scenarios wouldn't show it.
+  const failing = evidence.cases.filter(isWrong);
+  if (failing.every(({ scenario }) => scenario.steps > MAX_STEPS)) return [];
+  const predicted = await countPredictions(evidence, first, runContext);
+  const missing = (what: keyof Predictions): number =>
+    Math.max(0, REQUIRED_PREDICTIONS[what] - predicted[what]);
+  if (missing("runs") + missing("wrong") === 0) return [];
+  const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, MAX_RIVALS);
+  const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
+  const drawn: DrawnScenario[] = [];
+  let remainingWork = work;
+  let wrongs = 0;
+  for (const scenario of drawScenarios(evidence, first)) {
+    const enough = wrongs >= missing("wrong") ? MIN_SCORED : MAX_SCORED;
+    if (drawn.length >= enough || remainingWork <= 0) break;
+    if (scenario === null) {
+      await runContext?.pause();
+      continue;
+    }
+    if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
+    const startCorrect = () => scenario.start({ message_limit: MAX_MESSAGES });
+    const correctHash = await runInSlices(hashRun(startCorrect, STATE_SAMPLING), runContext);
+    const outcome = (one: Candidate): Promise<number | null> => {
+      remainingWork -= scenario.steps;
+      const parts = one.map(({ part }) => part);
+      const start = () =>
+        runs.start(parts, scenario, { message_limit: MAX_MESSAGES, fuel: LIMITS.fresh_fuel });
+      return runInSlices(hashRun(start, STATE_SAMPLING), runContext);
+    };
+    const own = await outcome(first);
+    await runContext?.pause();
+    if (correctHash === null || own === null) continue;
+    const isWrong = own !== correctHash;
+    // The most similar rival counts more than all others together.
+    let apart = 0;
+    for (const rival of isWrong ? rivals : []) {
+      apart = 2 * apart + ((await outcome(rival)) === own ? 0 : 1);
+    }
+    await runContext?.pause();
+    drawn.push({ scenario, isWrong, apart });
+    if (isWrong) wrongs++;
+  }
+  const ranked = drawn.toSorted((a, b) => b.apart - a.apart);
+  const wrong = ranked.filter((one) => one.isWrong).slice(0, missing("wrong"));
+  const rest = ranked.filter((one) => !wrong.includes(one));
+  return [...wrong, ...rest]
+    .slice(0, Math.max(wrong.length, missing("runs")))
+    .map(({ scenario }) => scenario);
+}
+
+interface DrawnScenario {
+  readonly scenario: Scenario;
+  /** Whether the candidate predicts a wrong run. */
+  readonly isWrong: boolean;
+  /** A bit for each rival that behaves differently. The most similar one has the highest bit. */
+  readonly apart: number;
+}
+
+/** The changes that are equivalent or similar to a candidate in the suites, the most similar first. */
+async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
+  const [one, second] = candidate;
+  if (one === undefined || second !== undefined) return [];
+  const { changes } = await hypothesesOf(lab);
+  const ids = listedScenarios(lab).map(({ id }) => id);
+  const outcomes = (of: Hypothesis): (string | null)[] =>
+    ids.map((id) => of.precomputedOutcome(id));
+  const isSame = (other: Hypothesis): boolean =>
+    other.id === one.id || other.bugs.some((bug) => one.bugs.includes(bug));
+  const mutations = changes.filter(({ part }) => part.of === "simulation");
+  const known = mutations.find(isSame);
+  if (known === undefined) return [];
+  const own = outcomes(known);
+  const alike = (known.members?.each ?? [])
+    .filter(({ id }) => id !== one.id)
+    .slice(0, MAX_EQUIVALENT_RIVALS);
+  const others = mutations
+    .filter((other) => !isSame(other))
+    .map((other) => {
+      const apart = outcomes(other).filter((outcome, i) => outcome !== own[i]).length;
+      return { other, apart };
+    })
+    .toSorted((a, b) => a.apart - b.apart)
+    .slice(0, MAX_RIVALS)
+    .map(({ other }) => other);
+  return [...alike, ...others].map((rival) => [rival]);
+}

@@ -1,0 +1,463 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import type { StateKind } from "../../labs/digests/search.ts";
+import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
+import { runScenario, workOf } from "../../labs/expected.ts";
+import type { Run, Scenario } from "../../labs/lab.ts";
+import { isRunAborted } from "../../labs/mutations/run.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import type { SkippedSearch } from "../dump/budget.ts";
+import { REQUIRED_PREDICTIONS } from "../findings.ts";
+import {
+  type ChangedRunOptions,
+  HIGH_PATIENCE,
+  MIN_RUNS,
+  scaledLimits,
+} from "../hypotheses/changed_runs.ts";
+import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
+import { type EventsMatch, type RunStarter, reproducesEvents } from "./certainty.ts";
+import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
+
+/** The hypotheses that reproduce all of some evidence, and how many were tried. */
+export interface Reproduction {
+  readonly found: readonly Hypothesis[];
+  /** The evidence that was checked: all of it, unless the budget ran out. */
+  readonly on: Evidence;
+  /** The numbers of known bugs and mutations that were tried. */
+  readonly tried: { readonly bugs: number; readonly changes: number };
+  readonly left_out: readonly SkippedSearch[];
+  /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `found`. */
+  readonly messages: EventsMatch;
+  /** Whether mutations were only compared by their final dumps, although the evidence has digests. */
+  readonly hasUncheckedDigests?: boolean;
+}
+
+/** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
+const workByScenario = new WeakMap<Scenario, number>();
+
+/** The work of the correct run of a scenario. */
+export async function workOfCorrectRun(
+  scenario: Scenario,
+  runContext: RunContext | undefined,
+): Promise<number> {
+  const known = workByScenario.get(scenario);
+  if (known !== undefined) return known;
+  const run = await runInSlices(runScenario(scenario), runContext);
+  const work = workOf(run);
+  workByScenario.set(scenario, work);
+  run.release?.();
+  if (runContext?.counter.shouldYieldAfter(UNITS_PER_RUN + work)) await runContext.pause();
+  return work;
+}
+
+/** The cost multiplier for a run that must hash every state, because only the hash of all digests is known to be wrong. */
+const HASHING_COST_FACTOR = 8;
+
+/** The cost multiplier for a run whose events are formatted and hashed. */
+const EVENTS_COST_FACTOR = 4;
+
+/** In this many fresh scenarios, an alias is compared in every state and event. Those that tell causes apart are run first. */
+const FULL_ALIAS_CHECKS = 20;
+
+/** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
+export const UNITS_PER_RUN = 500;
+
+export interface ReproductionOptions {
+  readonly runContext?: RunContext | undefined;
+  /** Messages and steps that may be simulated; LIMITS.changed_work by default. */
+  readonly work?: number;
+  /** Bytes that may be written and hashed; LIMITS.changed_bytes by default. */
+  readonly bytes?: number;
+  /** The results of earlier calls. Evidence only grows, so most cases needn't run again. */
+  readonly memory?: ReproductionCache | undefined;
+  /** The hypotheses that the cause index leaves: see `lookUpSuite`. No other is run. */
+  readonly indexed?: readonly Hypothesis[] | null;
+}
+
+/** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
+export type ReproductionCache = WeakMap<CaseEvidence, Map<string, boolean>>;
+
+/** A case of the evidence, and the work of its correct run. */
+interface CostedCase {
+  readonly seen: CaseEvidence;
+  readonly work: number;
+}
+
+/** Tries every hypothesis of the lab on all evidence, at least one case of which must be wrong. */
+export async function reproduceEvidence(
+  evidence: Evidence,
+  options: ReproductionOptions = {},
+): Promise<Reproduction> {
+  return (
+    (await reproduceByIndex(evidence, options)) ??
+    new Reproducer(evidence, options).run(options.indexed)
+  );
+}
+
+/** The answer of the cause index alone; null if runs can improve it. The index lacks the digests of mutations. */
+async function reproduceByIndex(
+  evidence: Evidence,
+  { indexed, runContext }: ReproductionOptions,
+): Promise<Reproduction | null> {
+  if (!indexed) return null;
+  const { lab, cases } = evidence;
+  const fitting = indexed.filter((one) => !cases.some((seen) => isContradicted(one, seen)));
+  const known = new Set(fitting.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+  const hasDigests = cases.some(({ digestsHash }) => digestsHash !== null);
+  const certain = fitting.filter((one) => !hasDigests || one.bugs.some((bug) => known.has(bug)));
+  const { bugs, changes } = await hypothesesOf(lab);
+  const tried = {
+    bugs: new Set(bugs.map((one) => one.bugs[0])).size,
+    changes: changes.reduce((sum, one) => sum + one.changes, 0),
+  };
+  const answer = { found: certain, on: evidence, tried, left_out: [], messages: "unseen" } as const;
+  if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
+  if (runContext?.diagnosis_work === undefined) return null;
+  // Without a wrong final dump, only a mutation's recorded outcomes speak for it. That makes it a rival, but no cause by itself.
+  const hasWrongDump = cases.some(({ final }) => final?.agrees === false);
+  const isRival = (one: Hypothesis) =>
+    known.size > 0 && (certain.includes(one) || one.part.of === "simulation");
+  return {
+    ...answer,
+    found: hasWrongDump ? fitting : fitting.filter(isRival),
+    left_out: [{ what: "more-hypotheses", why: "small-budget" }],
+    hasUncheckedDigests: hasDigests,
+  };
+}
+
+/** With a small budget nothing is tried, because it takes hundreds of runs. */
+const NOT_TRIED: Omit<Reproduction, "on"> = {
+  found: [],
+  tried: { bugs: 0, changes: 0 },
+  messages: "unseen",
+  left_out: [{ what: "every-hypothesis", why: "small-budget" }],
+};
+
+/** A hypothesis and the number of cases that it reproduced before the work was spent. */
+interface HypothesisMatch {
+  readonly hypothesis: Hypothesis;
+  readonly cases: number;
+}
+
+class Reproducer {
+  private readonly evidence: Evidence;
+  private readonly runContext: RunContext | undefined;
+  private work: number;
+  private bytes: number;
+  private readonly leftOut: SkippedSearch[] = [];
+  private readonly memory: ReproductionCache;
+  /** The known bugs that reproduce all states and events. A mutation that does the same in all suites is an alias, not a rival. */
+  private readonly confirmedBugs = new Set<Bug>();
+  /** The cases in which an alias only has to give the final dump. */
+  private readonly skimmed: ReadonlySet<CaseEvidence>;
+
+  constructor(evidence: Evidence, { runContext, work, bytes, memory }: ReproductionOptions) {
+    this.memory = memory ?? new WeakMap();
+    this.evidence = evidence;
+    const fresh = evidence.cases.filter(({ scenario }) => scenario.listed === null);
+    const late = fresh.slice(FULL_ALIAS_CHECKS, REQUIRED_PREDICTIONS.runs);
+    this.skimmed = new Set(late.length > 0 && coversAllSuites(evidence) ? late : []);
+    this.runContext = runContext;
+    this.work = work ?? LIMITS.changed_work;
+    this.bytes = bytes ?? LIMITS.changed_bytes;
+  }
+
+  async run(indexed?: readonly Hypothesis[] | null): Promise<Reproduction> {
+    if (this.runContext?.diagnosis_work !== undefined) {
+      return { ...NOT_TRIED, on: this.evidence };
+    }
+    const { bugs, changes } = await hypothesesOf(this.evidence.lab);
+    const timers = await timerHypotheses(this.evidence.lab, this.evidence.timer_fits ?? []);
+    const cases = await this.sortCases();
+    const found: Hypothesis[] = [];
+    const tried = { bugs: new Set<string>(), changes: 0 };
+    const indexedBugs = new Set(indexed?.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+    let on = this.evidence;
+    const suites = cases.filter(({ seen }) => seen.scenario.listed !== null).length;
+    // Most hypotheses are run only on the first case, the cheapest wrong one.
+    const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
+    if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
+    for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
+      const isExcluded = indexed?.includes(hypothesis) === false && !timers.includes(hypothesis);
+      const isIndexedBug = indexed && hypothesis.bugs.some((bug) => indexedBugs.has(bug));
+      const isKnown = isIndexedBug && !cases.some(({ seen }) => isContradicted(hypothesis, seen));
+      const matching = isExcluded
+        ? null
+        : isKnown
+          ? { hypothesis, cases: cases.length }
+          : await this.matchAllCases(hypothesis, cases);
+      const isSpent = matching !== null && matching.cases < cases.length;
+      if (isSpent) {
+        this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
+        // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
+        const matchesFailedCase = cases.slice(0, matching.cases).some(({ seen }) => isWrong(seen));
+        const isWorthReporting = matchesFailedCase && 2 * matching.cases >= suites;
+        if (found.length > 0 || !isWorthReporting) break;
+        this.leftOut.push({ what: "more-observations", why: "work-spent" });
+        const given = new Set(cases.slice(0, matching.cases).map(({ seen }) => seen));
+        on = { ...on, cases: on.cases.filter((one) => given.has(one)) };
+      }
+      if (hypothesis.changes > 0) tried.changes += hypothesis.changes;
+      else for (const { id } of hypothesis.bugs) tried.bugs.add(id);
+      if (matching !== null) found.push(matching.hypothesis);
+      if (isSpent) break;
+      if (matching !== null) await this.confirmKnownBug(hypothesis, cases);
+    }
+    const byEvents = await this.filterByEvents(found, cases);
+    // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
+    const listed = byEvents.found.filter((one) => !timers.includes(one));
+    return {
+      ...byEvents,
+      ...(listed.length > 0 && coversAllSuites(on) && { found: listed }),
+      on,
+      tried: { bugs: tried.bugs.size, changes: tried.changes },
+      left_out: this.leftOut,
+    };
+  }
+
+  /** Records a known bug that reproduces all states, if it gives the events too. */
+  private async confirmKnownBug(
+    hypothesis: Hypothesis,
+    cases: readonly CostedCase[],
+  ): Promise<void> {
+    if (hypothesis.changes > 0 || this.skimmed.size === 0) return;
+    if (!(await this.matchesEvents(hypothesis, cases.filter(hasEvents)))) return;
+    for (const bug of hypothesis.bugs) this.confirmedBugs.add(bug);
+  }
+
+  private isSkimmed({ changes, bugs }: Hypothesis, seen: CaseEvidence): boolean {
+    const isAlias = changes > 0 && bugs.length === 1 && this.confirmedBugs.has(bugs[0] as Bug);
+    return isAlias && this.skimmed.has(seen);
+  }
+
+  /**
+   * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If the budget runs out, unchecked
+   * hypotheses stay, and `messages` is "unseen".
+   */
+  private async filterByEvents(
+    found: readonly Hypothesis[],
+    cases: readonly CostedCase[],
+  ): Promise<Pick<Reproduction, "found" | "messages">> {
+    const listed = cases.filter(hasEvents);
+    if (listed.length === 0 || found.length === 0) return { found, messages: "unseen" };
+    const wrong = listed.filter(({ seen }) => isWrong(seen));
+    const matching: Hypothesis[] = [];
+    let isSpent = false;
+    for (const hypothesis of found) {
+      const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
+      const remaining: Hypothesis[] = [];
+      // One member must give the events of all runs. To save time, the others are only compared in the wrong runs.
+      for (const member of each) {
+        const given = await this.matchesEvents(member, remaining.length === 0 ? listed : wrong);
+        isSpent ||= given === null;
+        if (given !== false) remaining.push(member);
+      }
+      if (remaining.length > 0)
+        matching.push(remaining.length < each.length ? only(remaining) : hypothesis);
+    }
+    if (matching.length === 0) return { found, messages: "other" };
+    if (isSpent) this.leftOut.push({ what: "more-events", why: "work-spent" });
+    return { found: matching, messages: isSpent ? "unseen" : "same" };
+  }
+
+  /** Null if the budget is spent before all cases have been compared. */
+  private async matchesEvents(
+    hypothesis: Hypothesis,
+    cases: readonly CostedCase[],
+  ): Promise<boolean | null> {
+    for (const { seen, work } of cases) {
+      if (this.isSkimmed(hypothesis, seen)) continue;
+      const start: RunStarter = (scenario) =>
+        hypothesis.start(scenario, scaledLimits(work, HIGH_PATIENCE));
+      const key = `${hypothesis.id} events`;
+      const isKnown = this.memory.get(seen)?.has(key) === true;
+      if (!isKnown && this.work < EVENTS_COST_FACTOR * work) return null;
+      const isReproduced = await this.memoise(seen, key, async () => {
+        this.work -= EVENTS_COST_FACTOR * work;
+        return reproducesEvents(start, seen, this.runContext);
+      });
+      if (!isReproduced) return false;
+    }
+    return true;
+  }
+
+  private async memoise(
+    seen: CaseEvidence,
+    key: string,
+    find: () => Promise<boolean>,
+  ): Promise<boolean> {
+    const known = this.memory.get(seen) ?? new Map<string, boolean>();
+    this.memory.set(seen, known);
+    const found = known.get(key) ?? (await find());
+    known.set(key, found);
+    return found;
+  }
+
+  /**
+   * Sorts the cases. Listed scenarios come first, because there one run covers a whole class of mutations. Failed cases precede
+   * passed ones, and cheap cases precede expensive ones, because the first case rules out most hypotheses.
+   */
+  private async sortCases(): Promise<CostedCase[]> {
+    const cases: CostedCase[] = [];
+    for (const seen of this.evidence.cases) {
+      cases.push({ seen, work: await workOfCorrectRun(seen.scenario, this.runContext) });
+    }
+    const cost = ({ seen, work }: CostedCase): number =>
+      (firstWrong(seen) === null ? HASHING_COST_FACTOR : 1) * work;
+    // Cases that are too expensive to run for every hypothesis come last.
+    const isExpensive = (one: CostedCase): boolean => one.work * MIN_RUNS > this.work;
+    const rank = (one: CostedCase): number => {
+      if (isExpensive(one)) return 4;
+      return (one.seen.scenario.listed === null ? 2 : 0) + (isWrong(one.seen) ? 0 : 1);
+    };
+    return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
+  }
+
+  /** Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if none does. */
+  private async matchAllCases(
+    hypothesis: Hypothesis,
+    cases: readonly CostedCase[],
+  ): Promise<HypothesisMatch | null> {
+    if (cases.some(({ seen }) => isContradicted(hypothesis, seen))) return null;
+    let remaining = hypothesis;
+    for (const [index, one] of cases.entries()) {
+      // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
+      const { listed } = one.seen.scenario;
+      const isPrecomputed = listed !== null && remaining.precomputedOutcome(listed.id) !== null;
+      const members = isPrecomputed ? undefined : remaining.members;
+      const matching: Hypothesis[] = [];
+      for (const member of members?.each ?? [remaining]) {
+        if (this.work < one.work || this.bytes < 0) return { hypothesis: remaining, cases: index };
+        // A hypothesis gets higher limits once it has reproduced a case.
+        const patience = index === 0 ? 1 : HIGH_PATIENCE;
+        const isSkimmed = this.isSkimmed(member, one.seen);
+        const key = `${member.id} ${patience} ${isSkimmed}`;
+        const find = () =>
+          this.matchesCase(
+            member,
+            isSkimmed ? { ...one, seen: onlyFinal(one.seen) } : one,
+            patience,
+          );
+        if (await this.memoise(one.seen, key, find)) matching.push(member);
+      }
+      if (matching.length === 0) return null;
+      if (members !== undefined && matching.length < members.each.length)
+        remaining = members.only(matching);
+    }
+    return { hypothesis: remaining, cases: cases.length };
+  }
+
+  /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
+  private async matchesCase(
+    hypothesis: Hypothesis,
+    { seen, work }: CostedCase,
+    patience: number,
+  ): Promise<boolean> {
+    // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
+    const isLikely = patience === HIGH_PATIENCE && seen.scenario.listed === null;
+    const first = isLikely ? null : firstWrong(seen);
+    const options = scaledLimits(work, patience);
+    for (const part of first === null ? [seen] : [first, seen]) {
+      if (!(await this.matchesPart(hypothesis, part, options))) return false;
+    }
+    return true;
+  }
+
+  private async matchesPart(
+    hypothesis: Hypothesis,
+    part: CaseEvidence,
+    options: ChangedRunOptions,
+  ): Promise<boolean> {
+    await hypothesis.prepare?.(part.scenario, this.runContext);
+    let run: Run | null = null;
+    try {
+      run = hypothesis.start(part.scenario, options);
+      return run === null ? !isWrong(part) : await this.matchesHashes(run, part);
+    } catch (error) {
+      // The simulated run crashed or hung, but the program did neither.
+      if (isRunAborted(error)) return false;
+      throw error;
+    } finally {
+      this.work -= run === null ? 0 : workOf(run);
+      run?.release?.();
+      // Yield between runs: there are thousands, and most are too short to reach a yield point.
+      if (this.runContext?.counter.shouldYieldAfter(UNITS_PER_RUN)) await this.runContext.pause();
+    }
+  }
+
+  private async matchesHashes(
+    run: Run,
+    { scenario, states, final, digestsHash }: CaseEvidence,
+  ): Promise<boolean> {
+    const hashes: Readonly<Record<StateKind, StateHashes>> = {
+      dump: this.hashes(run, (state) => state.dump()),
+      digest: this.hashes(run, (state) => state.digestInput()),
+    };
+    const digests: string[] = [];
+    const list = async (until: number): Promise<void> => {
+      if (digestsHash === null) return;
+      for (const hash of await hashes.digest.between(digests.length, until)) digests.push(hash);
+    };
+    const end = scenario.after ?? run.steps - 1;
+    const finalStates = final === null ? [] : [{ ...final, step: end, of: "dump" as const }];
+    for (const { step, of, sha256 } of [...states, ...finalStates].toSorted(
+      (a, b) => a.step - b.step,
+    )) {
+      await list(step + 1);
+      if ((await hashes[of].after(step)) !== sha256) return false;
+    }
+    if (digestsHash === null) return true;
+    await list(run.steps);
+    return (await digestListSha256(digests)) === digestsHash.sha256;
+  }
+
+  private hashes(run: Run, bytesOf: (run: Run) => Uint8Array): StateHashes {
+    const spend = (size: number): void => {
+      this.bytes -= size;
+    };
+    return new StateHashes(run, { runContext: this.runContext, bytesOf, spend });
+  }
+}
+
+/** Whether the precomputed outcomes already rule out a hypothesis for this case. */
+function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
+  const { listed, after } = seen.scenario;
+  const known = listed === null ? null : hypothesis.precomputedOutcome(listed.id);
+  if (known === null) return false;
+  const { final, digestsHash, states } = seen;
+  // The hypothesis makes no difference in this scenario.
+  if (known === ".") return isWrong(seen);
+  // The run hangs or crashes, so it has neither a final dump nor complete digests.
+  if (known === "e" || known === "c")
+    return (final !== null && after === null) || digestsHash !== null;
+  if (digestsHash?.agrees === true) return true;
+  if (final === null || after !== null) return false;
+  if (final.agrees || known !== "d") return final.agrees === (known === "d");
+  // The recorded hashes are of runs that write only the final dump.
+  const isAlone = states.length === 0 && digestsHash === null;
+  return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
+}
+
+function hasEvents({ seen }: CostedCase): boolean {
+  return (seen.events ?? null) !== null;
+}
+
+function onlyFinal(seen: CaseEvidence): CaseEvidence {
+  return { ...seen, digestsHash: null, states: [] };
+}
+
+/** The first wrong state of a case and the correct one before it; null if no state is wrong. */
+function firstWrong(seen: CaseEvidence): CaseEvidence | null {
+  const { states, final } = seen;
+  const at = states.findIndex(({ agrees }) => !agrees);
+  if (at >= 0) {
+    return {
+      ...seen,
+      final: null,
+      digestsHash: null,
+      states: states.slice(Math.max(0, at - 1), at + 1),
+    };
+  }
+  if (final !== null && !final.agrees) return onlyFinal(seen);
+  return null;
+}

@@ -1,0 +1,468 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { SkippedSearch } from "../dump/budget.ts";
+import type { Certainty, Predictions } from "../findings.ts";
+import { ChangedRuns, isEncodingChange, type ProgramChange } from "../hypotheses/changed_runs.ts";
+import { combinableHypotheses, type Hypothesis } from "../hypotheses/hypotheses.ts";
+import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./case_matcher.ts";
+import { certaintyOf, type EventsMatch, reproducesEvents } from "./certainty.ts";
+import type { CaseEvidence, Evidence } from "./evidence.ts";
+import { countPredictions } from "./fresh_scenarios.ts";
+import { type Candidate, candidateKey } from "./outcome.ts";
+import { workOfCorrectRun } from "./reproduction.ts";
+
+/** Changes that together reproduce every state that was seen. Each of them is needed. */
+export interface FoundSet {
+  /** `consistent` if they give other events than the program. */
+  readonly certainty: Certainty;
+  readonly foretold: Predictions;
+  /** One hypothesis for each change. It may stand for several changes that no suite tells apart. */
+  readonly members: Candidate;
+}
+
+/** The set that reproduces the most evidence, if no set reproduces all of it. */
+export interface ClosestSet {
+  readonly members: Candidate;
+  /** A scenario that the set doesn't reproduce. */
+  readonly scenario: Scenario;
+  /** How far the set matches in that scenario. */
+  readonly agreement: Agreement;
+  /** The number of failing scenarios that the set reproduces. */
+  readonly given: number;
+  /** The number of failing scenarios in which the set was run. */
+  readonly of: number;
+}
+
+export interface SetSearchResult {
+  /** The smallest sets, all of one size, the likeliest first. */
+  readonly sets: readonly FoundSet[];
+  /** Null if a set was found, or if the best one reproduces no failing scenario. */
+  readonly closest: ClosestSet | null;
+  readonly tried: {
+    /** The number of sets that were run, including sets of one. */
+    readonly sets: number;
+    /** The number of sets that matched more states than without their last change. */
+    readonly accepted: number;
+  };
+  readonly left_out: readonly SkippedSearch[];
+}
+
+export interface SetSearchOptions {
+  readonly runContext?: RunContext | undefined;
+  /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
+  readonly work?: number | undefined;
+  /** The maximum number of changes in a set. */
+  readonly max?: number;
+  /** Polled during the search. If it returns true, the search stops with its results so far. */
+  readonly isOver?: (() => boolean) | undefined;
+  /** Mutations that weren't tried alone. One of them might explain everything. */
+  readonly untried?: readonly SkippedSearch[];
+}
+
+/** The number of failing scenarios in which every set is run and scored. */
+const SAMPLE_SIZE = 5;
+/** The number of sampled scenarios in which a set is extended by every mutation. */
+const CASES_PER_EXPANSION = 2;
+/** Shorter runs rank last, because a wrong set can match them by chance. */
+const MIN_INFORMATIVE_STEPS = 8;
+
+/** Whether a scenario is long enough to tell sets apart. */
+export function isInformative({ steps }: Scenario): boolean {
+  return steps >= MIN_INFORMATIVE_STEPS;
+}
+
+/**
+ * Searches for changes that together reproduce all observations of a wrong program. It starts with no change, adds every mutation in
+ * turn, and accepts the sets with which more states agree. The sets that agree longest are extended first.
+ *
+ * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
+ * state; and two changes of the same place in the source.
+ */
+export async function searchChangeSets(
+  evidence: Evidence,
+  options: SetSearchOptions = {},
+): Promise<SetSearchResult> {
+  const singles = await combinableHypotheses(evidence.lab, evidence.timer_fits);
+  const runs = await ChangedRuns.of(evidence.lab);
+  return new SetSearch(evidence, singles, runs, options).run();
+}
+
+/** A set of changes and how far it agrees with the observations. */
+interface SearchNode {
+  readonly members: Candidate;
+  readonly parts: readonly ProgramChange[];
+  /** How far the set matches in each case that was run. */
+  readonly agreements: Map<CaseMatcher, Agreement>;
+  /** The share of matching states in thousandths, summed over the sampled cases. */
+  score: number;
+  /** A case that the set doesn't reproduce, if one is known. */
+  unexplainedCase: CaseMatcher | null;
+}
+
+function nodeOf(members: Candidate): SearchNode {
+  const parts = members.map(({ part }) => part);
+  return { members, parts, agreements: new Map(), score: 0, unexplainedCase: null };
+}
+
+class SetSearch {
+  private readonly evidence: Evidence;
+  private readonly singles: readonly Hypothesis[];
+  private readonly runs: ChangedRuns;
+  private readonly max: number;
+  private readonly runContext: RunContext | undefined;
+  private readonly isOver: () => boolean;
+  private readonly untried: readonly SkippedSearch[];
+  private readonly budget: WorkBudget;
+  private readonly leftOut: SkippedSearch[] = [];
+  private readonly seen = new Set<string>();
+  private readonly queue: SearchNode[] = [];
+  private readonly found = new Map<string, SearchNode>();
+  private readonly expanded = new Set<string>();
+  /** One matcher per case: failing cases first, then by cost. */
+  private matchers: readonly CaseMatcher[] = [];
+  private sample: CaseMatcher[] = [];
+  private best: SearchNode | null = null;
+  private size: number;
+  private sets = 0;
+  private accepted = 0;
+
+  constructor(
+    evidence: Evidence,
+    singles: readonly Hypothesis[],
+    runs: ChangedRuns,
+    {
+      runContext,
+      work = LIMITS.several_work,
+      max = 3,
+      isOver = () => false,
+      untried = [],
+    }: SetSearchOptions,
+  ) {
+    this.evidence = evidence;
+    this.singles = singles;
+    this.runs = runs;
+    this.max = max;
+    this.size = max;
+    this.runContext = runContext;
+    this.isOver = isOver;
+    this.untried = untried;
+    this.budget = new WorkBudget(work);
+  }
+
+  async run(): Promise<SetSearchResult> {
+    const root = nodeOf([]);
+    await this.prepare(root);
+    this.queue.push(root);
+    for (let next = this.next(); next !== null; next = this.next()) {
+      if (this.isSpent()) break;
+      await this.expand(next);
+    }
+    const minimal = await this.keepMinimalSets();
+    for (const one of minimal.length === 1 ? minimal : []) await this.findAlternatives(one);
+    if (this.found.size > 1) await this.keepMinimalSets();
+    const all = [...this.found.values()].filter(({ members }) => members.length === this.size);
+    const sets: FoundSet[] = [];
+    for (const { members } of all) sets.push(await this.foundSet(members, all.length === 1));
+    if (sets.length === 0 && this.leftOut.length === 0) {
+      this.leftOut.push({ what: "more-sets", why: "not-closer" });
+    }
+    return {
+      sets,
+      closest: all.length > 0 ? null : this.closest(),
+      tried: { sets: this.sets, accepted: this.accepted },
+      left_out: this.leftOut,
+    };
+  }
+
+  private async foundSet(members: Candidate, is_alone: boolean): Promise<FoundSet> {
+    const { evidence } = this;
+    const foretold = await countPredictions(evidence, members, this.runContext);
+    const messages = await this.compareEvents(members);
+    const left_out = [...this.untried, ...this.leftOut];
+    const certainty = certaintyOf({ evidence, messages, is_alone, left_out, foretold });
+    return { certainty, foretold, members };
+  }
+
+  private async compareEvents(members: Candidate): Promise<EventsMatch> {
+    const parts = members.map(({ part }) => part);
+    const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
+    for (const seen of listed) {
+      const start = (scenario: Scenario) => this.runs.start(parts, scenario);
+      if (!(await reproducesEvents(start, seen, this.runContext))) return "other";
+    }
+    return listed.length === 0 ? "unseen" : "same";
+  }
+
+  private async prepare(root: SearchNode): Promise<void> {
+    const { runs, budget, runContext } = this;
+    const made: { matcher: CaseMatcher; cost: number }[] = [];
+    for (const seen of this.evidence.cases) {
+      const work = await this.workOf(seen);
+      const matcher = new CaseMatcher(seen, work, { runs, budget, runContext });
+      if (!matcher.isWrong) {
+        made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
+        continue;
+      }
+      const cost = costOf(matcher, await this.agreementOf(root, matcher));
+      made.push({ matcher, cost });
+    }
+    this.matchers = made.toSorted((a, b) => a.cost - b.cost).map(({ matcher }) => matcher);
+    this.sample = this.matchers.filter((matcher) => matcher.isWrong).slice(0, SAMPLE_SIZE);
+  }
+
+  /**
+   * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is needed when the sample shows only one
+   * of the bugs, such as a wrongly encoded field.
+   */
+  private async extendSample(node: SearchNode): Promise<void> {
+    const unexplained: { matcher: CaseMatcher; cost: number }[] = [];
+    for (const matcher of this.matchers) {
+      if (!matcher.isWrong || this.sample.includes(matcher)) continue;
+      const agreement = await this.agreementOf(node, matcher);
+      if (agreement.step !== null) unexplained.push({ matcher, cost: costOf(matcher, agreement) });
+    }
+    const cheapest = unexplained.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE_SIZE);
+    this.sample.push(...cheapest.map(({ matcher }) => matcher));
+  }
+
+  private async workOf({ scenario }: CaseEvidence): Promise<number> {
+    const work = await workOfCorrectRun(scenario, this.runContext);
+    this.budget.left -= work;
+    return work;
+  }
+
+  /** Takes the set that agrees longest out of the queue. Sets as large as one that was found are ignored. */
+  private next(): SearchNode | null {
+    let best: SearchNode | null = null;
+    for (const node of this.queue) {
+      if (node.members.length >= this.size) continue;
+      if (best === null || this.isBefore(node, best)) best = node;
+    }
+    if (best !== null) this.queue.splice(this.queue.indexOf(best), 1);
+    return best;
+  }
+
+  private isBefore(a: SearchNode, b: SearchNode): boolean {
+    return a.score > b.score || (a.score === b.score && a.members.length < b.members.length);
+  }
+
+  private isSpent(): boolean {
+    const why = this.budget.left <= 0 ? "work-spent" : this.isOver() ? "ended" : null;
+    if (why === null) return false;
+    if (this.leftOut.length === 0) this.leftOut.push({ what: "more-sets", why });
+    return true;
+  }
+
+  /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
+  private async expand(node: SearchNode): Promise<void> {
+    this.expanded.add(candidateKey(node.members));
+    const accepted = new Set<Hypothesis>();
+    for (const matcher of await this.unexplainedCases(node)) {
+      const base = await matcher.profile(node.parts);
+      const reached = this.reachedMutations(node, matcher, base);
+      for (const one of this.singles) {
+        if (accepted.has(one) || !this.isWorthTrying(node, one, matcher, reached)) continue;
+        if (this.isSpent()) return;
+        this.sets++;
+        const parts = [...node.parts, one.part];
+        if ((await matcher.improvementOver(parts, base)) === null) continue;
+        accepted.add(one);
+        await this.accept([...node.members, one]);
+      }
+    }
+    if (accepted.size === 0 && node.members.length + 2 <= this.size) await this.expandByTwo(node);
+  }
+
+  /**
+   * If no mutation improves a set, adds every change together with every change of the encoding. A wrong encoding shows
+   * from the first state on, and so hides other changes.
+   */
+  private async expandByTwo(node: SearchNode): Promise<void> {
+    const [matcher] = await this.unexplainedCases(node);
+    if (matcher === undefined) return;
+    const base = await matcher.profile(node.parts);
+    const reached = this.reachedMutations(node, matcher, base);
+    const encodings = this.singles.filter(({ part }) => isEncodingChange(part));
+    for (const one of this.singles) {
+      if (!this.isWorthTrying(node, one, matcher, reached)) continue;
+      if (this.isSpent()) return;
+      const parts = [...node.parts, one.part];
+      const fit = await matcher.matchingEncodings(
+        parts,
+        encodings.filter((encoding) => !isSameBug(one, encoding)).map(({ part }) => part),
+        base,
+      );
+      this.sets += encodings.length;
+      for (const encoding of encodings.filter(({ part }) => fit.includes(part))) {
+        await this.accept([...node.members, one, encoding]);
+      }
+    }
+  }
+
+  private reachedMutations(
+    node: SearchNode,
+    matcher: CaseMatcher,
+    base: AgreementProfile,
+  ): ReadonlySet<number> | null {
+    const until = (base.step ?? matcher.scenario.steps - 1) + 1;
+    this.budget.left -= Math.ceil((matcher.work * until) / Math.max(1, matcher.scenario.steps));
+    return this.runs.reachedMutations(node.parts, matcher.scenario, until);
+  }
+
+  private isWorthTrying(
+    { members, parts }: SearchNode,
+    one: Hypothesis,
+    { scenario: { listed } }: CaseMatcher,
+    reached: ReadonlySet<number> | null,
+  ): boolean {
+    if (members.some((member) => isSameBug(member, one))) return false;
+    const { part } = one;
+    if (part.of === "simulation") {
+      if (reached?.has(part.number) === false) return false;
+      const known =
+        listed === null || members.length > 0 ? null : one.precomputedOutcome(listed.id);
+      if (known === ".") return false;
+    }
+    return members.length === 0 || this.runs.canCombine([...parts, part]);
+  }
+
+  /** Picks a few cases that the set doesn't reproduce yet, for testing its extensions. */
+  private async unexplainedCases(node: SearchNode): Promise<readonly CaseMatcher[]> {
+    const unexplained: CaseMatcher[] = [];
+    for (const matcher of this.sample) {
+      if ((await this.agreementOf(node, matcher)).step !== null) unexplained.push(matcher);
+      if (unexplained.length === CASES_PER_EXPANSION) break;
+    }
+    return unexplained.length > 0 || node.unexplainedCase === null
+      ? unexplained
+      : [node.unexplainedCase];
+  }
+
+  /** Cached without the fingerprints to save memory, because many sets are accepted. */
+  private async agreementOf(node: SearchNode, matcher: CaseMatcher): Promise<Agreement> {
+    const cached = node.agreements.get(matcher);
+    if (cached !== undefined) return cached;
+    const { agreeing, total, step } = await matcher.profile(node.parts);
+    const made = { agreeing, total, step };
+    node.agreements.set(matcher, made);
+    return made;
+  }
+
+  /** Scores a new set, and either queues it or notes that it reproduces everything. */
+  private async accept(members: Candidate): Promise<void> {
+    const key = candidateKey(members);
+    if (this.seen.has(key)) return;
+    this.seen.add(key);
+    this.accepted++;
+    const node = nodeOf(members);
+    let isReproduced = await this.rate(node);
+    if (isReproduced) node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
+    if (node.unexplainedCase?.isWrong) {
+      await this.extendSample(node);
+      isReproduced = await this.rate(node);
+    }
+    if (this.best === null || this.isBefore(node, this.best)) this.best = node;
+    if (!isReproduced || node.unexplainedCase !== null) {
+      if (members.length < this.max) this.queue.push(node);
+      return;
+    }
+    this.size = Math.min(this.size, members.length);
+    const name = nameOfSet(members);
+    if (!this.found.has(name)) this.found.set(name, node);
+  }
+
+  /** Scores a set by the sample. Returns whether it reproduces all of it. */
+  private async rate(node: SearchNode): Promise<boolean> {
+    let isReproduced = true;
+    node.score = 0;
+    for (const matcher of this.sample) {
+      const { agreeing, total, step } = await this.agreementOf(node, matcher);
+      node.score += Math.floor((1000 * agreeing) / Math.max(1, total));
+      if (step !== null) isReproduced = false;
+    }
+    return isReproduced;
+  }
+
+  /** The first case that a set doesn't reproduce; null if there is none. */
+  private async firstUnexplainedCase(parts: readonly ProgramChange[]): Promise<CaseMatcher | null> {
+    for (const matcher of this.matchers) if (!(await matcher.reproduces(parts))) return matcher;
+    return null;
+  }
+
+  /** Forgets the sets that are too large or have a change that isn't needed, and returns the others. */
+  private async keepMinimalSets(): Promise<readonly SearchNode[]> {
+    for (const [name, node] of this.found) {
+      if (node.members.length > this.size) this.found.delete(name);
+      else if (!(await this.isMinimal(node))) this.found.delete(name);
+    }
+    return [...this.found.values()];
+  }
+
+  private async isMinimal({ parts }: SearchNode): Promise<boolean> {
+    if (parts.length < 2) return true;
+    for (const part of parts) {
+      const rest = parts.filter((one) => one !== part);
+      if ((await this.firstUnexplainedCase(rest)) === null) return false;
+    }
+    return true;
+  }
+
+  /** Replaces each change of a set by every other, if the search hasn't done so. This finds other sets that explain everything. */
+  private async findAlternatives({ members }: SearchNode): Promise<void> {
+    for (const member of members) {
+      const rest = members.filter((one) => one !== member);
+      if (this.expanded.has(candidateKey(rest))) continue;
+      const node = nodeOf(rest);
+      node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
+      if (node.unexplainedCase === null || this.isSpent()) return;
+      await this.expand(node);
+    }
+  }
+
+  private closest(): ClosestSet | null {
+    const { best } = this;
+    if (best === null) return null;
+    const seen = this.sample.flatMap((matcher) => {
+      const agreement = best.agreements.get(matcher);
+      return agreement === undefined ? [] : [{ matcher, agreement }];
+    });
+    const unexplained = seen.find(({ agreement }) => agreement.step !== null);
+    const scenario = unexplained?.matcher.scenario ?? best.unexplainedCase?.scenario;
+    if (scenario === undefined) return null;
+    const { agreeing = 0, total = 0, step = null } = unexplained?.agreement ?? {};
+    const given = seen.filter(({ agreement }) => agreement.step === null).length;
+    // Without a whole scenario, a longer agreement may be chance.
+    if (given === 0) return null;
+    return {
+      members: best.members,
+      scenario,
+      agreement: { agreeing, total, step },
+      given,
+      of: seen.length,
+    };
+  }
+}
+
+/** The cost of adding a change to a set in a case: the run up to where the set differs. */
+function costOf(matcher: CaseMatcher, { step }: Agreement): number {
+  const { work, scenario, hasIntermediateStates } = matcher;
+  const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
+  // Prefer cases with intermediate states, because they show where a run diverges.
+  return (
+    until * (hasIntermediateStates ? 1 : 8) +
+    (isInformative(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4)
+  );
+}
+
+function isSameBug(a: Hypothesis, b: Hypothesis): boolean {
+  return a === b || a.bugs.some((bug) => b.bugs.includes(bug));
+}
+
+/** Variants of one bug share a name, because the fix is the same. */
+function nameOfSet(members: Candidate): string {
+  return members
+    .map(({ id, bugs: [bug] }) => bug?.id ?? id)
+    .toSorted()
+    .join(" ");
+}

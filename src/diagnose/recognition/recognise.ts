@@ -1,0 +1,366 @@
+import { areEqual, concatenated } from "../../base/bytes.ts";
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
+import { basicScenarios, listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { runScenario, simulateInSlices } from "../../labs/expected.ts";
+import type { Lab, Run } from "../../labs/lab.ts";
+import { findLabByMagic, type LabEntry, loadLabs, type Registry } from "../../labs/lab_entry.ts";
+import { type BugVariant, bugsOf, variantsOf } from "../../labs/parts/bug.ts";
+import { isKnownToPass, type SuiteScenario } from "../../labs/parts/suite.ts";
+import { scenarioBeforeText } from "../transport/stray_text.ts";
+import { possibleCorruptions } from "../transport/transport_corruption.ts";
+import {
+  fitsParameters,
+  type InferredParameter,
+  inferParameters,
+  lacksOverHalf,
+} from "./inferred_parameters.ts";
+
+const CHUNK_BYTES = 4;
+/** Only this many bytes of a longer dump are compared. */
+const MAX_BYTES = 16_384;
+
+interface DumpChunks {
+  /** How often each overlapping chunk of CHUNK_BYTES bytes occurs. */
+  readonly counts: ReadonlyMap<number, number>;
+  readonly total: number;
+}
+
+function chunksOf(dump: Uint8Array): DumpChunks {
+  const counts = new Map<number, number>();
+  const total = chunkCount(dump.length);
+  let chunk = 0;
+  for (let i = 0; i < total + CHUNK_BYTES - 1; i++) {
+    chunk = (chunk << 8) | (dump[i] as number);
+    if (i >= CHUNK_BYTES - 1) counts.set(chunk, (counts.get(chunk) ?? 0) + 1);
+  }
+  return { counts, total };
+}
+
+/** The number of chunks in a dump of this size. */
+function chunkCount(bytes: number): number {
+  return Math.max(0, Math.min(bytes, MAX_BYTES) - CHUNK_BYTES + 1);
+}
+
+/** The share of chunks that two dumps have in common, at any offset: from 0 (none) to 1000 (all). */
+function similarity(a: DumpChunks, b: DumpChunks): number {
+  let common = 0;
+  for (const [chunk, count] of a.counts) common += Math.min(count, b.counts.get(chunk) ?? 0);
+  return inThousandths(common, a.total, b.total);
+}
+
+/** Returns a function that gives the {@link similarity} of other dumps to this one. */
+export function similarityTo(dump: Uint8Array): (other: Uint8Array) => number {
+  const chunks = chunksOf(dump);
+  return (other) => similarity(chunks, chunksOf(other));
+}
+
+/** An upper bound on the similarity of dumps with `a` and `b` chunks. */
+function maxSimilarity(a: number, b: number): number {
+  return inThousandths(Math.min(a, b), a, b);
+}
+
+function inThousandths(common: number, a: number, b: number): number {
+  return a + b === 0 ? 0 : Math.floor((2000 * common) / (a + b));
+}
+
+/** A dump's lab and likely scenario, recognised from the dump alone. */
+export interface Recognition {
+  readonly lab: Lab;
+  /** Whether the dump begins with the lab's exact magic. If not, the magic is damaged. */
+  readonly is_certain: boolean;
+  /** The listed scenario that most likely produced the dump; null if none fits or can be identified. */
+  readonly scenario: SuiteScenario | null;
+  /** Whether the dump is that scenario's expected dump. */
+  readonly is_right: boolean;
+  /** Whether the dump could equally be correct for other parameters. */
+  readonly is_guess: boolean;
+  /**
+   * Whether a bug gives exactly this dump in the guessed scenario. That may be chance: one of the many bugs tried may give the
+   * expected dump of another seed.
+   */
+  readonly is_fitting?: boolean;
+  /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */
+  readonly others?: readonly SuiteScenario[];
+  /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
+  readonly ambiguous_with?: string;
+  /** The run's parameters that can be inferred from the dump. */
+  readonly shown: readonly InferredParameter[];
+}
+
+/** A magic is still recognised with one wrong byte per this many bytes. */
+const MAGIC_BYTES_PER_MISMATCH = 4;
+
+/** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
+function labByClosestMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
+  const found = registry
+    .flatMap((entry) => {
+      const { magic } = entry;
+      if (magic === null) return [];
+      const reversed = [...magic].toReversed().join("");
+      const mismatches = Math.min(countMismatches(magic, dump), countMismatches(reversed, dump));
+      return mismatches * MAGIC_BYTES_PER_MISMATCH <= magic.length ? [{ entry, mismatches }] : [];
+    })
+    .toSorted((a, b) => a.mismatches - b.mismatches);
+  const [first, second] = found;
+  return first === undefined || first.mismatches === second?.mismatches ? null : first.entry;
+}
+
+function countMismatches(magic: string, dump: Uint8Array): number {
+  return [...magic].filter((letter, i) => letter.charCodeAt(0) !== dump[i]).length;
+}
+
+/**
+ * Finds the lab whose layout parses the dump once the magic is replaced. If several do, prefers the lab that expects the repaired
+ * dump, then the closest magic. Null on a tie, or if none does.
+ */
+async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
+  // The dump is copied for each lab, so skip large dumps.
+  if (dump.length > LIMITS.diagnosed_dump_bytes) return null;
+  const found: { readonly lab: Lab; readonly mismatches: number }[] = [];
+  for (const { magic, load } of registry) {
+    if (magic === null || dump.length <= magic.length) continue;
+    const lab = await load();
+    const repaired = concatenated([utf8Bytes(magic), dump.subarray(magic.length)]);
+    if (dumpParseError(lab.field_map, repaired) !== null) continue;
+    const sha256 = await sha256Hex(repaired);
+    if (listedScenarios(lab).some((one) => one.sha256 === sha256)) return lab;
+    found.push({ lab, mismatches: countMismatches(magic, dump) });
+  }
+  const [first, second] = found.toSorted((a, b) => a.mismatches - b.mismatches);
+  return first === undefined || first.mismatches === second?.mismatches ? null : first.lab;
+}
+
+/**
+ * Recognises the lab of a dump by its magic, and the scenario by its contents, even if the dump was damaged in transport. Null if it
+ * begins like no lab's dump.
+ */
+export async function recognise(
+  dump: Uint8Array,
+  registry: Registry,
+  runContext?: RunContext,
+): Promise<Recognition | null> {
+  const found = await recogniseLab(dump, registry);
+  return found && recogniseInLab(found.lab, found.original, found.is_certain, runContext);
+}
+
+/** The lab of a dump, and the dump as it was before any damage in transport. */
+export async function recogniseLab(
+  dump: Uint8Array,
+  registry: Registry,
+): Promise<{ lab: Lab; original: Uint8Array; is_certain: boolean } | null> {
+  const exact = findLabByMagic(registry, dump);
+  if (exact !== null) return { lab: await exact.load(), original: dump, is_certain: true };
+  for (const sent of await possibleOriginals(dump, registry)) {
+    const entry = findLabByMagic(registry, sent);
+    if (entry !== null) return { lab: await entry.load(), original: sent, is_certain: true };
+  }
+  const closest = labByClosestMagic(registry, dump);
+  const lab = closest === null ? await labByLayout(registry, dump) : await closest.load();
+  return lab && { lab, original: dump, is_certain: false };
+}
+
+/** Finds the scenario, in any lab, whose expected dump has this hash. */
+export async function recogniseHash(
+  sha256: string,
+  registry: Registry,
+): Promise<Recognition | null> {
+  for (const lab of await loadLabs(registry)) {
+    const found = recogniseByExpectedHash(lab, sha256);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** Null if no listed scenario of the lab expects this hash. */
+function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
+  const isAmbiguous = ({ id }: SuiteScenario) =>
+    lab.suites.some(({ ambiguous }) => ambiguous?.includes(id));
+  const scenario =
+    listedScenarios(lab).find((one) => one.sha256 === sha256) ??
+    basicScenarios(lab).find((one) => one.sha256 === sha256 && !isAmbiguous(one));
+  if (scenario === undefined) return null;
+  const found = { lab, is_certain: true, is_guess: false, shown: [] };
+  return isAmbiguous(scenario)
+    ? { ...found, scenario: null, is_right: false, ambiguous_with: scenario.id }
+    : { ...found, scenario, is_right: true };
+}
+
+/** The possible originals of a dump that arrived as text or compressed. */
+async function possibleOriginals(received: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
+  if (received.length > LIMITS.diagnosed_dump_bytes) return [];
+  return (await possibleCorruptions(received, registry)).flatMap(
+    (corruption) => corruption.restored ?? [],
+  );
+}
+
+async function recogniseInLab(
+  lab: Lab,
+  dump: Uint8Array,
+  is_certain: boolean,
+  runContext: RunContext | undefined,
+): Promise<Recognition> {
+  const sha256 = await sha256Hex(dump);
+  const listed = listedScenarios(lab);
+  const shown = inferParameters(lab, dump);
+  const found = { lab, is_certain, shown };
+  const byHash = recogniseByExpectedHash(lab, sha256);
+  if (byHash !== null) return { ...byHash, shown };
+  const possible = listed.filter((one) => fitsParameters(one, shown));
+  const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
+  const whole = isTruncated
+    ? await scenarioByPrefix(lab, possible, dump, runContext)
+    : await scenarioBeforeText(dump, listed);
+  if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
+  // A small budget allows none of the runs below.
+  const indexed =
+    runContext?.diagnosis_work === undefined
+      ? null
+      : await recogniseByIndex(lab, possible, sha256, runContext);
+  if (indexed !== null) return { ...found, ...indexed, is_right: false };
+  const similar = await mostSimilar(lab, possible, dump, isTruncated ? null : shown, runContext);
+  const fitting: SuiteScenario[] = [];
+  if (
+    is_certain &&
+    runContext?.diagnosis_work === undefined &&
+    dump.length <= LIMITS.weighed_dump_bytes
+  ) {
+    // A bug may change a dump beyond recognition, so published scenarios are always tried. They come first, as more people run them.
+    const tried = possible.filter((one) => similar.includes(one) || lab.scenarios.includes(one));
+    const matchesExactly = (own: Uint8Array) => areEqual(own, dump);
+    // Less than half of a dump fits too many runs.
+    const matchesPrefix = (own: Uint8Array) =>
+      own.length <= 2 * dump.length && matchesExactly(own.subarray(0, dump.length));
+    for (const fits of isTruncated ? [matchesExactly, matchesPrefix] : [matchesExactly]) {
+      for (const one of tried)
+        if (await isReproducedByBug(lab, one, fits, runContext)) fitting.push(one);
+      if (fitting.length > 0) break;
+    }
+    if (fitting.length === 0 && possible.length > 0) {
+      const { fittingScenarios } = await import("./fitting_scenarios.ts");
+      const likeliest = [...new Set([...similar, ...possible])];
+      const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, runContext);
+      const [scenario, ...others] = possible.filter((one) => far.includes(one));
+      if (scenario !== undefined) {
+        return { ...found, scenario, others, is_right: false, is_guess: true, is_fitting: true };
+      }
+    }
+  }
+  const [scenario = similar[0] ?? null, ...others] = fitting;
+  // A dump with a damaged magic is wrong for any parameters.
+  const is_guess = is_certain && fitting.length === 0;
+  return { ...found, scenario, others, is_right: false, is_guess };
+}
+
+/** The scenarios for which the cause index has this hash; null if there are none. */
+async function recogniseByIndex(
+  lab: Lab,
+  possible: readonly SuiteScenario[],
+  sha256: string,
+  runContext: RunContext,
+): Promise<Pick<Recognition, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
+  const { lookUpScenarios } = await import("../cause_index/look_up.ts");
+  const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, runContext);
+  const [scenario, ...others] = byBug.length > 0 ? byBug : byMutation;
+  if (scenario === undefined) return null;
+  return byBug.length > 0 && lab.scenarios.includes(scenario)
+    ? { scenario, others, is_guess: false }
+    : { scenario, others, is_guess: true, is_fitting: true };
+}
+
+/** Whether any known bug gives a dump in this scenario that `fits` accepts. */
+async function isReproducedByBug(
+  lab: Lab,
+  listed: SuiteScenario,
+  fits: (dump: Uint8Array) => boolean,
+  runContext: RunContext | undefined,
+): Promise<boolean> {
+  const failing = (kind: "protocol" | "encoding"): BugVariant[] =>
+    bugsOf(lab.bugs, kind)
+      .flatMap(variantsOf)
+      .filter((variant) => !isKnownToPass(lab.suites, listed.id, variant));
+  const gives = async (bugs: BugVariant[], encodings: readonly (BugVariant | undefined)[]) => {
+    let run: Run | undefined;
+    try {
+      run = await runInSlices(runScenario(scenarioOfSuite(lab, listed), { bugs }), runContext);
+      return encodings.some((encoding) => fits((run as Run).dump(encoding)));
+    } catch (error) {
+      if (error instanceof WorkLimitError) return false;
+      throw error;
+    } finally {
+      run?.release?.();
+    }
+  };
+  if (await gives([], failing("encoding"))) return true;
+  for (const bug of failing("protocol")) if (await gives([bug], [undefined])) return true;
+  return false;
+}
+
+/** The scenario whose expected dump begins with these bytes; null if there is none. */
+async function scenarioByPrefix(
+  lab: Lab,
+  scenarios: readonly SuiteScenario[],
+  dump: Uint8Array,
+  runContext: RunContext | undefined,
+): Promise<SuiteScenario | null> {
+  for (const scenario of scenarios) {
+    if (scenario.size_bytes <= dump.length) continue;
+    const expected = await runInSlices(
+      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      runContext,
+    );
+    if (areEqual(expected.subarray(0, dump.length), dump)) return scenario;
+  }
+  return null;
+}
+
+/** Most people run published scenarios, so another one must be more similar by this much, in thousandths. */
+const PUBLISHED_BONUS = 60;
+
+/** The number of similar scenarios in which known bugs are tried. */
+const MAX_SIMILAR_SCENARIOS = 4;
+
+/**
+ * The scenarios with the most similar expected dumps, the best first. Skips those whose size rules them out. On a small budget it
+ * simulates nothing, and picks the nearest size. `shown` is null for a dump that may be truncated, which is compared with prefixes
+ * of the same length.
+ */
+async function mostSimilar(
+  lab: Lab,
+  scenarios: readonly SuiteScenario[],
+  dump: Uint8Array,
+  shown: readonly InferredParameter[] | null,
+  runContext: RunContext | undefined,
+): Promise<SuiteScenario[]> {
+  const given = chunksOf(dump);
+  const bonusOf = (one: SuiteScenario): number =>
+    lab.scenarios.includes(one) ? PUBLISHED_BONUS : 0;
+  const comparedBytes = shown === null ? dump.length : MAX_BYTES;
+  const candidates = scenarios
+    .map((scenario) => {
+      const total = chunkCount(Math.min(scenario.size_bytes, comparedBytes));
+      return { scenario, max: maxSimilarity(given.total, total) + bonusOf(scenario) };
+    })
+    .toSorted((a, b) => b.max - a.max);
+  if (runContext?.diagnosis_work !== undefined)
+    return candidates.slice(0, 1).map((one) => one.scenario);
+  const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
+  for (const { scenario, max } of candidates) {
+    if (max <= (best[MAX_SIMILAR_SCENARIOS - 1]?.score ?? -1)) break;
+    const expected = await runInSlices(
+      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      runContext,
+    );
+    if (shown !== null && lacksOverHalf(shown, inferParameters(lab, expected))) continue;
+    best.push({
+      scenario,
+      score: similarity(given, chunksOf(expected.subarray(0, comparedBytes))) + bonusOf(scenario),
+    });
+    best.sort((a, b) => b.score - a.score);
+  }
+  return best.slice(0, MAX_SIMILAR_SCENARIOS).map((one) => one.scenario);
+}

@@ -1,0 +1,69 @@
+import { areEqual } from "../../base/bytes.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
+
+/** Finds a binary dump among the text that a program printed to the same output. */
+
+/** The control characters of logs: tab, line feed, carriage return, and the escape that begins a colour. */
+const LOG_CONTROLS = [0x09, 0x0a, 0x0d, 0x1b];
+const TAIL_BYTES = 64;
+
+/** The number of bytes before the first control character that logs don't use. */
+function leadingTextLength(bytes: Uint8Array): number {
+  const end = bytes.findIndex((byte) => byte < 0x20 && !LOG_CONTROLS.includes(byte));
+  return end < 0 ? bytes.length : end;
+}
+
+/** Whether bytes look like a message. One or two characters without a line end may as well be a field. */
+function isMessage(bytes: Uint8Array): boolean {
+  if (leadingTextLength(bytes) < bytes.length) return false;
+  const text = new TextDecoder().decode(bytes);
+  return !text.includes("\ufffd") && (text.length > 2 || text.includes("\n"));
+}
+
+/** Returns a function that tells whether `output` is exactly a given dump with text before it, after it, or both. */
+export function strayTextMatcher(output: Uint8Array): (dump: Uint8Array) => boolean {
+  const textLength = leadingTextLength(output);
+  return (dump) => {
+    // The first binary byte of the output must be that of the dump, so there is only one place to look.
+    const start = textLength - leadingTextLength(dump);
+    const end = start + dump.length;
+    if (start < 0 || !areEqual(output.subarray(start, end), dump)) return false;
+    const [before, after] = [output.subarray(0, start), output.subarray(end)];
+    if (start > 0) return isMessage(before) && (after.length === 0 || isMessage(after));
+    // A line end alone is the bug `trailing-newline` or `trailing-crlf` (transports.ts).
+    return isMessage(after) && !["\n", "\r\n"].some((line) => areEqual(after, utf8Bytes(line)));
+  };
+}
+
+/** The scenario whose expected dump is the output without the text at its end; null if there is none. */
+export async function scenarioBeforeText(
+  output: Uint8Array,
+  scenarios: readonly SuiteScenario[],
+): Promise<SuiteScenario | null> {
+  for (const scenario of scenarios) {
+    const { size_bytes, sha256 } = scenario;
+    // Only look at the beginning of the text: a log may be long.
+    const tail = output.subarray(size_bytes, size_bytes + TAIL_BYTES);
+    if (tail.length === 0 || leadingTextLength(tail) < tail.length) continue;
+    if ((await sha256Hex(output.subarray(0, size_bytes))) === sha256) return scenario;
+  }
+  return null;
+}
+
+/** The output from its magic on; null unless there is text before one of these magics. */
+export function withoutLeadingText(
+  output: Uint8Array,
+  magics: readonly string[],
+): Uint8Array | null {
+  const length = leadingTextLength(output);
+  if (length === output.length) return null;
+  const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(
+    output.subarray(0, length),
+  );
+  // A message may mention the magic, so the last one counts.
+  const index = Math.max(0, ...magics.map((magic) => text.lastIndexOf(magic)));
+  const before = utf8Bytes(text.slice(0, index));
+  return isMessage(before) ? output.subarray(before.length) : null;
+}

@@ -1,0 +1,117 @@
+import { LIMITS } from "../base/limits.ts";
+import { InputText } from "../base/text/input_text.ts";
+import { matchesAny } from "./file_pattern.ts";
+import type { CasePatterns } from "./lab_config.ts";
+import {
+  CONFIG_FILE,
+  checkFileSize,
+  type FolderListing,
+  LabFileError,
+  type LabFiles,
+} from "./lab_files.ts";
+import { type PairedInput, pairInputs } from "./pair_inputs.ts";
+
+/** Applies `skip` and `list` to the files in a lab's folder, and accounts for the files that no case uses. */
+
+export interface ChosenInputs {
+  readonly chosen: readonly PairedInput[];
+  readonly leftOut: number;
+  readonly warnings: readonly string[];
+}
+
+export function searchedPatterns({ input, expected, rejected }: CasePatterns) {
+  return [...input, ...expected, ...rejected];
+}
+
+/** Throws a LabFileError if a pattern finds nothing, a file is missing, or no case is left. */
+export async function chooseInputs(
+  files: LabFiles,
+  listing: FolderListing,
+  patterns: CasePatterns,
+): Promise<ChosenInputs> {
+  const { expected, rejected, skip, list } = patterns;
+  const isSuiteFile = (path: string) =>
+    path !== CONFIG_FILE && path !== list && (expected.length > 0 || !path.startsWith("golden/"));
+  const paths = listing.paths.filter(isSuiteFile).toSorted();
+  checkPatterns(paths, patterns);
+  const existing = new Set(paths);
+  const all = pairInputs(paths, patterns);
+  const listed = list === null ? null : await readList(files, list, existing, patterns);
+  const isWanted = (path: string) => !matchesAny(skip, path) && (listed?.has(path) ?? true);
+  const chosen = all.filter(({ input, name }) => isWanted(input) && !matchesAny(skip, name));
+  if (chosen.length === 0) {
+    throw new LabFileError(`${CONFIG_FILE}: every case is left out; check skip and list`);
+  }
+  const unpaired = chosen.find((one) => one.expected !== undefined && !existing.has(one.expected));
+  if (unpaired !== undefined) {
+    throw new LabFileError(
+      `${unpaired.expected}: no such file; expected the output for ${unpaired.input}`,
+    );
+  }
+
+  const used = new Set(all.flatMap((one) => [one.input, one.expected]));
+  const doubts = {
+    "an expected output without an input": paths.filter((path) => !used.has(path)),
+    "no case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
+    "a broken link, which may hide cases": listing.brokenLinks,
+    "listed, but matches no pattern": [...(listed ?? [])].filter((path) => !existing.has(path)),
+    "matches rejected, but counts as valid because it has an expected output": chosen
+      .filter((one) => !one.isRejected && matchesAny(rejected, one.input))
+      .map((one) => one.input),
+  };
+  const warnings = Object.entries(doubts).flatMap(([what, found]) =>
+    warningsOn(found.filter(isWanted), what),
+  );
+  return { chosen, leftOut: all.length - chosen.length, warnings };
+}
+
+function checkPatterns(
+  paths: readonly string[],
+  { input, expected, rejected }: CasePatterns,
+): void {
+  for (const [key, patterns] of Object.entries({ input, expected, rejected })) {
+    const idle = patterns.find((pattern) => !paths.some((path) => pattern.matches(path)));
+    if (idle === undefined) continue;
+    throw new LabFileError(
+      `${CONFIG_FILE}: ${key} is ${JSON.stringify(idle.text)}, which finds no file`,
+    );
+  }
+}
+
+/** Reads a list with a path on each line. Paths start at the list's folder, or else at the lab's. */
+async function readList(
+  files: LabFiles,
+  list: string,
+  existing: ReadonlySet<string>,
+  patterns: CasePatterns,
+): Promise<Set<string>> {
+  const bytes = await files.read(list);
+  if (bytes === null) throw new LabFileError(`${list}: no such file; ${CONFIG_FILE} names it`);
+  checkFileSize(list, bytes.length, LIMITS.case_list_bytes);
+  const folder = list.slice(0, list.lastIndexOf("/") + 1);
+  const searched = searchedPatterns(patterns);
+  const listed = new Set<string>();
+  for (const [i, line] of new InputText(bytes).text.split("\n").entries()) {
+    const path = line.trim().replace(/^\.\//, "");
+    if (path === "" || path.startsWith("#")) continue;
+    const meanings = [folder + path, path].filter((one) => matchesAny(searched, one));
+    const meant = meanings.find((one) => existing.has(one)) ?? meanings[0];
+    if (meant !== undefined && !existing.has(meant) && !matchesAny(patterns.skip, meant)) {
+      throw new LabFileError(`${list}:${i + 1}: ${meant}: no such file`);
+    }
+    listed.add(meant ?? folder + path);
+  }
+  return listed;
+}
+
+const SHOWN_PATHS = 3;
+
+function warningsOn(paths: readonly string[], what: string): string[] {
+  if (paths.length === 0) return [];
+  const shown = paths
+    .toSorted()
+    .slice(0, SHOWN_PATHS)
+    .map((path) => JSON.stringify(path));
+  const more = paths.length > SHOWN_PATHS ? ` and ${paths.length - SHOWN_PATHS} more` : "";
+  return [`${what}: ${shown.join(", ")}${more}`];
+}

@@ -1,0 +1,213 @@
+import { didYouMean } from "../base/text/near_names.ts";
+import {
+  COMPARE_OPTIONS,
+  listItems,
+  type OptionsBy,
+  type OptionValues,
+  optionsFrom,
+} from "../diff/compare_options.ts";
+import { LayoutError, refuse } from "../formats/kaitai/layout/layout_error.ts";
+import {
+  flagOf,
+  membersOf,
+  readYaml,
+  textOf,
+  type YamlNode,
+} from "../formats/kaitai/layout/yaml_node.ts";
+import { FilePattern } from "./file_pattern.ts";
+import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
+
+/** The version of the format. Raise it when an older Assay would misread the file. */
+const FORMAT = "1";
+
+const CASE_KEYS = ["input", "expected", "rejected", "skip", "list"];
+const CODES_KEY = "rejection-codes";
+const KEYS = [
+  "assay",
+  ...CASE_KEYS,
+  CODES_KEY,
+  "output",
+  ...COMPARE_OPTIONS.map(({ name }) => name),
+];
+
+/** Says which files are a lab's cases. */
+export interface CasePatterns {
+  readonly input: readonly FilePattern[];
+  /** One for each of `input`, or none. */
+  readonly expected: readonly FilePattern[];
+  readonly rejected: readonly FilePattern[];
+  readonly skip: readonly FilePattern[];
+  /** The file that lists the inputs to use; null for all. */
+  readonly list: string | null;
+}
+
+/** The contents of `lab.yaml`. */
+export interface LabConfig {
+  /** null if the cases are in `cases.tsv`. */
+  readonly patterns: CasePatterns | null;
+  readonly rejectionCodes?: readonly number[] | undefined;
+  readonly printsHash?: boolean;
+  /** A file is given by its path in the lab's folder. */
+  readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
+}
+
+/** Reads `lab.yaml`; `text` is null for a lab without one. Throws a LabFileError that names the line. */
+export function readConfig(text: string | null): LabConfig {
+  if (text === null) return { patterns: null, options: {} };
+  try {
+    const entries = readEntries(text);
+    return {
+      patterns: readPatterns(entries),
+      rejectionCodes: readRejectionCodes(entries),
+      printsHash: readOutput(entries) === "hash",
+      options: readOptions(entries),
+    };
+  } catch (error) {
+    throw error instanceof LayoutError ? new LabFileError(error.message) : error;
+  }
+}
+
+type Entries = ReadonlyMap<string, YamlNode>;
+
+function readEntries(text: string): Entries {
+  const line =
+    text.split("\n").findIndex((one) => /^(\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(one)) + 1;
+  if (line > 0) {
+    refuse(
+      { file: CONFIG_FILE, line },
+      "YAML takes a leading * for an alias; put the value in quotes",
+    );
+  }
+  const root = readYaml(CONFIG_FILE, text);
+  const entries = membersOf(root, "the file");
+  const version =
+    entries.get("assay") ??
+    refuse(root, `the version is missing; expected the line "assay: ${FORMAT}"`);
+  if (textOf(version, "assay") !== FORMAT) {
+    refuse(
+      version,
+      `assay is ${JSON.stringify(textOf(version, "assay"))}; expected ${FORMAT}. A newer Assay may read it`,
+    );
+  }
+  for (const [key, node] of entries) {
+    if (!KEYS.includes(key)) {
+      const remedy = didYouMean(key, KEYS, `expected one of ${KEYS.join(", ")}`);
+      refuse(node, `unknown key ${JSON.stringify(key)}; ${remedy}`);
+    }
+    if (node.kind === "text" && node.text === "") refuse(node, `${key} has no value`);
+  }
+  return entries;
+}
+
+function readPatterns(entries: Entries): CasePatterns | null {
+  const input = readPatternList(entries, "input");
+  const expected = readExpected(entries, input);
+  const rejected = readPatternList(entries, "rejected");
+  const list = entries.get("list");
+  if (input.length + rejected.length > 0) {
+    const skip = readPatternList(entries, "skip");
+    return { input, expected, rejected, skip, list: list ? readPath(list, "list") : null };
+  }
+  const choice = list ?? entries.get("skip");
+  if (choice === undefined) return null;
+  return refuse(
+    choice,
+    "skip and list choose among input files; in cases.tsv, write # before a case",
+  );
+}
+
+function readExpected(entries: Entries, input: readonly FilePattern[]): FilePattern[] {
+  const node = entries.get("expected");
+  if (node === undefined) return [];
+  const given = readPatternList(entries, "expected");
+  const expected = given.length === 1 ? input.flatMap(() => given) : given;
+  if (expected.length !== input.length) {
+    refuse(node, "expected needs one pattern, or one for each pattern of input");
+  }
+  if (input.length === 0 || input.some(({ stars }, i) => stars !== expected[i]?.stars)) {
+    refuse(node, "expected needs an input with the same stars, because they pair the files");
+  }
+  return expected;
+}
+
+function readPatternList(entries: Entries, key: string): FilePattern[] {
+  const node = entries.get(key);
+  if (node === undefined) return [];
+  const items = node.kind === "list" ? node.items : [node];
+  if (items.length === 0) refuse(node, `${key} has no value`);
+  return items.map((item) => {
+    const path = readPath(item, key);
+    if (/[^/]\*\*|\*\*[^/]/.test(path)) {
+      refuse(
+        item,
+        `${key} has ** within a name; expected it between slashes, as in valid/**/*.conf`,
+      );
+    }
+    return new FilePattern(path);
+  });
+}
+
+function readOutput(entries: Entries): "dump" | "hash" {
+  const node = entries.get("output");
+  if (node === undefined) return "dump";
+  const output = textOf(node, "output");
+  if (output === "dump") return output;
+  if (output !== "hash") refuse(node, `output is ${JSON.stringify(output)}; expected dump or hash`);
+  const other = [...entries.keys()].find((key) => !["assay", "output", "layout"].includes(key));
+  return other === undefined ? output : refuse(node, `output is hash, but ${other} needs dumps`);
+}
+
+/** `timeout` and shells end with these codes if a program hangs or can't be started. */
+const RESERVED_CODES = [124, 126, 127];
+
+function readRejectionCodes(entries: Entries): number[] | undefined {
+  const node = entries.get(CODES_KEY);
+  if (node === undefined) return undefined;
+  if (!entries.has("rejected")) refuse(node, `${CODES_KEY} needs rejected, the invalid inputs`);
+  const items = readList(node, CODES_KEY);
+  if (items.length === 0) refuse(node, `${CODES_KEY} has no value`);
+  return items.map((item) => {
+    const code = Number(item);
+    if (/^[1-9]\d*$/.test(item) && code <= 255 && !RESERVED_CODES.includes(code)) return code;
+    return refuse(
+      node,
+      `${CODES_KEY} has ${JSON.stringify(item)}; expected exit codes from 1 to 255, except ${RESERVED_CODES.join(", ")}`,
+    );
+  });
+}
+
+function readList(node: YamlNode, key: string): string[] {
+  const items = node.kind === "list" ? node.items : [node];
+  return items.flatMap((item) => listItems(textOf(item, key))).map((item) => item.trim());
+}
+
+function readOptions(entries: Entries): LabConfig["options"] {
+  return optionsFrom(({ name, kind }) => {
+    const node = entries.get(name);
+    if (node === undefined) return undefined;
+    if (name === "lab") {
+      refuse(
+        node,
+        "a built-in lab can't name the fields here; expected a layout, which assay export writes",
+      );
+    }
+    if (kind === "flag") return flagOf(node, name, false);
+    if (kind === "file") return readPath(node, name);
+    if (kind === "text") return textOf(node, name);
+    return readList(node, name);
+  }) as LabConfig["options"];
+}
+
+function readPath(node: YamlNode, key: string): string {
+  const path = textOf(node, key);
+  if (/^([\\/]|~\/|[A-Za-z]:[\\/])/.test(path) || path.split(/[\\/]/).includes("..")) {
+    refuse(
+      node,
+      `${key} is ${JSON.stringify(path)}, which leads outside the lab's folder; expected a path within it`,
+    );
+  }
+  return path
+    .split("/")
+    .filter((part) => part !== "" && part !== ".")
+    .join("/");
+}

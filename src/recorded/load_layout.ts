@@ -1,0 +1,99 @@
+import { LIMITS } from "../base/limits.ts";
+import type { Work } from "../base/work.ts";
+import { LayoutError } from "../formats/kaitai/layout/layout_error.ts";
+import {
+  importsIn,
+  type LayoutText,
+  mainLayout,
+  importedFile as nameOfImport,
+} from "../formats/kaitai/layout/main_layout.ts";
+import {
+  type LayoutFile,
+  readLayout,
+  readLayoutInSlices,
+} from "../formats/kaitai/layout/read_layout.ts";
+import { readYaml, textOf } from "../formats/kaitai/layout/yaml_node.ts";
+import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
+
+/** A lab's layout, and the texts of all its files. */
+export interface LoadedLayout {
+  readonly layout: LayoutFile;
+  readonly texts: readonly string[];
+}
+
+/** Reads `layout.ksy`, or the layout that is `named`, and its imports; null if there is no layout. */
+export async function loadLayout(files: LabFiles, named?: string): Promise<LoadedLayout | null> {
+  const mainFile = named ?? LAYOUT_FILE;
+  const main = await readLabText(files, mainFile);
+  if (main === null && named)
+    throw new LabFileError(`${named}: no such file; ${CONFIG_FILE} names it`);
+  if (main === null) return null;
+  const texts = new Map<string, string | null>();
+  const unread = [{ file: mainFile, text: main }];
+  try {
+    // The loop also visits the files that it adds.
+    for (const { file, text } of unread) {
+      for (const imported of importsOf(file, text)) {
+        if (texts.has(imported) || texts.size > LIMITS.layout_files) continue;
+        const found = await readLabText(files, imported);
+        texts.set(imported, found);
+        if (found !== null) unread.push({ file: imported, text: found });
+      }
+    }
+    const layout = readLayout(mainFile, main, (path, from) => {
+      const file = importedFile(path, from);
+      const text = texts.get(file) ?? null;
+      return text === null ? null : { file, text };
+    });
+    return { layout, texts: [main, ...[...texts.values()].filter((text) => text !== null)] };
+  } catch (error) {
+    throw error instanceof LayoutError ? new LabFileError(error.message) : error;
+  }
+}
+
+/** The files that a layout imports. If it is too long, readLayout() says so. */
+function importsOf(file: string, text: string): string[] {
+  if (text.length > LIMITS.layout_characters) return [];
+  const imports = importsIn(readYaml(file, text));
+  return imports.map((one) => importedFile(textOf(one, "an import"), file));
+}
+
+/** `../common/unit` in `parts/a.ksy` is `common/unit.ksy`. A leading slash means the lab's folder. */
+function importedFile(path: string, from: string): string {
+  const parts = path.startsWith("/") ? [] : from.split("/").slice(0, -1);
+  for (const part of path.split("/")) {
+    if (part === "..") {
+      if (parts.length === 0 || parts.at(-1) === "..") parts.push(part);
+      else parts.pop();
+    } else if (part !== "." && part !== "") parts.push(part);
+  }
+  return `${parts.join("/")}.ksy`;
+}
+
+/**
+ * Parses a layout and its imports from texts; null if there are none. Throws a LabFileError if two have the same name, or if the
+ * main layout is ambiguous because a second file isn't imported.
+ */
+export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
+  const byName = new Map(texts.map((one) => [one.file, one]));
+  if (byName.size < texts.length) {
+    throw new LabFileError(
+      "two layouts have the same file name; expected the names by which they are imported",
+    );
+  }
+  const main = mainLayout(texts);
+  if (main === undefined) return null;
+  // Yield, because finding the main layout has parsed every file.
+  if (texts.length > 1) yield;
+  const unused = new Set(texts.filter((one) => one !== main));
+  const read = yield* readLayoutInSlices(main.file, main.text, (path) => {
+    const found = byName.get(nameOfImport(path)) ?? null;
+    if (found !== null) unused.delete(found);
+    return found;
+  });
+  const [other] = unused;
+  if (other === undefined) return read;
+  throw new LabFileError(
+    `${other.file} isn't imported; expected one layout and the files that it imports`,
+  );
+}

@@ -1,0 +1,69 @@
+import { describe, expect, test } from "vitest";
+import { areEqual } from "../../../src/base/bytes.ts";
+import { sha256Hex } from "../../../src/base/sha256.ts";
+import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
+import { type Submission, submissionOf } from "../../../src/diagnose/check/submission.ts";
+import type { Diagnosis } from "../../../src/diagnose/findings.ts";
+import type { Scenario } from "../../../src/labs/lab.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { dumpWith, variants } from "../../support/bugs.ts";
+import {
+  diagnosisOfDump,
+  diagnosisOfHash,
+  expectedOf,
+  reproducingBugs,
+  SCENARIOS,
+} from "../../support/diagnoses.ts";
+
+/** Every third scenario of the small suites. Only the first of each lab is tested at every change. */
+const SOME = SCENARIOS.filter((_, i) => i % 3 === 0);
+const FIRST = SOME.filter(({ lab }, i) => SOME.findIndex((one) => one.lab === lab) === i);
+
+async function hashOf(dump: Uint8Array): Promise<Submission> {
+  return { kind: "hash", sha256: await sha256Hex(dump) };
+}
+
+function isNamed(diagnosis: Diagnosis | null, id: string): boolean {
+  const found = diagnosis?.findings ?? [];
+  return found.some(
+    ({ certainty, bugs }) => certainty === "reproduces" && bugs.length === 1 && bugs[0]?.id === id,
+  );
+}
+
+const inScenario = (scenario: Scenario) => {
+  test("every observable known bug is found, by the dump and by its hash alone", async () => {
+    const expected = await expectedOf(scenario);
+    const missed: string[] = [];
+    let shown = 0;
+    for (const variant of variants(scenario.lab)) {
+      const dump = dumpWith(scenario, variant);
+      if (areEqual(dump, expected.dump)) continue;
+      shown++;
+      const submitted = [await submissionOf(expected, dump), await hashOf(dump)];
+      const found = await Promise.all(
+        submitted.map((one) => checkSubmission(expected, one, "bugs", REGISTRY)),
+      );
+      if (!found.every(({ diagnosis }) => isNamed(diagnosis, variant.bug))) {
+        missed.push(`${variant.bug} ${variant.variant}`);
+      }
+    }
+    expect(missed).toEqual([]);
+    expect(shown).toBeGreaterThan(3);
+  });
+
+  test("no bug reproduces a dump with one wrong byte in the middle", async () => {
+    const expected = await expectedOf(scenario);
+    const bytes = expected.dump.slice();
+    const middle = Math.floor(bytes.length / 2);
+    bytes[middle] = (bytes[middle] as number) ^ 0x55;
+    expect(reproducingBugs(await diagnosisOfDump(expected, bytes))).toEqual([]);
+    expect(reproducingBugs(await diagnosisOfHash(expected, "0".repeat(64)))).toEqual([]);
+  });
+};
+
+describe.each(FIRST)("on $command", inScenario);
+describe.each(SOME.filter((one) => !FIRST.includes(one)))(
+  "on $command",
+  { tags: "deep" },
+  inScenario,
+);

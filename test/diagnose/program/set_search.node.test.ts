@@ -1,0 +1,183 @@
+import { describe, expect, test } from "vitest";
+import { hashRun } from "../../../scripts/support/evidence.ts";
+import { areEqual } from "../../../src/base/bytes.ts";
+import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { combinableHypotheses } from "../../../src/diagnose/hypotheses/hypotheses.ts";
+import type { Evidence } from "../../../src/diagnose/program/evidence.ts";
+import {
+  type SetSearchResult,
+  searchChangeSets,
+} from "../../../src/diagnose/program/set_search.ts";
+import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { mutationsOf } from "../../../src/labs/mutations/index.ts";
+
+/** A program with several known bugs or mutations, given by their ids. */
+async function programOf(lab: Lab, ids: readonly string[]) {
+  const singles = await combinableHypotheses(lab);
+  const members = ids.map((id) => {
+    const found = singles.findLast((one) => one.id === id || one.id.startsWith(`bug:${id}/0`));
+    if (found === undefined) throw new Error(`${lab.id} has no ${id}`);
+    return found;
+  });
+  const runs = await ChangedRuns.of(lab);
+  const parts = members.map(({ part }) => part);
+  return (scenario: Scenario) => runs.start(parts, scenario);
+}
+
+/** The evidence from the scenarios of the suites: every state, or only the final hashes. */
+async function evidenceOf(
+  lab: Lab,
+  ids: readonly string[],
+  of: "states" | "end",
+  scenarios = listedScenarios(lab),
+): Promise<Evidence> {
+  const program = await programOf(lab, ids);
+  const cases = [];
+  for (const listed of scenarios) {
+    const scenario = scenarioOfSuite(lab, listed);
+    const [right, own] = [await hashRun(scenario.start()), await hashRun(program(scenario))];
+    const states = own.digests.map((sha256, step) => ({
+      step,
+      sha256,
+      of: "digest" as const,
+      agrees: sha256 === right.digests[step],
+    }));
+    const final = { sha256: own.dump_sha256, agrees: own.dump_sha256 === right.dump_sha256 };
+    cases.push({ scenario, final, digestsHash: null, states: of === "states" ? states : [] });
+  }
+  return { lab, cases };
+}
+
+function namesIn({ sets }: SetSearchResult): string[] {
+  return sets.map(({ members }) =>
+    members
+      .map(({ id, bugs: [bug] }) => bug?.id ?? id)
+      .toSorted()
+      .join(" + "),
+  );
+}
+
+describe("all bugs of a program are found", { tags: "deep" }, () => {
+  test.each([
+    ["two rules", "kv", ["commit-late", "no-commit-count"]],
+    ["two that are wrong from the first state on", "kv", ["value-unprefixed", "vigna-constant"]],
+    ["a rule and a transport bug", "kv", ["kind-two-deletes", "hex-text"]],
+    ["a missing step and a rule", "kv", ["parameters:ops:minus-one", "commit-late"]],
+    ["three", "kv", ["draws-on-demand", "generator-mix-first", "tombstones"]],
+  ])("%s: %s", async (_, id, bugs) => {
+    const found = await searchChangeSets(await evidenceOf(findLab(id), bugs, "states"), {
+      work: 60_000_000,
+    });
+    expect(namesIn(found)).toEqual([bugs.toSorted().join(" + ")]);
+    // No prediction has been tested yet.
+    expect(found.sets[0]).toMatchObject({ certainty: "reproduces", foretold: { runs: 0 } });
+    expect(found.left_out).toEqual([]);
+    expect(found.closest).toBeNull();
+  });
+});
+
+describe("a set of bugs isn't called proven", () => {
+  const kv = findLab("kv");
+  const bugs = ["kind-two-deletes", "lengths-u16"];
+
+  test("if a scenario of the suites wasn't run", { tags: "deep" }, async () => {
+    const { cases } = await evidenceOf(kv, bugs, "states");
+    const { sets } = await searchChangeSets(
+      { lab: kv, cases: cases.slice(1) },
+      { work: 60_000_000 },
+    );
+    expect(sets.length).toBeGreaterThan(0);
+    expect(sets.every(({ certainty }) => certainty === "reproduces")).toBe(true);
+  });
+
+  test("if the search ended early, and the result says so", { tags: "deep" }, async () => {
+    const evidence = await evidenceOf(kv, bugs, "states");
+    let asked = 0;
+    const ended = await searchChangeSets(evidence, { isOver: () => asked++ > 300 });
+    expect(ended.left_out).toEqual([{ what: "more-sets", why: "ended" }]);
+    expect(ended.sets.every(({ certainty }) => certainty === "reproduces")).toBe(true);
+    const spent = await searchChangeSets(evidence, { work: 100_000 });
+    expect(spent.left_out).toEqual([{ what: "more-sets", why: "work-spent" }]);
+  });
+});
+
+test("the smallest set that explains everything is found, without bugs that have no effect", {
+  tags: "deep",
+}, async () => {
+  const lab = findLab("kv");
+  // The second bug hides the first.
+  const found = await searchChangeSets(
+    await evidenceOf(lab, ["gap-refused", "leader-cut-still-sends"], "states"),
+  );
+  expect(namesIn(found)).toEqual(["leader-cut-still-sends"]);
+});
+
+test("a search that finds no set says that it hasn't tried all of them", {
+  tags: "deep",
+}, async () => {
+  const lab = findLab("kv");
+  const scenarios = listedScenarios(lab).slice(0, 1);
+  const [first] = (await evidenceOf(lab, ["commit-late"], "states", scenarios)).cases;
+  const states = first?.states.map((one) => ({ ...one, sha256: "0".repeat(64), agrees: false }));
+  const found = await searchChangeSets({ lab, cases: [{ ...first, states, final: null }] });
+  expect(found).toMatchObject({ sets: [], left_out: [{ what: "more-sets", why: "not-closer" }] });
+});
+
+test("if no set explains everything, the closest one is reported", { tags: "deep" }, async () => {
+  const lab = findLab("kv");
+  const { cases } = await evidenceOf(lab, ["commit-late"], "states");
+  // In one scenario, no change explains the program.
+  const last = cases.at(-1);
+  const states = last?.states.map((state, i) =>
+    i < (last?.states.length ?? 0) - 1
+      ? state
+      : { ...state, sha256: "0".repeat(64), agrees: false },
+  );
+  const broken = { ...last, states, final: null } as (typeof cases)[number];
+  const evidence = { lab, cases: [...cases.slice(0, -1), broken] };
+  const found = await searchChangeSets(evidence, { work: 2_000_000 });
+  expect(found.sets).toEqual([]);
+  expect(found.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
+});
+
+test("final hashes are enough if one bug alone explains some scenario", {
+  tags: "deep",
+}, async () => {
+  const lab = findLab("kv");
+  const evidence = await evidenceOf(lab, ["kind-two-deletes", "lengths-u16"], "end");
+  expect(namesIn(await searchChangeSets(evidence))).toContain("kind-two-deletes + lengths-u16");
+});
+
+describe("several changes in one run", () => {
+  const lab = findLab("kv");
+  const [first] = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const scenario = first as Scenario;
+
+  test("have the same effect as alone if there is only one", async () => {
+    const runs = await ChangedRuns.of(lab);
+    for (const one of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
+      const alone = one.start(scenario) ?? scenario.start();
+      const set = runs.start([one.part], scenario);
+      for (let step = 0; step < 20; step++) for (const run of [alone, set]) run.step();
+      expect(areEqual(alone.dump(), set.dump()), one.id).toBe(true);
+    }
+  });
+
+  test("can't overlap in the source code", async () => {
+    const mutations = await mutationsOf(lab);
+    const texts = (await mutations?.describe()) ?? [];
+    const pairs = texts.slice(1).map(({ number }) => [number - 1, number]);
+    const isApart = pairs.map((pair) => mutations?.areCompatible(pair));
+    expect(new Set(isApart)).toEqual(new Set([true, false]));
+  });
+
+  test("don't affect later correct runs", async () => {
+    const mutations = await mutationsOf(lab);
+    if (mutations === null) throw new Error("the lab has no sources");
+    const before = mutations.startAll(scenario, []).digestInput();
+    mutations.startAll(scenario, [1, 40]).step();
+    expect(areEqual(mutations.startAll(scenario, []).digestInput(), before)).toBe(true);
+  });
+});

@@ -1,0 +1,173 @@
+import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
+import { sha256Hex } from "../../../src/base/sha256.ts";
+import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
+import { recogniseWrongHash } from "../../../src/diagnose/check/recognise_wrong_hash.ts";
+import { recognise, recogniseHash } from "../../../src/diagnose/recognition/recognise.ts";
+import { scenarioById } from "../../../src/labs/define.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import type { Lab } from "../../../src/labs/lab.ts";
+import { paxos } from "../../../src/labs/paxos/index.ts";
+import { raft } from "../../../src/labs/raft/index.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { dumpWith } from "../../support/bugs.ts";
+import { changedDump } from "../../support/changed_dump.ts";
+import { testRows } from "../../support/deep.ts";
+import { diagnosisOfDump, expectedOf } from "../../support/diagnoses.ts";
+import { published } from "../../support/scenarios.ts";
+
+const reported = async (dump: Uint8Array) => {
+  const found = await recognise(dump, REGISTRY);
+  return found && [found.lab.id, found.scenario?.id, found.is_certain, found.is_right];
+};
+const rightOf = (lab: Lab, id: string): Uint8Array => simulate(published(lab, id)).slice();
+
+describe("a dump is recognised", () => {
+  testRows(1, [
+    ["K02", "vote-ignores-log", 300, false],
+    // Less than half of the dump is too little evidence for a bug.
+    ["K03", "commit-any-term", 2200, true],
+  ])("if it has a bug and is cut off too: %s, %s", async (id, bug, length, is_guess) => {
+    const dump = dumpWith(scenarioById(raft, id), { bug, variant: 0 }).subarray(0, length);
+    expect(await recognise(dump, REGISTRY)).toMatchObject({ scenario: { id }, is_guess });
+  });
+
+  test.each([
+    [zab, "B"],
+    [kv, "A"],
+    [raft, "F"],
+    [paxos, "E"],
+  ])("%# by its hash if it is correct", async (lab, id) => {
+    expect(await reported(rightOf(lab, id))).toEqual([lab.id, id, true, true]);
+  });
+
+  test.each<[Lab, string, string]>([
+    [raft, "B", "heartbeat-no-commit"],
+    [raft, "F", "big-endian"],
+    [raft, "A", "payload-unprefixed"],
+    [paxos, "B", "lengths-u64"],
+    [zab, "D", "role-u32"],
+    [kv, "B", "commit-late"],
+  ])("%# by its magic and contents if it is wrong", async (lab, id, bug) => {
+    const dump = dumpWith(published(lab, id), { bug, variant: 0 });
+    expect(await reported(dump)).toEqual([lab.id, id, true, false]);
+  });
+
+  test("with less certainty if its magic is damaged", async () => {
+    const dump = rightOf(raft, "B");
+    const magic = dump.slice(0, 8);
+    dump[6] = 0;
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
+    dump.set(magic.toReversed());
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
+    dump.fill(0, 0, 8);
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
+    dump[8] = 9;
+    expect(await reported(dump)).toBeNull();
+  });
+
+  test("if it was converted to text", { tags: "deep" }, async () => {
+    const dump = rightOf(raft, "B");
+    dump[20] = 3;
+    expect(await reported(utf8Bytes(hex(dump)))).toEqual(["raft", "B", true, false]);
+    const text = `\ufeff${String.fromCharCode(...dump)}\r\n`;
+    const wide = new Uint8Array(Uint16Array.from(text, (one) => one.charCodeAt(0)).buffer);
+    expect(await reported(wide)).toEqual(["raft", "B", true, false]);
+  });
+});
+
+test("a scenario in which a known bug gives the dump wins over a more similar one, and the others are named", async () => {
+  const dump = dumpWith(scenarioById(raft, "K02"), { bug: "vote-ignores-log", variant: 0 });
+  expect(await recognise(dump, REGISTRY)).toMatchObject({
+    scenario: { id: "K02" },
+    others: [{ id: "T17" }],
+    is_guess: false,
+  });
+});
+
+test.each([
+  ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
+  ["raft", "K04", "simulation", /commit_index/],
+  ["paxos", "K05", "misreading", /timer/],
+] as const)("%s %s is found by a mutation: %s", async (id, listed, of, sentence) => {
+  const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
+  const found = await recognise(await changedDump(scenario, of, sentence), REGISTRY);
+  expect(found).toMatchObject({ is_fitting: true, is_guess: true });
+  expect([found?.scenario, ...(found?.others ?? [])]).toContain(scenario.listed);
+});
+
+test("a published scenario is named even if the bug loses all of its commands", async () => {
+  const dump = dumpWith(published(zab, "A"), { bug: "no-vote-reply", variant: 0 });
+  const found = await recognise(dump, REGISTRY);
+  expect([found?.scenario?.id, found?.others?.[0]?.id]).toEqual(["A", "C"]);
+});
+
+test("a truncated dump is recognised by its beginning", async () => {
+  const found = await recognise(rightOf(raft, "B").subarray(0, 900), REGISTRY);
+  expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
+});
+
+test.each<[Lab, Record<string, string>, readonly (readonly [string, number])[]]>([
+  [
+    raft,
+    { seed: "2024", nodes: "4", rounds: "900", proposals: "30" },
+    [
+      ["nodes", 4],
+      ["proposals", 30],
+    ],
+  ],
+  [
+    kv,
+    { seed: "5", ops: "4000", keys: "300", workload: "default" },
+    [
+      ["ops", 4000],
+      ["keys", 300],
+    ],
+  ],
+])("%# a dump of an unlisted scenario shows some of its parameters", async (lab, given, shown) => {
+  const dump = dumpWith(lab.scenario(new Map(Object.entries(given))));
+  const found = await recognise(dump, REGISTRY);
+  expect(found).toMatchObject({ lab, scenario: null, is_guess: true });
+  expect(found?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
+});
+
+test.each([
+  ["nothing", new Uint8Array()],
+  ["zeros", new Uint8Array(400)],
+  ["a text", utf8Bytes("DSE is no magic; nor is this a dump of any lab.")],
+])("%s isn't recognised", async (_, bytes) => {
+  expect(await reported(bytes)).toBeNull();
+});
+
+test("the hash of a listed scenario is recognised", async () => {
+  const [, B] = raft.scenarios;
+  expect((await recogniseHash(B?.sha256 ?? "", REGISTRY))?.scenario).toBe(B);
+  expect(await recogniseHash("0".repeat(64), REGISTRY)).toBeNull();
+});
+
+test("the hash of a known bug in a published scenario is recognised", async () => {
+  const dump = dumpWith(published(zab, "B"), { bug: "role-padded", variant: 0 });
+  const found = await recogniseWrongHash(await sha256Hex(dump), REGISTRY);
+  expect([found?.lab.id, found?.scenario?.id, found?.is_right]).toEqual(["zab", "B", false]);
+});
+
+test("a missing header is recognised", async () => {
+  const dump = rightOf(raft, "B").fill(0, 0, 4);
+  const { findings } = await diagnosisOfDump(await expectedOf(published(raft, "B")), dump);
+  expect(JSON.stringify(findings)).toContain("its header was never written");
+});
+
+test("for a wrong dump of another lab, the report only names that lab", async () => {
+  const dump = dumpWith(published(raft, "B"), { bug: "heartbeat-no-commit", variant: 0 });
+  const { findings } = await diagnosisOfDump(await expectedOf(published(zab, "B")), dump);
+  expect(findings).toMatchObject([
+    {
+      certainty: "likely",
+      bug: "wrong-lab",
+      explanation: "This is a dump of Raft, probably of scenario B, not of ZAB.",
+      evidence: expect.stringContaining("it begins like every dump of raft"),
+    },
+  ]);
+});

@@ -1,0 +1,159 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { areEqual, concatenated } from "../../../src/base/bytes.ts";
+import { hex } from "../../../src/base/hex.ts";
+import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
+import { CORRUPTION_BUGS } from "../../../src/diagnose/transport/corruption_bugs.ts";
+import {
+  possibleCorruptions,
+  printedByPowerShell,
+} from "../../../src/diagnose/transport/transport_corruption.ts";
+
+type Carry = (dump: Uint8Array) => Uint8Array | Promise<Uint8Array>;
+
+const latin1 = (dump: Uint8Array): string =>
+  Array.from(dump, (b) => String.fromCharCode(b)).join("");
+const bytes = (text: string): Uint8Array => Uint8Array.from(text, (c) => c.charCodeAt(0));
+const utf16 = (text: string): Uint8Array =>
+  Uint8Array.from(
+    Array.from({ length: text.length }, (_, i) => text.charCodeAt(i)).flatMap((c) => [
+      c & 255,
+      c >> 8,
+    ]),
+  );
+const base64 = (dump: Uint8Array): string => btoa(latin1(dump));
+/** Decodes with the first characters of code page 850 from 0x80 on. */
+const codePage = (dump: Uint8Array): string =>
+  latin1(dump).replace(/[\x80-\xff]/g, (c) => "ÇüéâäàåçêëèïîìÄÅ"[c.charCodeAt(0) - 0x80] ?? c);
+const gzip: Carry = async (dump) => {
+  const stream = new Response(dump.slice()).body?.pipeThrough(new CompressionStream("gzip"));
+  return new Uint8Array(await new Response(stream).arrayBuffer());
+};
+const row = (offset: number): string => offset.toString(16).padStart(8, "0");
+const rows = (dump: Uint8Array): [offset: string, digits: string[], text: string][] =>
+  Array.from({ length: Math.ceil(dump.length / 16) }, (_, i) => {
+    const part = dump.subarray(16 * i, 16 * i + 16);
+    return [row(16 * i), hex(part).match(/../g) ?? [], latin1(part).replace(/[^ -~]/g, ".")];
+  });
+const xxd = (dump: Uint8Array): string =>
+  rows(dump)
+    .map(([offset, digits, text]) => {
+      const pairs = digits.join("").replace(/.{4}(?!$)/g, "$& ");
+      return `${offset}: ${pairs.padEnd(39)}  ${text}\n`;
+    })
+    .join("");
+/** The output of hexdump -C, which leaves out repeated rows. */
+const hexdump = (dump: Uint8Array): string => {
+  let before = "";
+  const lines = rows(dump).map(([offset, digits, text]) => {
+    const shown = `${digits.slice(0, 8).join(" ")}  ${digits.slice(8).join(" ")}`.padEnd(48);
+    const isSame = before === digits.join("") && digits.length === 16;
+    before = digits.join("");
+    return isSame ? "*\n" : `${offset}  ${shown}  |${text}|\n`;
+  });
+  return `${lines.join("").replace(/(\*\n)+/g, "*\n")}${row(dump.length)}\n`;
+};
+
+/** What curl 7.88 sends for a file with -d: from each chunk of a line with at most 255 bytes, only the part before a 00 or 0D. */
+const olderForm = (dump: Uint8Array): Uint8Array =>
+  bytes(
+    (latin1(dump).match(/[^\n]{0,254}(?:\n|[^\n]|$)/g) ?? [])
+      .map((part) => part.split(/[\0\r\n]/)[0])
+      .join(""),
+  );
+
+const CARRIED: readonly (readonly [id: string, what: string, carry: Carry])[] = [
+  [
+    "powershell-text",
+    "with its mark",
+    (dump) => utf16(`\ufeff${latin1(dump).replace(/\r\n|\n|\r/g, "\r\n")}\r\n`),
+  ],
+  [
+    "powershell-text",
+    "in a code page",
+    (dump) => utf16(`\ufeff${codePage(dump).replace(/\r\n|\n|\r/g, "\r\n")}\r\n`),
+  ],
+  ["utf8-encoded", "by way of latin1", (dump) => utf8Bytes(latin1(dump))],
+  ["base64-text", "in one line", (dump) => bytes(base64(dump))],
+  ["base64-text", "in lines", (dump) => bytes(base64(dump).replace(/.{76}/g, "$&\r\n"))],
+  [
+    "base64-text",
+    "for URLs",
+    (dump) => bytes(base64(dump).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")),
+  ],
+  [
+    "base64-text",
+    "by certutil",
+    (dump) =>
+      bytes(`-----BEGIN CERTIFICATE-----\r\n${base64(dump)}\r\n-----END CERTIFICATE-----\r\n`),
+  ],
+  ["base64-text", "by PowerShell", (dump) => utf16(`\ufeff${base64(dump)}\r\n`)],
+  ["hex-listing", "of upper-case digits", (dump) => bytes(hex(dump).toUpperCase())],
+  ["hex-listing", "with spaces", (dump) => bytes(hex(dump).replace(/../g, "$& "))],
+  ["hex-listing", "by xxd", (dump) => bytes(xxd(dump))],
+  ["hex-listing", "by hexdump -C", (dump) => bytes(hexdump(dump))],
+  ["number-list", "by Go", (dump) => bytes(`[${dump.join(" ")}]\n`)],
+  ["number-list", "with a label", (dump) => bytes(`dump: [${dump.join(", ")}]\n`)],
+  ["number-list", "by Java", (dump) => bytes(`[${Int8Array.from(dump).join(", ")}]`)],
+  ["number-list", "in hex", (dump) => bytes(`[${hex(dump).replace(/..(?!$)/g, "$&, ")}]`)],
+  ["string-literal", "", (dump) => bytes(`b'${hex(dump).replace(/../g, "\\x$&")}'\n`)],
+  ["debug-text", "before", (dump) => concatenated([utf8Bytes("DSEZAB01 in 3 µs\n"), dump])],
+  ["debug-text", "after", (dump) => concatenated([dump, bytes("done\n")])],
+  ["debug-text", "around", (dump) => concatenated([bytes("dump: "), dump, bytes("\n")])],
+  ["gzip", "", gzip],
+  ["form-data", "of older versions", olderForm],
+  ["form-data", "", (dump) => dump.filter((byte) => ![0, 10, 13].includes(byte))],
+  ["text-mode", "to LF", (dump) => bytes(latin1(dump).replaceAll("\r\n", "\n"))],
+  ["text-mode", "to CR LF", (dump) => bytes(latin1(dump).replace(/(?<!\r)\n/g, "\r\n"))],
+];
+
+/** Dumps with counts, text, all kinds of line ends, and bytes beyond ASCII. */
+const dumps = fc
+  .array(fc.constantFrom(0, 0, 0, 1, 10, 13, 26, 97, 98, 130), { minLength: 1, maxLength: 90 })
+  .map((some) => concatenated([bytes("DSEZAB01\0\0\r\n\n\0\x82\r\r\n"), Uint8Array.from(some)]));
+
+const foundIn = async (arrived: Uint8Array, dump: Uint8Array): Promise<string[]> =>
+  (await possibleCorruptions(arrived)).filter((way) => way.matches(dump)).map(({ bug }) => bug.id);
+
+describe("damage in transport is recognised by the received bytes", () => {
+  test.each(CARRIED)("%s %s", async (id, _, carry) => {
+    await fc.assert(
+      fc.asyncProperty(dumps, fc.nat(), async (dump, place) => {
+        const arrived = await carry(dump);
+        expect(await foundIn(arrived, dump)).toEqual([id]);
+        // The corruption must not be recognised if even one byte doesn't fit.
+        const other = dump.with(place % dump.length, 0x7a);
+        const isSame = areEqual(await carry(other), arrived);
+        expect(await foundIn(arrived, other)).toEqual(isSame ? [id] : []);
+      }),
+      { seed: 1, numRuns: 40 },
+    );
+  });
+
+  test("all bugs of this kind are tested", () => {
+    const ids = new Set(CARRIED.map(([id]) => id));
+    expect(ids).toEqual(new Set(CORRUPTION_BUGS.map(({ id }) => id)));
+  });
+
+  test.each(["\n", "\r\n", "x", "abc\0", "\xff\xff\xff\xff"])(
+    "%j after a dump isn't debug text",
+    async (tail) => {
+      expect(await foundIn(bytes(`DSEZAB01\0${tail}`), bytes("DSEZAB01\0"))).toEqual([]);
+    },
+  );
+
+  test("an undamaged dump has no such bug", async () => {
+    await fc.assert(
+      fc.asyncProperty(dumps, async (dump) => {
+        expect(await foundIn(dump, dump)).toEqual([]);
+      }),
+      { seed: 1, numRuns: 40 },
+    );
+  });
+});
+
+test("the prediction of PowerShell's output without a code page is correct", () => {
+  const dump = bytes("DSE\0\n\r\n\rx\r");
+  expect(printedByPowerShell(dump)).toEqual(utf16("\ufeffDSE\0\r\n\r\n\r\nx\r\n"));
+  expect(printedByPowerShell(Uint8Array.of(0x80))).toBeNull();
+});
