@@ -7,7 +7,7 @@ const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
 const COMMANDS = "test/cli/**/*.test.ts";
 
 /** The main path of each command. */
-const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/serve.node.test.ts"];
+const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/commands/serve.node.test.ts"];
 
 /** Replaces a module, so it has a process of its own. */
 const ISOLATED = "test/cli/ring.node.test.ts";

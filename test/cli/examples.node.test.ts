@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
-import { STRICT_NPM, serveFile, writePackage } from "./fake_package.ts";
+import { STRICT_NPM, serveFile, writePackage } from "./packaged/fake_package.ts";
 import {
   COMPILE_CACHE_ENV,
   type Damage,

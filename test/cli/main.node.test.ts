@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/labs/expected.ts";
-import { writeLab } from "./input_lab.ts";
+import { writeLab } from "./lab_folder/input_lab.ts";
 import { HASH_OF_A, mutantProgram, published, runCli, temporaryFolder, write } from "./support.ts";
 
 /** The main path of each command. verify.sh runs this file, and leaves the other tests of the command line to integration.sh. */

@@ -9,7 +9,7 @@ import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
-import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./input_lab.ts";
+import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
 import {
   flip,
   mutantProgram,

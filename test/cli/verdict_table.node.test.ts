@@ -5,7 +5,7 @@ import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
 import { suiteOutcome } from "../../src/front_door/verdict/decide_suite.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
-import { writeLab } from "./input_lab.ts";
+import { writeLab } from "./lab_folder/input_lab.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
 import { faultyScript, type LabKind, ROWS } from "./verdict_table.ts";
 

@@ -6,7 +6,7 @@ let latest: Promise<unknown> = Promise.resolve();
 
 /**
  * Sends a request to the Worker's fetch handler in workerd, after earlier ones have been answered. Cloudflare's plugin for vitest
- * turns off the waking of one request by another, which the scheduler needs; test/cli/many_requests.node.test.ts sends several at once.
+ * turns off the waking of one request by another, which the scheduler needs; test/cli/oracles/many_requests.node.test.ts sends several at once.
  */
 export function call(path: string, init: RequestInit = {}): Promise<Response> {
   const response = latest.then(() => exports.default.fetch(new Request(`${ORIGIN}${path}`, init)));

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { examSchema } from "../../../src/report/exam/exam.ts";
-import { orchardFolder, orchardProgram } from "../orchard_program.ts";
+import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 
 const folder = temporaryFolder();

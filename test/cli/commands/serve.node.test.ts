@@ -1,0 +1,47 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { orchardDump, writeOrchard } from "../../support/orchard.ts";
+import { eventually, ROOT, temporaryFolder } from "../support.ts";
+
+test.each(["SIGTERM", "SIGKILL"])(
+  "the oracle starts from any folder, and ends on %s",
+  async (signal) => {
+    const cwd = temporaryFolder();
+    writeOrchard(join(cwd, "orchard"));
+    const serving = spawn(
+      process.execPath,
+      [join(ROOT, "src/cli/start.js"), "serve", "--port", "0", "--lab", "./orchard"],
+      {
+        cwd,
+        stdio: ["ignore", "pipe", "pipe"],
+      },
+    );
+    onTestFinished(() => void serving.kill("SIGKILL"));
+    let stderr = "";
+    serving.stderr.on("data", (chunk: Buffer) => {
+      stderr += chunk;
+    });
+    const ended = once(serving, "close");
+    const printed = await Promise.race([
+      once(serving.stdout, "data").then(([chunk]) => String(chunk)),
+      ended.then(() => stderr),
+    ]);
+    const [, url] = /^the oracle answers at (http:\/\/127\.0\.0\.1:\d+)\n$/.exec(printed) ?? [
+      printed,
+    ];
+    expect(url, printed).toBeDefined();
+    const response = await fetch(`${url}/healthz`);
+    expect(response.status).toBe(200);
+    // The web UI is served too, although its files are in the checkout.
+    const page = await fetch(`${url}/`, { headers: { Accept: "text/html" } });
+    expect(await page.text()).toContain("<!doctype html>");
+    const right = `${url}/v1/labs/orchard/expected?scenario=spring&format=dump`;
+    expect(Buffer.from(await (await fetch(right)).arrayBuffer())).toEqual(orchardDump(7, 40, 12));
+    serving.kill(signal);
+    await ended;
+    // After a kill, another process stops the server, so this may take a moment.
+    await eventually(() => expect(fetch(`${url}/healthz`)).rejects.toThrow());
+  },
+);

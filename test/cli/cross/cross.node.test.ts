@@ -1,0 +1,222 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { type Case, examSchema } from "../../../src/report/exam/exam.ts";
+import { orchardDump, writeOrchard } from "../../support/orchard.ts";
+import {
+  type Damage,
+  flip,
+  mutantProgram,
+  program,
+  published,
+  runCli,
+  script,
+  temporaryFolder,
+  write,
+} from "../support.ts";
+
+const folder = temporaryFolder();
+
+/** Runs a command, and reads its JSON report too. */
+async function reported(command: string, ...args: readonly string[]) {
+  const file = join(temporaryFolder(), "report.json");
+  const ended = await runCli([
+    command,
+    "--format=json",
+    `--output=${file}`,
+    "--format=text",
+    ...args,
+  ]);
+  const exam = examSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  return { ...ended, exam, cross: (exam.cases[0] as Case | undefined)?.cross };
+}
+
+/** The flags for programs named rust, go and cpp. A command may occur twice. */
+const crossing = (...commands: readonly string[]) => [
+  "--cross",
+  `--names=${["rust", "go", "cpp"].slice(0, commands.length)}`,
+  ...commands.map((command, i) => `--program=N=${i} ${command}`),
+];
+
+describe("in a built-in lab", () => {
+  const withField =
+    (value: number): Damage =>
+    (dump) => {
+      const size = (dump.length - 12) / 3;
+      const bytes = [...dump];
+      for (const node of [2, 1, 0]) bytes.splice(0x19 + node * size, 0, value, 0, 0, 0);
+      return Uint8Array.from(bytes);
+    };
+  const zab = (name: string, damage?: Damage) => program(folder, name, [published("A")], damage);
+  const [OLD, NEW, OTHER] = [zab("old"), zab("new", withField(7)), zab("other", withField(9))];
+  const A = ["--lab=zab", "--scenario=A"];
+  const exam = (...commands: readonly string[]) => reported("exam", ...A, ...crossing(...commands));
+
+  test("every format names the program that lacks a new field", async () => {
+    const formats = ["text", "markdown", "html", "junit", "sarif", "github", "tap"];
+    const outputs = formats.flatMap((format) => [
+      `--format=${format}`,
+      `--output=${join(folder, format)}`,
+    ]);
+    expect((await runCli(["exam", ...A, ...crossing(NEW, NEW, OLD), ...outputs])).code).toBe(1);
+    for (const format of formats) {
+      const text = readFileSync(join(folder, format), "utf8");
+      expect(text).toContain(
+        "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
+      );
+      expect(text).toContain("cpp agrees with the built-in specification");
+      expect(text).not.toMatch(/MISMATCH.*inserted/);
+    }
+  });
+
+  test("programs that agree pass, and their changed hash is marked", async () => {
+    const { code, stdout } = await exam(NEW, NEW, NEW);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^zab\/A +--seed 42 .* [0-9a-f]{64} +differs from the published hash$/m);
+    expect((await exam(OLD, OLD)).stdout).not.toContain("differs");
+  });
+
+  test("each value is attributed to its program, in either order", async () => {
+    const flipped = zab("flipped", flip(0x1d));
+    expect((await exam(OLD, flipped)).stdout).toContain("counter is 4 in go, 5 in rust");
+    expect((await exam(flipped, OLD)).stdout).toContain("counter is 5 in go, 4 in rust");
+  });
+
+  test("dumps are compared even if none fits the layout", async () => {
+    const { cross } = await exam(NEW, NEW, OTHER);
+    expect(cross?.differences[0]?.report?.first_divergence?.offset).toBe(0x19);
+    expect(cross?.baseline?.agreeing).toEqual([]);
+  });
+
+  test("programs that crash agree with nobody", async () => {
+    const { code, cross } = await exam("false", "false", OLD);
+    expect(code).toBe(2);
+    expect(cross).toMatchObject({
+      groups: [["cpp"]],
+      failures: [{ name: "rust" }, { name: "go" }],
+    });
+  });
+
+  test("a program without --dump differs by its hash", async () => {
+    const { code, cross } = await exam(OLD, script(folder, "hash.sh", "printf %064d 0"));
+    expect([code, cross?.differences]).toMatchObject([1, [{ name: "go", report: null }]]);
+  });
+
+  test.each([
+    ["zab/A", OLD, "known-failing"],
+    ["cpp:zab/A", OLD, "known-failing"],
+    ["go:zab/A", OLD, "failed"],
+    ["cpp:zab/A", NEW, "unexpectedly-passed"],
+  ])("a failure is known if the unlisted programs agree: %s", async (entry, cpp, outcome) => {
+    const list = `--known-failing=${write(folder, "known.txt", entry)}`;
+    const found = await reported("exam", ...A, list, ...crossing(NEW, NEW, cpp));
+    expect(found.exam.cases[0]?.outcome).toBe(outcome);
+  });
+
+  test.each([
+    ["at least twice", crossing(OLD)],
+    ["no --endpoint", [...crossing(OLD, NEW), "--endpoint=http://127.0.0.1:9140"]],
+  ])("a wrong command line is refused: %s", async (words, args) => {
+    expect(await runCli(["exam", ...A, ...args])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining(words),
+    });
+  });
+
+  test("a shared timer change is marked, though only digests show it", {
+    tags: "deep",
+  }, async () => {
+    const changed = mutantProgram("zab timers-40-150-150");
+    const { code, cross, stdout } = await exam(changed, changed);
+    expect([code, cross?.baseline?.agreeing]).toEqual([0, []]);
+    expect(stdout).toContain("the published hash, but other digests");
+  });
+
+  test("random scenarios are grouped and shrunk", { tags: "deep" }, async () => {
+    const [late, other] = [mutantProgram("kv commit-late"), mutantProgram("kv value-unreduced")];
+    const found = await reported("random", "--lab=kv", "--count=1", ...crossing(late, other, late));
+    expect([found.code, found.cross?.groups]).toEqual([1, [["rust", "cpp"], ["go"]]]);
+    expect(found.exam.cases[0]?.note).toContain("shrunk");
+  });
+});
+
+describe("in a folder", () => {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "--n 1\tone\n--n 2\ttwo\n");
+  const own = (name: string, dump: string, digests = "exit 2") =>
+    script(folder, `${name}.sh`, `case $3 in --digests) ${digests} ;; *) ${dump} ;; esac`);
+  const STEPS = "printf '0 a\\n1 b\\n2 c\\n'";
+  const PLAIN = own("plain", "echo $2", STEPS);
+
+  test("digests distinguish programs whose final dumps agree", async () => {
+    const detour = own("detour", "echo $2", STEPS.replace("b", "x"));
+    const { code, stdout } = await reported(
+      "exam",
+      `--lab=${lab}`,
+      ...crossing(PLAIN, PLAIN, detour),
+    );
+    expect(code).toBe(1);
+    expect(stdout).toContain("cpp differs in step 1, though the final dumps agree");
+  });
+
+  test("a crash with --digests counts, even in the first case", async () => {
+    const crashing = own("crashing", "echo $2", `[ $2 = 2 ] && ${STEPS}`);
+    const { exam } = await reported(
+      "exam",
+      `--lab=${lab}`,
+      "--jobs=1",
+      ...crossing(PLAIN, crashing),
+    );
+    expect(exam.cases.map(({ outcome }) => outcome)).toEqual(["trouble", "passed"]);
+  });
+
+  test("the layout names and ignores fields, and recorded dumps decide nothing", async () => {
+    const orchard = temporaryFolder();
+    writeOrchard(orchard);
+    const programs = [41, 41, 40].map((height, i) =>
+      own(`orchard${i}`, `cat ${write(folder, `${i}.bin`, orchardDump(i, height, 12))}`),
+    );
+    const { cross } = await reported("exam", `--lab=${orchard}`, ...crossing(...programs));
+    expect(cross).toMatchObject({
+      groups: [["rust", "go"], ["cpp"]],
+      differences: [{ report: { first_divergence: { field: "trees[0].height" } } }],
+      baseline: { provenance: "recorded", agreeing: ["cpp"] },
+    });
+  });
+
+  test("random flags are shrunk, and refused flags don't count as a pass", async () => {
+    const random = (...commands: readonly string[]) =>
+      reported("random", `--lab=${lab}`, ...crossing(...commands), "--", "--n", "1..5");
+    const { code, exam } = await random(PLAIN, own("capped", "echo $(($2 > 3 ? 3 : $2))"));
+    const failed = exam.cases.filter(({ outcome }) => outcome === "failed");
+    expect([code, failed.map(({ cross }) => cross?.flags)]).toEqual([1, ["--n 4", "--n 4"]]);
+    const refusing = own("refusing", "exit 2");
+    expect((await random(refusing, refusing)).code).toBe(2);
+  });
+});
+
+describe("diff A B C", () => {
+  const files = [1.5, 1.25, 1.75].map((x, i) => write(folder, `${i}.json`, JSON.stringify({ x })));
+
+  test("passes only if every pair is within the tolerance", async () => {
+    const { code, cross } = await reported("diff", ...files, "--tolerance=abs=0.3");
+    expect([code, cross?.differences]).toMatchObject([1, [{ name: files[2], from: files[1] }]]);
+    expect((await reported("diff", ...files, "--tolerance=abs=0.6")).code).toBe(0);
+  });
+
+  test("takes pasted bytes, and tells equal names apart", async () => {
+    const { cross } = await reported("diff", "0x0a04", "0x0a05", "0x0a04");
+    expect(cross?.groups).toEqual([["(1) 0x0a04", "(3) 0x0a04"], ["(2) 0x0a05"]]);
+  });
+
+  test.each([
+    ["is a folder", [folder]],
+    ["compares nothing", ["--only=y"]],
+    ["at most 16", Array(14).fill(files[0])],
+  ])("refuses what it can't compare: %s", async (words, more) => {
+    expect(await runCli(["diff", ...files, ...more])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining(words),
+    });
+  });
+});

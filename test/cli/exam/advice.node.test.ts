@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { testRows } from "../../support/deep.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
+
+const RIGHT = mutantProgram("kv none");
+const TWO = ["--names", "a,b", "--program"];
+
+function shell(body: string): string {
+  return script(temporaryFolder(), "p.sh", body);
+}
+
+function assay(command: string, program: string, ...more: string[]) {
+  return runCli([command, "--lab", "kv", "--program", program, ...more]);
+}
+
+testRows(1, ["text", "markdown", "github", "tap"])(
+  "a pass of a smaller suite names the next command in one line, as %s",
+  async (format: string) => {
+    const next = `larger suite: assay exam --lab kv --program '${RIGHT}'`;
+    const one = await assay("exam", RIGHT, "--format", format);
+    expect(one.stdout).toContain(`${next} --suite thorough`);
+    const two = await assay("exam", RIGHT, ...TWO, `env ${RIGHT}`, "--format", format);
+    expect(two.stdout).toContain(`${next} --program 'env ${RIGHT}' --suite thorough`);
+  },
+);
+
+const PLAIN = shell(
+  `case "$*" in *--cut*|*--replica*) printf 'usage:\\tkv' >&2; exit 2 ;; esac; exec ${RIGHT} "$@"`,
+);
+
+testRows(1, [
+  ["exam", "--suite", "thorough"],
+  ["exam", "--suite", "thorough", ...TWO, `env ${PLAIN}`],
+  ["explain"],
+])("assay %s names the refused flags once", async (command: string, ...more: string[]) => {
+  const { code, stdout } = await assay(command, PLAIN, ...more);
+  expect(code).toBe(2);
+  expect(stdout.match(/need --[^:]*/g)).toEqual([
+    "need --cut, --cut-from, --cut-until and --replica",
+  ]);
+  expect(stdout).not.toContain("\\x09");
+});
+
+test("no flags are blamed if the program refuses everything", async () => {
+  const { stdout } = await assay(
+    "exam",
+    shell("exit 2"),
+    "--suite",
+    "thorough",
+    "--format",
+    "json",
+  );
+  expect(JSON.parse(stdout)).not.toHaveProperty("refused_flags");
+});
+
+testRows(1, [["exam"], ["random", "--count", "3"], ["explain"]])(
+  "assay %s calls changing hashes random, and prints no command with a refused flag",
+  async (command: string, ...more: string[]) => {
+    const program = shell('case "$*" in *--d*|*--events*) exit 2 ;; esac; printf %064d $$');
+    const { code, stdout } = await assay(command, program, ...more);
+    expect(code).toBe(1);
+    expect(stdout).toContain("runs of the same command print different hashes");
+    expect(stdout).toMatch(/(Add|lacks) +--dump/);
+    expect(stdout).not.toMatch(/p\.sh .*--dump|dump\.bin|bisect/);
+  },
+);
+
+testRows(0, ["exam", "explain"])(
+  "assay %s names the bug in a dump even if the printed hash doesn't match that dump",
+  async (command: string) => {
+    const wrong = mutantProgram("kv commit-late");
+    const body = `case "$*" in *--dump) exec ${wrong} "$@" ;; *--d*|*--events*) exit 2 ;; esac; printf %064d 1`;
+    const budget = command === "explain" ? ["--budget", "2"] : [];
+    const { code, stdout } = await assay(command, shell(body), ...budget);
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/cause.*commit-late/);
+  },
+);

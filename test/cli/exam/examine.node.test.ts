@@ -1,0 +1,314 @@
+import { describe, expect, test } from "vitest";
+import { WorkLimitError } from "../../../src/base/errors.ts";
+import { LIMITS } from "../../../src/base/limits.ts";
+import { examineAll, inParallel } from "../../../src/cli/exam/examine.ts";
+import { commandOf, examine, examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
+import { shrink } from "../../../src/cli/exam/shrink.ts";
+import { OracleError } from "../../../src/cli/usage.ts";
+import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import type { Scenario } from "../../../src/labs/lab.ts";
+import { flip, HASH_OF_A, program, published, script, temporaryFolder, write } from "../support.ts";
+
+const A = published("A");
+const checker = new LocalChecker();
+
+async function outcomeOf(command: string, scenario: Scenario = A) {
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
+  return examine(exam, { name: "x", scenario });
+}
+
+describe("a program that prints", () => {
+  test("the correct hash for any flags passes", async () => {
+    const one = await outcomeOf(`printf ${HASH_OF_A} #`);
+    expect(one).toMatchObject({ outcome: "passed", trouble: null, note: null });
+    expect(one.report).toMatchObject({ verdict: "match", actual: { size_bytes: null } });
+    expect(one.seconds).toBeGreaterThan(0);
+  });
+
+  test.each([0, 13, 29, 365])("a dump with a wrong byte %i fails there", async (offset) => {
+    const folder = temporaryFolder();
+    const one = await outcomeOf(program(folder, "wrong", [A], flip(offset)));
+    expect(one).toMatchObject({ outcome: "failed", note: null });
+    expect(one.report?.first_divergence).toMatchObject({ offset });
+  });
+
+  test("a truncated dump fails at its end", async () => {
+    const command = program(temporaryFolder(), "short", [A], (dump) => dump.subarray(0, 100));
+    expect((await outcomeOf(command)).report).toMatchObject({
+      verdict: "truncated",
+      first_divergence: { offset: 100 },
+    });
+  });
+
+  const OTHER = "0".repeat(64);
+  const DUMP_OF_A = write(temporaryFolder(), "a.bin", simulate(A));
+  test.each([
+    [
+      "a newline after the hash",
+      `printf '${HASH_OF_A}\\n'`,
+      "printed a newline after the hash; expected exactly 64 lower-case hex digits",
+    ],
+    [
+      "CR LF after the hash",
+      `printf '${HASH_OF_A}\\r\\n'`,
+      "printed CR LF after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
+    ],
+    [
+      "a newline after a wrong hash",
+      `printf '${OTHER}\\n'`,
+      "printed a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is wrong",
+    ],
+    [
+      "the hash in upper case, and a newline",
+      `printf '${HASH_OF_A.toUpperCase()}\\n'`,
+      "printed its hash in upper case, and a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
+    ],
+    [
+      "the dump",
+      `cat ${DUMP_OF_A}`,
+      "printed 366 bytes that read as a dump; expected exactly 64 lower-case hex digits, the SHA-256 of the dump: the dump itself is for --dump; the dump is correct",
+    ],
+    [
+      "the beginning of a dump",
+      `head -c 99 ${DUMP_OF_A}`,
+      "the dump itself is for --dump; the dump is wrong",
+    ],
+    [
+      "two newlines after the hash",
+      `printf '${HASH_OF_A}\\n\\n'`,
+      "printed 66 bytes beginning with",
+    ],
+    [
+      "the hash in upper case",
+      `printf ${HASH_OF_A.toUpperCase()}`,
+      "printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is correct",
+    ],
+    ["nothing", ":", "printed nothing to standard output; expected exactly 64"],
+    ["63 digits", `printf ${HASH_OF_A.slice(1)}`, "printed 63 bytes"],
+    ["65 digits", `printf ${HASH_OF_A}0`, "printed 65 bytes"],
+    [
+      "a log line before the hash",
+      `printf 'x\\n${HASH_OF_A}'`,
+      'printed debug text along with its hash ("x")',
+    ],
+    ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
+  ])("%s is an error", async (_, body, message) => {
+    const one = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
+    expect(one).toMatchObject({ outcome: "trouble", report: null });
+    expect(one.trouble).toMatchObject({ kind: "bad-output", stderr: "log\n" });
+    expect(one.trouble?.message).toContain(message);
+  });
+
+  test("the expected dump and a wrong hash is an error, because only its hash function is wrong", async () => {
+    const folder = temporaryFolder();
+    const right = program(folder, "right", [A]);
+    const command = script(
+      folder,
+      "p.sh",
+      `case "$*" in *--dump*) exec ${right} "$@" ;; esac; printf ${OTHER}`,
+    );
+    expect((await outcomeOf(command)).trouble?.message).toContain(`its --dump has ${HASH_OF_A}`);
+  });
+
+  test("a different hash each time fails based on its dump", async () => {
+    const folder = temporaryFolder();
+    const command = script(
+      folder,
+      "p.sh",
+      `echo >> ${folder}/runs
+       n=$(wc -l < ${folder}/runs)
+       case "$*" in *--dump*) printf $n ;; *) printf $n | sha256sum | head -c 64 ;; esac`,
+    );
+    expect(await outcomeOf(command)).toMatchObject({
+      outcome: "failed",
+      dump_fault: "other-hash",
+      report: { first_divergence: { offset: 0 } },
+      note: expect.stringContaining("not deterministic"),
+    });
+  });
+
+  test("a wrong hash that changes fails, even if the dump happens to be correct", async () => {
+    const folder = temporaryFolder();
+    const body = `case "$*" in *--dump*) exec ${program(folder, "right", [A])} "$@" ;; esac; printf %064d $$`;
+    const one = await outcomeOf(script(folder, "p.sh", body));
+    expect(one).toMatchObject({ outcome: "failed", dump_fault: "other-hash" });
+  });
+
+  test.each([
+    ["refuses --dump", "exit 2", "with --dump, the program refused its flags (exit code 2)"],
+    ["ignores --dump", `printf ${OTHER}`, "with --dump, the program prints a hash too"],
+    [
+      "crashes on --dump",
+      "kill -SEGV $$",
+      "with --dump, the program was killed by SIGSEGV; expected exit code 0",
+    ],
+  ])("a wrong hash and %s fails without a location", async (_, onDump, note) => {
+    const body = `case "$*" in *--dump*) ${onDump} ;; *) printf ${OTHER} ;; esac`;
+    const one = await outcomeOf(script(temporaryFolder(), "p.sh", body));
+    expect(one).toMatchObject({ outcome: "failed", note: `the wrong field is unknown: ${note}` });
+    expect(one.report).toMatchObject({ verdict: "mismatch", first_divergence: null });
+  });
+});
+
+test.each([
+  ["the expected hash", HASH_OF_A, HASH_OF_A, null],
+  ["a wrong hash", "0".repeat(64), HASH_OF_A, `another hash, ${"0".repeat(64)}`],
+  ["the program's wrong hash", "0".repeat(64), "0".repeat(64), "the program's hash"],
+])("a note says if a suite file is wrong: it has %s", async (_, stated_sha256, hash, words) => {
+  const program = `p() { case "$*" in *--dump) exit 2;; esac; printf ${hash}; }; p`;
+  const exam = { checker, timeoutMilliseconds: 30_000, program };
+  const { note } = await examine(exam, { name: "x", scenario: A, stated_sha256 });
+  if (words === null) expect(note).toBeNull();
+  else expect(note).toContain(`the suite's file has ${words}; the expected one is ${HASH_OF_A}`);
+});
+
+test.each([
+  [
+    "a Problem",
+    new WorkLimitError("messages", 5, "tick 3"),
+    "the scenario needs more than 5 messages",
+  ],
+  ["an OracleError", new OracleError("http://x answered 500"), "http://x answered 500"],
+])("%s from the checker is reported as an oracle error", async (_, error, message) => {
+  const refuse = async () => {
+    throw error;
+  };
+  const unable = { onHash: refuse, onDump: refuse };
+  const exam = { checker: unable, timeoutMilliseconds: 30_000 };
+  const one = await examine(
+    { ...exam, program: `printf ${HASH_OF_A} #` },
+    { name: "x", scenario: A },
+  );
+  expect(one).toMatchObject({ outcome: "trouble", report: null, trouble: { kind: "oracle" } });
+  expect(one.trouble?.message).toContain(`the oracle gave no report: ${message}`);
+});
+
+test("a case's command is the program's command followed by the scenario's flags", () => {
+  expect(commandOf("./zabctl -v", published("D"))).toBe(
+    "./zabctl -v --seed 1 --nodes 1 --rounds 200 --proposals 5",
+  );
+});
+
+describe("inParallel", () => {
+  test.each([
+    [0, 4],
+    [1, 4],
+    [7, 1],
+    [7, 3],
+    [3, 100],
+  ])("works on %i items, at most %i at a time, and keeps their order", async (items, jobs) => {
+    let running = 0;
+    let max = 0;
+    const results = await inParallel(
+      Array.from({ length: items }, (_, i) => i),
+      jobs,
+      async (item) => {
+        max = Math.max(max, ++running);
+        for (let turns = (item * 7) % 5; turns >= 0; turns--) await null;
+        running--;
+        return item * 10;
+      },
+    );
+    expect(results).toEqual(Array.from({ length: items }, (_, i) => i * 10));
+    expect(max).toBe(Math.min(items, jobs));
+  });
+
+  test("rejects if one item throws", async () => {
+    const work = async (item: number) => {
+      if (item === 2) throw new Error("two");
+    };
+    await expect(inParallel([1, 2, 3], 2, work)).rejects.toThrow("two");
+  });
+});
+
+describe("shrink", () => {
+  const zab = (flags: string) => scenarioOfFlags(findLab("zab"), flags);
+  const kv = (flags: string) => scenarioOfFlags(findLab("kv"), flags);
+  const value = ({ query }: Scenario, name: string) => new Map(query).get(name);
+  const BIG =
+    "--seed 18446744073709551615 --nodes 9 --rounds 3000 --proposals 77 --partition 0,1,1,0,7,8 --outage 5,9,0,1,7,9,8,2";
+
+  test.each([
+    [
+      "that always fails",
+      zab(BIG),
+      () => true,
+      "zabctl --seed 0 --nodes 1 --rounds 0 --proposals 0",
+    ],
+    [
+      "that needs three nodes",
+      zab(BIG),
+      (one: Scenario) => Number(value(one, "nodes")) >= 3,
+      "zabctl --seed 0 --nodes 3 --rounds 0 --proposals 0",
+    ],
+    [
+      "that needs a broken link",
+      zab(BIG),
+      (one: Scenario) => /\b7,8\b/.test(value(one, "partition") ?? ""),
+      "zabctl --seed 0 --nodes 9 --rounds 0 --proposals 0 --partition 7,8",
+    ],
+    [
+      "that needs at least 70 proposals",
+      zab(BIG),
+      (one: Scenario) => Number(value(one, "proposals")) >= 70,
+      "zabctl --seed 0 --nodes 1 --rounds 0 --proposals 70",
+    ],
+    [
+      "that needs a seed of more than 32 bits",
+      zab(BIG),
+      (one: Scenario) => BigInt(value(one, "seed") ?? 0) > 0xffff_ffffn,
+      "zabctl --seed 18446744073709551615 --nodes 1 --rounds 0 --proposals 0",
+    ],
+    [
+      "of kv that needs a cut replica",
+      kv("--seed 9 --ops 500 --keys 9 --scenario partition --cut 1,2,3 --cut-from 1 --replica 4"),
+      (one: Scenario) => (value(one, "cut") ?? "").includes("2"),
+      "kvctl --seed 0 --ops 0 --keys 1 --scenario partition --cut 2",
+    ],
+    ["that fails only as it is", zab(BIG), () => false, `zabctl ${BIG}`],
+  ])("finds the simplest scenario %s", async (_, failing, stillFails, command) => {
+    expect((await shrink(failing, async (one) => stillFails(one))).command).toBe(command);
+  });
+
+  test("tries at most 300 scenarios, all of them valid", async () => {
+    const tried: string[] = [];
+    await shrink(zab(BIG), async (one) => {
+      tried.push(one.command);
+      return tried.length % 7 === 0;
+    });
+    expect(tried.length).toBeLessThanOrEqual(300);
+    for (const command of tried) expect(zab(command.slice("zabctl ".length)).command).toBe(command);
+  });
+
+  test("returns the last scenario that failed", async () => {
+    let last = "";
+    const shrunk = await shrink(zab(BIG), async (one) => {
+      const fails = Number(value(one, "proposals")) % 2 === 1;
+      if (fails) last = one.command;
+      return fails;
+    });
+    expect(shrunk.command).toBe(last);
+    expect(Number(value(shrunk, "proposals"))).toBeLessThan(77);
+  });
+});
+
+test("only the first failures are diagnosed, and the others say so", async () => {
+  const count = LIMITS.diagnosed_cases + 2;
+  const scenarios = Array.from({ length: count }, (_, seed) =>
+    scenarioOfFlags(findLab("zab"), `--seed ${seed} --nodes 1 --rounds 9 --proposals 1`),
+  );
+  const command = program(temporaryFolder(), "wrong", scenarios, flip(13));
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
+  const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
+  const { rows } = await examineAll([examinerOf(exam)], named, { jobs: 4 });
+  const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);
+  const said = "not diagnosed: only the first 25 failures are diagnosed";
+  expect(notes).toEqual([
+    ...Array.from({ length: LIMITS.diagnosed_cases }, () => [null, false]),
+    [said, true],
+    [said, true],
+  ]);
+});

@@ -1,0 +1,16 @@
+import { expect, test } from "vitest";
+import { mutantProgram, spawnCli } from "../support.ts";
+
+test("an exam shows the cause on standard error before its proof, and reports it as proven", {
+  tags: "deep",
+  timeout: 300_000,
+}, async () => {
+  const exam = "exam --lab kv --suite thorough --format json --program".split(" ");
+  const { code, stdout, stderr } = await spawnCli([...exam, mutantProgram("kv commit-late")]);
+  expect(code).toBe(1);
+  expect(stderr).toMatch(/ cause +found: [^\n]*\(commit-late\)\n.* fix .* 20\d new scenarios\n/s);
+  expect(stderr).not.toMatch(/\r|proven/);
+  expect(JSON.parse(stdout).conclusion.diagnosis.findings).toMatchObject([
+    { bug: "commit-late", certainty: "proven" },
+  ]);
+});

@@ -1,0 +1,86 @@
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { scenarioById } from "../../../src/labs/define.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import { diagnosisBlocks } from "../../../src/report/blocks.ts";
+import { summarizeWithNextStep } from "../../../src/report/text.ts";
+import { linesOf } from "../../../src/report/words/block.ts";
+import { HANDLERS } from "../../../src/web/engine/engine.ts";
+import { type CommandResult, ROOT, run, runCli, temporaryFolder, write } from "../support.ts";
+import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
+
+/** Checks that every way of using Assay names every published bug. */
+
+let oracle: Promise<Oracle> | undefined;
+afterAll(async () => (await oracle)?.stop());
+
+/** Starts the oracle on first use, as the quick tests don't need it. */
+async function oracleUrl(): Promise<string> {
+  oracle ??= startOracle({ hasPage: false });
+  return (await oracle).url;
+}
+
+async function dumpOf({ lab, scenario }: PublishedBug, program: string) {
+  const { flags } = scenarioById(findLab(lab), scenario);
+  const { code, stdout } = await run("sh", ["-c", `${program} ${flags} --dump`]);
+  expect(code).toBe(0);
+  return new Uint8Array(Buffer.from(stdout, "latin1"));
+}
+
+/** The smallest suite that has the bug's scenario. */
+function suiteOf({ lab, scenario }: PublishedBug): string {
+  const { suites } = findLab(lab);
+  return suites.find(({ scenarios }) => scenarios.some(({ id }) => id === scenario))?.id ?? "";
+}
+
+async function outputOfFailure(command: Promise<CommandResult>): Promise<string> {
+  const { code, stdout } = await command;
+  expect(code).not.toBe(0);
+  return stdout;
+}
+
+/** The ways of using Assay. Each returns the text that the user sees. */
+const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<string>> = {
+  async "a posted dump"(bug, program) {
+    const url = `${await oracleUrl()}/v1/labs/${bug.lab}/verify?scenario=${bug.scenario}&format=text`;
+    return (await fetch(url, { method: "POST", body: await dumpOf(bug, program) })).text();
+  },
+  async "the curl job"(bug, program) {
+    const env = { ORACLE: await oracleUrl(), LAB: bug.lab, SUITE: suiteOf(bug), PROGRAM: program };
+    return outputOfFailure(
+      run("bash", [join(ROOT, "conformance/examples/post_dumps.sh")], { env }),
+    );
+  },
+  async verify(bug, program) {
+    const file = write(temporaryFolder(), "dump.bin", await dumpOf(bug, program));
+    return outputOfFailure(runCli(["verify", "--lab", bug.lab, "--scenario", bug.scenario, file]));
+  },
+  exam: (bug, program) =>
+    outputOfFailure(
+      runCli(["exam", "--lab", bug.lab, "--suite", suiteOf(bug), "--program", program]),
+    ),
+  explain: ({ lab, budget = 120 }, program) =>
+    outputOfFailure(
+      runCli(["explain", "--lab", lab, "--budget", `${budget}`, "--program", program]),
+    ),
+  async "the web UI's engine"(bug, program) {
+    const subject = { lab: bug.lab, scenario: bug.scenario, parameters: {}, after: null };
+    const submission = { dump: await dumpOf(bug, program), sha256: null };
+    const { report } = await HANDLERS.explain({ subject, submission, origin: null });
+    return linesOf(diagnosisBlocks(summarizeWithNextStep(report, true))).join("\n");
+  },
+};
+
+const QUICK_ROUTES = ["verify", "the web UI's engine"];
+
+for (const [row, bug] of PUBLISHED_BUGS.entries()) {
+  describe(`${bug.lab}: ${bug.name}`, () => {
+    for (const [name, route] of Object.entries(ROUTES)) {
+      const isQuick = row === 0 && QUICK_ROUTES.includes(name);
+      test(`is named by ${name}`, isQuick ? {} : { tags: "deep" }, async () => {
+        expect(await route(bug, await bug.build())).toMatch(bug.expected);
+      });
+    }
+  });
+}

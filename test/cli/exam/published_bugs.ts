@@ -1,0 +1,107 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildPlanted } from "../../../scripts/planted/planted_builds.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import { mutantProgram, ROOT, script, temporaryFolder } from "../support.ts";
+
+/** A bug that a lab's original page names, with a program that has it. */
+export interface PublishedBug {
+  readonly lab: string;
+  readonly name: string;
+  /** A scenario whose final dump shows the bug. */
+  readonly scenario: string;
+  /** Returns the program's command. */
+  readonly build: () => Promise<string>;
+  /** The line of a report that names the bug. */
+  readonly expected: RegExp;
+  /** Time limit for `explain`, in seconds. Set it if no simulated bug matches, because the search then uses its whole budget. */
+  readonly budget?: number;
+}
+
+/** Where bugs give the same bytes, the report lists the others below the cause. */
+function namesCause(words: string): RegExp {
+  return new RegExp(`^ *(cause|or(.*\\n {9})?) .*${words}`, "m");
+}
+
+function knownBug(lab: string, name: string, scenario: string): PublishedBug {
+  const build = async () => mutantProgram(`${lab} ${name}`);
+  return { lab, name, scenario, build, expected: namesCause(`\\(${name}\\)`) };
+}
+
+/** Builds a port's kvctl with texts replaced in one file. C++ is compiled with -DNDEBUG. */
+function editedPort(port: string, file: string, edits: Readonly<Record<string, string>>) {
+  return async (): Promise<string> => {
+    const before = readFileSync(join(ROOT, "conformance/ports", port, file), "utf8").trimEnd();
+    let after = before;
+    for (const [text, replacement] of Object.entries(edits)) {
+      if (!after.includes(text)) throw new Error(`${port}/${file} doesn't contain ${text}`);
+      after = after.replace(text, replacement);
+    }
+    const removed = before.split("\n").map((line) => `-${line}`);
+    const added = after.split("\n").map((line) => `+${line}`);
+    const range = `@@ -1,${removed.length} +1,${added.length} @@`;
+    const diff = [`--- a/${file}`, `+++ b/${file}`, range, ...removed, ...added, ""].join("\n");
+    return (await buildPlanted({ port, diff }, findLab("kv"))).program;
+  };
+}
+
+function wrapper(body: string) {
+  return async () => script(temporaryFolder(), "wrapper.sh", body);
+}
+
+/** The bugs in ZAB's offset table, and kv's five common bugs. */
+export const PUBLISHED_BUGS: readonly PublishedBug[] = [
+  knownBug("zab", "magic-short", "D"),
+  knownBug("zab", "magic-digit", "D"),
+  {
+    lab: "zab",
+    name: "--nodes is ignored",
+    scenario: "B",
+    build: wrapper(
+      `exec ${mutantProgram("zab none")} $(echo "$*" | sed 's/--nodes [0-9]*/--nodes 3/')`,
+    ),
+    expected: namesCause("misreads --nodes"),
+    budget: 2,
+  },
+  knownBug("zab", "role-leading-first", "A"),
+  knownBug("zab", "role-from-one", "A"),
+  // accepted_epoch is never below current_epoch, so the missing max() only shows this way round.
+  knownBug("zab", "epoch-from-current", "K04"),
+  knownBug("zab", "counter-not-reset", "K04"),
+  knownBug("zab", "counter-from-zero", "A"),
+  knownBug("zab", "commit-quorum-excludes-self", "E"),
+  knownBug("zab", "propose-no-try-commit", "D"),
+  knownBug("zab", "propose-filter-off", "K03"),
+  knownBug("zab", "newleader-keeps-history", "K03"),
+  // Many timing bugs give the same dump. In K04, this one is listed only in the details.
+  knownBug("zab", "peers-descending", "K03"),
+  knownBug("kv", "heal-aliased-log", "T06"),
+  {
+    lab: "kv",
+    name: "Go's map order",
+    scenario: "A",
+    build: editedPort("go", "internal/kv/dump.go", { "slices.Sorted(": "slices.Collect(" }),
+    expected: namesCause("doesn't sort entries by key"),
+  },
+  {
+    ...knownBug("kv", "magic-nul", "A"),
+    build: editedPort("cpp", "src/kv/dump.cpp", {
+      'out = "DSEDKV20"': 'out("DSEDKV20", sizeof "DSEDKV20")',
+    }),
+  },
+  {
+    ...knownBug("kv", "nothing-proposed", "A"),
+    build: editedPort("cpp", "src/kv/cluster.cpp", {
+      "#include <cstddef>": '#include "assert.h"\n#include <cstddef>',
+      "propose_and_tell(draw_op());": "assert((propose_and_tell(draw_op()), true));",
+      "cluster_.propose(draw_op());": "assert(cluster_.propose(draw_op()));",
+    }),
+  },
+  {
+    lab: "kv",
+    name: "a trailing newline",
+    scenario: "A",
+    build: wrapper(`${mutantProgram("kv none")} "$@" && echo`),
+    expected: /cause .*\(trailing-newline\)|printed a newline after the hash/,
+  },
+];

@@ -1,0 +1,73 @@
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { buildLabs } from "../../../src/build/build_labs.ts";
+import { filesOfCases } from "../../../src/recorded/input_cases.ts";
+import { labAsset } from "../../../src/recorded/lab_files.ts";
+import { openRecordedLab, readListedFile } from "../../../src/recorded/recorded_lab.ts";
+import { orchardFiles, writeOrchard } from "../../support/orchard.ts";
+import { temporaryFolder } from "../support.ts";
+import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
+
+/** Tests how a fork's own labs are deployed with the web UI. */
+
+test("only files that the oracle reads are deployed, including shared layouts", async () => {
+  const [labs, page] = [temporaryFolder(), temporaryFolder()];
+  const layout = "meta: {id: orchard, imports: [../common/tree]}\nseq: [{id: a, type: tree}]";
+  writeOrchard(
+    join(labs, "orchard"),
+    orchardFiles().set("layout.ksy", layout).set(".env", "secret"),
+  );
+  mkdirSync(join(labs, "common"));
+  writeFileSync(join(labs, "common/tree.ksy"), "seq: [{id: kind, size: 1}]");
+  await buildLabs(labs, page);
+  const files = readdirSync(join(page, "labs"), { recursive: true, withFileTypes: true });
+  expect(
+    files
+      .filter((one) => one.isFile())
+      .map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(["cases.tsv", "index.json", "layout.ksy", "manifest.json", "spring.bin", "tree.ksy"]);
+  const { labs: served } = JSON.parse(readFileSync(join(page, "labs/index.json"), "utf8"));
+  expect(served).toEqual([{ id: "orchard", version: expect.stringMatching(/^[0-9a-f]{64}$/) }]);
+  // After the labs are removed, none is deployed.
+  await buildLabs(temporaryFolder(), page);
+  expect(readdirSync(page)).toEqual([]);
+});
+
+test("an error names a file that can't be served", async () => {
+  const [labs, page] = [temporaryFolder(), temporaryFolder()];
+  const pointer = "version https://git-lfs.github.com/spec/v1\n";
+  writeOrchard(join(labs, "orchard"), orchardFiles().set("golden/spring.bin", pointer));
+  await expect(buildLabs(labs, page)).rejects.toThrow(
+    `${labs}/orchard: golden/spring.bin: a Git LFS pointer, not the dump; run git lfs pull`,
+  );
+  truncateSync(join(labs, "orchard/golden/spring.bin"), 25 * 1024 * 1024 + 1);
+  await expect(buildLabs(labs, page)).rejects.toThrow(
+    `${labs}/orchard: golden/spring.bin has 26214401 bytes; expected at most 26214400`,
+  );
+  writeOrchard(join(labs, "zab"));
+  await expect(buildLabs(labs, page)).rejects.toThrow();
+  expect(readdirSync(page)).toEqual([]);
+});
+
+test("a lab with inputs opens from its deployed files, which are only those of its cases", async () => {
+  const page = temporaryFolder();
+  await buildLabs(join(writeLab(PATTERNS, { ...FILES, "ok/unpaired.out": "private" }), ".."), page);
+  const read = async (path: string) => {
+    const file = join(page, labAsset("suite", path));
+    return existsSync(file) ? readFileSync(file) : null;
+  };
+  const { cases, files } = await openRecordedLab("suite", { read });
+  expect(
+    await Promise.all(filesOfCases(cases).map((one) => readListedFile(files, one))),
+  ).toHaveLength(5);
+  expect(await read("ok/unpaired.out")).toBeNull();
+});

@@ -1,0 +1,60 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { run, runCli, script, temporaryFolder, write } from "../support.ts";
+
+/** A program that prints its arguments as its dump. */
+const ECHO = script(
+  temporaryFolder(),
+  "echo.sh",
+  `case "$*" in *--digests) exit 2;; esac; printf '<%s>' "$@"`,
+);
+
+function labOf(flags: string) {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", `${flags}\tone\n`);
+  return {
+    lab,
+    assay: (command: string, program = ECHO, ...more: string[]) =>
+      runCli([command, "--lab", lab, "--program", program, ...more], { cwd: lab }),
+    dump: () => readFileSync(join(lab, "golden/one.bin"), "utf8"),
+  };
+}
+
+test("a program gets a case's arguments unexpanded, also from the command in a report", async () => {
+  const { lab, assay, dump } = labOf(`--color #fff $5 * >5 "it's $HOME" a;b`);
+  expect(await assay("record")).toMatchObject({ code: 0, stderr: "" });
+  expect(dump()).toBe("<--color><#fff><$5><*><>5><it's $HOME><a;b><--dump>");
+  expect(readdirSync(lab).sort()).toEqual(["cases.tsv", "golden"]);
+  expect((await assay("exam", `${ECHO} wrong`)).code).toBe(1);
+
+  const exam = await assay("exam", ECHO, "--suite", "cases.tsv", "--format", "json");
+  expect(exam).toMatchObject({ code: 0, stderr: "" });
+  const [{ command }] = JSON.parse(exam.stdout).cases;
+  expect((await run("sh", ["-c", command])).stdout).toBe(dump());
+});
+
+test("an open quote is refused with its line", async () => {
+  const { code, stderr } = await labOf("--name O'Hara").assay("record");
+  expect([code, stderr]).toEqual([2, expect.stringContaining("cases.tsv:1: a quote has no end")]);
+});
+
+test("a case that an earlier version recorded through the shell keeps using the shell until it is quoted", async () => {
+  const { lab, assay, dump } = labOf("--days 3");
+  await assay("record");
+  for (const file of ["cases.tsv", "golden/manifest.json"]) {
+    const text = readFileSync(join(lab, file), "utf8");
+    write(lab, file, text.replace("--days 3", "--days $((1+2))"));
+  }
+  const warning = expect.stringContaining(
+    'an earlier version recorded one, so its flags still go through a shell, where "$" has a meaning. To record it anew,',
+  );
+  for (const [command, ...more] of [["exam"], ["exam", "--suite", "cases.tsv"], ["record"]]) {
+    expect(await assay(command, ECHO, ...more)).toMatchObject({ code: 0, stderr: warning });
+  }
+  expect(dump()).toBe("<--days><3><--dump>");
+
+  write(lab, "cases.tsv", "--days '$((1+2))'\tone\n");
+  expect(await assay("record")).toMatchObject({ code: 0, stderr: "" });
+  expect(dump()).toBe("<--days><$((1+2))><--dump>");
+});

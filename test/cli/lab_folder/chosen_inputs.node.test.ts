@@ -1,0 +1,109 @@
+import { symlinkSync, truncateSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { LIMITS } from "../../../src/base/limits.ts";
+import { buildLabs, checkAssetCount } from "../../../src/build/build_labs.ts";
+import { folderFiles } from "../../../src/build/folder_files.ts";
+import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
+import { WatchedLab } from "../../../src/cli/lab_folder/watched_lab.ts";
+import { openRecordedLab } from "../../../src/recorded/recorded_lab.ts";
+import { runCli, temporaryFolder, write } from "../support.ts";
+import { type Files, writeLab } from "./input_lab.ts";
+
+/** Which files of a folder are cases, and what is said about the others. */
+
+const empty = (paths: string): Files =>
+  Object.fromEntries(paths.split(" ").map((path) => [path, ""]));
+const PAIRS = "input: t/*.in\nexpected: t/*.out";
+
+test.each<[string, Files, string, number]>([
+  [`${PAIRS}\nrejected: t/*_fail.in`, empty("t/a.in t/a.out t/b_fail.in"), "t/a !t/b_fail", 0],
+  [`${PAIRS}\nrejected: t/*.in`, empty("t/a.in t/a.out t/b.in"), "t/a !t/b", 0],
+  ["input: t/*\nexpected: t/*\nrejected: t/b", empty("t/a t/b"), "t/a !t/b", 0],
+  ["input: [t/*.x, t/*.y]\nexpected: t/*.z", empty("t/a.x t/a.y t/a.z"), "t/a.x t/a.y", 0],
+  ["input: [a/*, b/*]\nexpected: [c/*, d/*]", empty("a/1 b/2 c/1 d/2"), "a/1 b/2", 0],
+  ["rejected: [t/*.js, t/*.txt, t/a*]", empty("t/a.js t/b.txt"), "!t/a !t/b", 0],
+  [`${PAIRS}\nrejected: no/*\nskip: [t/b, no/**]`, empty("t/a.in t/a.out t/b.in no/c"), "t/a", 2],
+  [
+    `${PAIRS}\nlist: t/v1`,
+    { ...empty("t/a.in t/a.out t/b.in"), "t/v1": "# 1\r\na.in\r\na.out" },
+    "t/a",
+    1,
+  ],
+  [
+    "input: t/*\nlist: t/v1\nskip: t/b",
+    { ...empty("t/a t/b t/c"), "t/v1": "./t/a\nt/b" },
+    "t/a",
+    2,
+  ],
+])("%j finds the same cases on disk and when deployed", async (config, files, names, leftOut) => {
+  const [folder, page] = [writeLab(config, files), temporaryFolder()];
+  await buildLabs(join(folder, ".."), page);
+  const { read } = folderFiles(join(page, "labs/suite"));
+  for (const lab of [await openLabFolder(folder), await openRecordedLab("suite", { read })]) {
+    const found = lab.cases.map(({ name, isRejected }) => (isRejected ? `!${name}` : name));
+    expect([found.join(" "), lab.leftOut]).toEqual([names, leftOut]);
+  }
+});
+
+test.each([[[]], [["--program=cat -"]], [["--program=cat -", "--cross"]]])(
+  "with %j, the totals count left-out cases",
+  async (more) => {
+    const lab = writeLab(`${PAIRS}\nskip: t/b.in`, empty("t/a.in t/a.out t/b.in t/b.out"));
+    const ended = await runCli(["exam", "--lab", lab, "--program=cat", ...more]);
+    expect(ended).toEqual({ code: 0, stderr: "", stdout: expect.stringContaining(", 1 left out") });
+  },
+);
+
+test("files that may be lost cases are named, unless they are skipped", async () => {
+  const lab = writeLab(
+    `${PAIRS}\nrejected: no/**/*.in\nskip: t/old/**`,
+    empty("t/a.in t/a.out t/b.IN t/b.out t/deep/c.in t/old/d.in no/e.in"),
+  );
+  symlinkSync("gone", join(lab, "no/more"));
+  expect((await openLabFolder(lab)).warnings).toEqual([
+    'an expected output without an input: "t/b.out"',
+    'no case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"',
+    'a broken link, which may hide cases: "no/more"',
+  ]);
+});
+
+test.each(["layout.ksy", "golden", "t/b"])(
+  "a broken link at %s isn't a missing file",
+  async (path) => {
+    const lab = writeLab("input: t/*", empty("t/a"));
+    symlinkSync("gone", join(lab, path));
+    await expect(openLabFolder(lab)).rejects.toThrow(`${path}: a broken link`);
+  },
+);
+
+test.each([
+  ["lab.yaml", LIMITS.lab_config_bytes],
+  ["cases.tsv", LIMITS.case_list_bytes],
+])("an oversized %s is refused", async (path, max) => {
+  const lab = writeLab("", empty("cases.tsv"));
+  truncateSync(join(lab, path), max + 1);
+  await expect(openLabFolder(lab)).rejects.toThrow(`${path} has ${max + 1} bytes`);
+});
+
+test("the build names a lab with more files than Cloudflare takes", () => {
+  expect(checkAssetCount("big", 9, LIMITS.free_plan_assets)).toEqual([]);
+  expect(checkAssetCount("big", 9, LIMITS.assets)).toHaveLength(1);
+  expect(() => checkAssetCount("big", 9, LIMITS.assets + 1)).toThrow("big: with its 9 files");
+});
+
+test.each(["t/a", "t/new", "layout.ksy"])(
+  "a served lab stays open until %s is written",
+  async (path) => {
+    const watched = new WatchedLab(writeLab("input: t/*", empty("t/a")));
+    vi.setSystemTime(Date.now() + 60_000);
+    onTestFinished(() => void vi.useRealTimers());
+    const first = await watched.current();
+    expect(await watched.current()).toBe(first);
+    // The clock of files has coarse steps.
+    await setTimeout(20);
+    write(watched.folder, path, "meta: {id: a}\nseq: [{id: b, type: u1}]");
+    expect((await watched.current()).sha256).not.toBe(first.sha256);
+  },
+);

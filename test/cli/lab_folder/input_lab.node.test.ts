@@ -1,0 +1,250 @@
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { examSchema } from "../../../src/report/exam/exam.ts";
+import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
+import { COPY, EXIT_CASES, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
+
+/** Labs with a lab.yaml, on the command line. post_dumps.node.test.ts serves them. */
+
+const folder = temporaryFolder();
+const copy = script(folder, "copy.sh", COPY);
+const suite = writeLab(PATTERNS, FILES);
+
+const assay = (command: string, lab: string, program: string, ...more: string[]) =>
+  runCli([command, "--lab", lab, "--program", program, ...more]);
+
+async function exam(lab: string, program: string, ...more: string[]) {
+  const { code, stdout, stderr } = await assay("exam", lab, program, "--format=json", ...more);
+  expect(stdout, stderr).not.toBe("");
+  const { cases } = examSchema.parse(JSON.parse(stdout));
+  return { code, cases, stderr, outcomes: cases.map(({ outcome }) => outcome) };
+}
+
+test("the example passes", async () => {
+  const lab = join(ROOT, "conformance/examples/settings");
+  const { outcomes } = await exam(lab, `node '${lab}/settings.mjs'`);
+  expect(outcomes).toEqual(["passed", "passed", "passed"]);
+});
+
+test.each(["COPY", "cat | COPY", "COPY {input}", 'COPY "{input}"', "sh -c 'COPY {input}'"])(
+  "%s gets each input whatever its name, and so does the rerun command",
+  async (command) => {
+    const { code, cases } = await exam(suite, command.replace("COPY", copy));
+    expect(cases.map(({ name }) => name)).toEqual([
+      `suite/${ODD_NAME}`,
+      "suite/ok/empty",
+      "suite/bad/no",
+    ]);
+    expect(code).toBe(0);
+    const rerun = await run("sh", ["-c", cases[0]?.command ?? ""], { cwd: folder });
+    expect(rerun.stdout).toBe("\0\xff\r\n\0");
+  },
+);
+
+test.each([...EXIT_CASES, ["if", false]])("%s is a rejection: %s", async (program, isRejection) => {
+  const { outcomes } = await exam(writeLab("rejected: bad/*.in", FILES), program);
+  expect(outcomes).toEqual([isRejection ? "passed" : "trouble"]);
+});
+
+test("a timeout isn't a rejection", { tags: "deep" }, async () => {
+  const { cases } = await exam(suite, "sleep 9", "--scenario", "bad/*", "--timeout", "1");
+  expect(cases).toMatchObject([{ outcome: "trouble", trouble: { kind: "timed-out" } }]);
+});
+
+test.each(["text", "junit", "tap", "sarif", "markdown", "html", "github"])(
+  "%s reports wrong rejections and acceptances as failures",
+  async (format) => {
+    const { code, stdout } = await assay(
+      "exam",
+      suite,
+      "grep -q no",
+      "--details",
+      "--format",
+      format,
+    );
+    expect(code).toBe(1);
+    expect(stdout).toContain("the program rejected a valid input");
+    expect(stdout).toContain("the program accepted an invalid input");
+  },
+);
+
+test("wrong rejections and acceptances can be known failures, and the corrected list is valid", async () => {
+  const known = (text: string) => ["--known-failing", write(folder, "known.txt", text)];
+  expect((await exam(suite, "cat", ...known("bad/no"))).code).toBe(0);
+  expect((await exam(suite, "false", ...known("*"))).code).toBe(0);
+  const { outcomes, stderr } = await exam(suite, `${copy} && echo`, ...known("*"));
+  expect(outcomes).toEqual(["known-failing", "known-failing", "unexpectedly-passed"]);
+  expect((await exam(suite, `${copy} && echo`, ...known(stderr))).code).toBe(0);
+});
+
+test.each<[string, Files, string]>([
+  ["input: ok/*.toml", {}, 'lab.yaml: input is "ok/*.toml", which finds no file'],
+  [PATTERNS, { "ok/new.in": "" }, "ok/new.out: no such file; expected the output for ok/new.in"],
+  ["inputs: ok/*", {}, 'lab.yaml:2: unknown key "inputs"'],
+  ["input: ok/../../*", {}, "leads outside the lab's folder"],
+  ["input: /ok/*", {}, "leads outside the lab's folder"],
+  ["input: **/*.in", {}, "put the value in quotes"],
+  ["input: ok/**.in", {}, "** within a name"],
+  ["input: ok/**/*.in\nexpected: ok/*.out", {}, "the same stars"],
+  ["input: [ok/*.in, *.txt]", {}, "put the value in quotes"],
+  ["input: []", {}, "input has no value"],
+  ["input: ok/*.in\nexpected: [ok/*.out, ok/*.in]", {}, "one for each pattern of input"],
+  [`${PATTERNS}\nskip: "**"`, {}, "every case is left out"],
+  [`${PATTERNS}\nlist: v1`, {}, "v1: no such file"],
+  [`${PATTERNS}\nlist: v1`, { v1: "bad/no.in\nok/lost.in" }, "v1:2: ok/lost.in: no such file"],
+  ["skip: a", { "cases.tsv": "-n\ta" }, "choose among input files"],
+  [PATTERNS, { "cases.tsv": "-n\ta" }, "expected one source of cases"],
+  [`${PATTERNS}\ntolerance: much`, {}, 'lab.yaml: tolerance is "much"'],
+  [`${PATTERNS}\nlayout: a.ksy`, {}, "a.ksy: no such file"],
+  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, '"only" names "c"'],
+  ["", { "lab.yaml": PATTERNS }, "the version is missing"],
+  ["", { "lab.yaml": "assay: 2\nnew: key" }, "A newer Assay may read it"],
+])("%j with %j is an error", async (config, files, message) => {
+  const ended = await assay("exam", writeLab(config, { ...FILES, ...files }), "cat");
+  expect(ended).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
+});
+
+test("links are followed, but not in circles or out of the folder", async () => {
+  const lab = writeLab("rejected: bad/**", { ...FILES, "bad/.gitkeep": "" });
+  symlinkSync("no.in", join(lab, "bad/again"));
+  symlinkSync(".", join(lab, "bad/circle"));
+  expect((await exam(lab, copy)).outcomes).toEqual(["passed", "passed"]);
+  symlinkSync(folder, join(lab, "bad/out"));
+  expect((await assay("exam", lab, copy)).stderr).toContain("bad/out: this link leads outside");
+});
+
+test.each(["*.out.txt", "*.txt"])("expected: %s may overlap the inputs", async (pattern) => {
+  const files = { "a.txt": "1", [pattern.replace("*", "a")]: "1" };
+  const lab = writeLab(`input: "*.txt"\nexpected: "${pattern}"`, files);
+  expect((await exam(lab, "cat")).outcomes).toEqual(["passed"]);
+});
+
+test("outputs can be recorded, and an input that changed since isn't the program's failure", async () => {
+  const lab = writeLab("input: ok/**/*.in\nrejected: bad/*", FILES);
+  expect(await assay("record", lab, copy)).toMatchObject({ code: 0, stderr: "" });
+  write(lab, "ok/empty.in", "full");
+  const { outcomes, cases } = await exam(lab, copy);
+  expect(outcomes).toEqual(["passed", "trouble", "passed"]);
+  expect(cases[1]?.trouble?.message).toContain("ok/empty.in: the input changed after recording");
+  await assay("record", lab, copy);
+  expect((await exam(lab, copy)).code).toBe(0);
+  expect((await assay("record", lab, "cat")).code).toBe(2);
+});
+
+const PROTO = {
+  "p/a.proto": 'syntax = "proto3"; import "b.proto"; message A { int32 id = 1; B b = 2; }',
+  "b.proto": 'syntax = "proto3"; message B {}',
+};
+
+test.each([
+  ["ignore: member order", '{"a":1,"b":2}', '{"b":2,"a":1}', "passed"],
+  ["ignore: member order", '{"a":1,"b":2}', '{"b":3,"a":1}', "failed"],
+  ["only: a", '{"a":1,"b":2}', '{"a":1,"b":3}', "passed"],
+  ["only: c", '{"a":1,"b":2}', '{"a":1,"b":3}', "failed"],
+  ["tolerance: [abs=0.1]", "[1.5]", "[1.55]", "passed"],
+  ["proto: p/a.proto\nignore: id", "\x08\x01", "\x08\x02", "passed"],
+])("with %j, %j against %j has %s", async (option, expected, actual, outcome) => {
+  const lab = writeLab(`input: in\nexpected: out\n${option}`, {
+    ...PROTO,
+    in: actual,
+    out: expected,
+  });
+  expect((await exam(lab, "cat")).outcomes).toEqual([outcome]);
+});
+
+test("options also hold for cases.tsv, and while recording", async () => {
+  const lab = writeLab("ignore: [pid]", { "cases.tsv": "-n\ta" });
+  const program = script(folder, "pid.sh", `echo '{"a":1,"pid":'$$}`);
+  for (const command of ["record", "record", "exam"]) {
+    expect((await assay(command, lab, program)).code).toBe(0);
+  }
+});
+
+test("diff and verify take the lab's options, and a flag adds to them", async () => {
+  const lab = writeLab("input: in\nexpected: out\nignore: a", {
+    in: '{"a":1,"b":1}',
+    out: '{"a":2,"b":2}',
+  });
+  for (const words of [
+    ["diff", "out", "in"],
+    ["verify", "in"],
+  ]) {
+    expect((await runCli([...words, "--lab=."], { cwd: lab })).code).toBe(1);
+    expect((await runCli([...words, "--lab=.", "--ignore=b"], { cwd: lab })).code).toBe(0);
+  }
+});
+
+test("tables and summaries have the report's offset, not that of white space", async () => {
+  const lab = writeLab("input: in\nexpected: out\nignore: member order", {
+    in: '{"a":1}',
+    out: '{ "a": 2 }',
+  });
+  for (const more of [[], ["--program", "cat -"]]) {
+    const { stdout } = await assay("exam", lab, "cat", ...more);
+    expect(new Set(stdout.match(/byte \d+/g))).toEqual(new Set(["byte 5"]));
+  }
+});
+
+test("a layout's texts of several lines are printed without escapes", async () => {
+  const layout =
+    'meta: {id: a}\nseq: [{id: n, type: u1, doc: "One\\ntwo", -assay-culprit: "Three\\nfour"}]';
+  const lab = writeLab("input: in\nexpected: out\nlayout: a.ksy", {
+    in: "1",
+    out: "2",
+    "a.ksy": layout,
+  });
+  expect((await assay("exam", lab, "cat")).stdout).toMatch(/Three\s+four.*One\s+two/s);
+});
+
+test("a known failure may name a script by its file or by its folder", async () => {
+  const lab = writeLab(PATTERNS, { ...FILES, "tools/x.sh": "cat" });
+  for (const name of ["x", "tools"]) {
+    const known = write(folder, "named.txt", `${name}:bad/no`);
+    const words = [
+      "exam",
+      "--lab=.",
+      "--program=sh tools/x.sh",
+      "--program",
+      copy,
+      "--known-failing",
+      known,
+    ];
+    expect((await runCli(words, { cwd: lab })).code).toBe(0);
+  }
+});
+
+test.each([
+  ["COPY", "COPY {input} || exit 3", "passed", "passed"],
+  ["COPY", "COPY && echo", "failed", "passed"],
+  ["COPY", "cat", "passed", "failed"],
+  ["COPY", "false", "failed", "failed"],
+  ["exit 1", "false", "failed", "failed"],
+  ["cat", "cat -", "passed", "failed"],
+  ["cat", "exit 139", "trouble", "trouble"],
+])(
+  "--cross of %s and %s: valid inputs have %s, the invalid one %s",
+  async (a, b, valid, invalid) => {
+    const lab = writeLab("input: ok/**/*.in\nrejected: bad/*", FILES);
+    const { outcomes } = await exam(
+      lab,
+      a.replace("COPY", copy),
+      "--cross",
+      "--program",
+      b.replace("COPY", copy),
+    );
+    expect(outcomes).toEqual([valid, valid, invalid]);
+  },
+);
+
+test("--cross names the program that accepted an invalid input, which can be a known failure", async () => {
+  const cross = (first: string, ...more: string[]) =>
+    assay("exam", suite, first, "--cross", "--program=cat", "--names=a,b", ...more);
+  const known = (text: string) => `--known-failing=${write(folder, "cross.txt", text)}`;
+  expect((await cross(copy)).stdout).toContain(
+    "a rejected the input; b wrongly accepted the input",
+  );
+  expect((await cross(copy, known("b:bad/no"))).code).toBe(0);
+  expect((await cross(copy, known("a:bad/no"))).code).toBe(1);
+  expect((await cross("cat -", known("bad/no"))).code).toBe(0);
+});

@@ -1,0 +1,38 @@
+import { mkdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { temporaryFolder, write } from "../support.ts";
+
+export type Files = Readonly<Record<string, string | Uint8Array>>;
+
+/** Writes a lab whose lab.yaml has `config` after the version. Returns its folder. */
+export function writeLab(config: string, files: Files, id = "suite"): string {
+  const folder = join(temporaryFolder(), id);
+  for (const [path, content] of Object.entries({ "lab.yaml": `assay: 1\n${config}\n`, ...files })) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    write(folder, path, content);
+  }
+  return folder;
+}
+
+export const PATTERNS = "input: ok/**/*.in\nexpected: ok/**/*.out\nrejected: bad/*.in";
+export const ODD_NAME = `ok/_up/it's "é" $HOME #1 %41+&?:*`;
+const BINARY = Uint8Array.of(0, 255, 13, 10, 0);
+
+/** A suite for {@link COPY}. */
+export const FILES: Files = {
+  [`${ODD_NAME}.in`]: BINARY,
+  [`${ODD_NAME}.out`]: BINARY,
+  "ok/empty.in": "",
+  "ok/empty.out": "",
+  "bad/no.in": "no",
+};
+
+/** A script that copies its file, or else standard input, but rejects "no". */
+export const COPY = `copy=$0.$$; cat "$@" >"$copy" && ! grep -q no "$copy" && cat "$copy"`;
+
+/** Ways for a program to exit, and whether each counts as rejecting the input. */
+export const EXIT_CASES = [
+  ...[1, 2, 128, 255].map((code) => [`exit ${code}`, true] as const),
+  ...[124, 126, 127, 139].map((code) => [`exit ${code}`, false] as const),
+  ["kill -9 $$", false] as const,
+];

@@ -1,0 +1,111 @@
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { expect, test, vi } from "vitest";
+import { DumpSpool } from "../../../src/cli/lab_folder/dump_spool.ts";
+import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
+import { readGoldenDigests, readGoldenDump } from "../../../src/recorded/recorded_lab.ts";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
+
+/** Breaks each write of a command in turn. After a kill, no later write has an effect, not even a cleanup. */
+
+const FAULTS = ["fails", "is killed"] as const;
+
+/** Returns the exit code; null if the command has fewer writes. */
+async function runBroken(words: string[], lab: string, at: number, fault: (typeof FAULTS)[number]) {
+  let count = 0;
+  const spies = (["writeFileSync", "renameSync", "rmSync"] as const).map((name) => {
+    const real = fs[name] as (...args: unknown[]) => void;
+    return vi.spyOn(fs, name).mockImplementation((path: unknown, ...rest: unknown[]) => {
+      const isOfLab = `${path}`.startsWith(lab) && !`${path}`.includes(".assay-record");
+      const number = isOfLab ? count++ : -1;
+      if (number < at || (number > at && fault === "fails")) return real(path, ...rest);
+      if (number === at && name === "writeFileSync") real(path, "cut");
+      throw new Error("no space left");
+    });
+  });
+  syncBuiltinESMExports();
+  try {
+    const { code } = await runCli(words);
+    return count > at ? code : null;
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    syncBuiltinESMExports();
+  }
+}
+
+/** All that programs are compared with, or the reason for a refusal. */
+async function stateOf(folder: string): Promise<string> {
+  try {
+    const lab = await openLabFolder(folder);
+    const cases = lab.cases.map(async (one) => [
+      (await readGoldenDump(lab, one)).sha256,
+      await readGoldenDigests(lab, one),
+    ]);
+    return JSON.stringify(await Promise.all(cases));
+  } catch (error) {
+    return (error as Error).message.replace(folder, "");
+  }
+}
+
+async function breakEachWrite(
+  original: string,
+  fault: (typeof FAULTS)[number],
+  command: (lab: string) => string[],
+  repair = command,
+): Promise<void> {
+  const copy = () => {
+    const lab = temporaryFolder();
+    fs.cpSync(original, lab, { recursive: true });
+    return lab;
+  };
+  const namesIn = (lab: string) => fs.readdirSync(lab, { recursive: true }).sort();
+  const finished = copy();
+  expect((await runCli(command(finished))).code).toBe(0);
+  const [before, after] = [await stateOf(original), await stateOf(finished)];
+  for (let at = 0; ; at++) {
+    const lab = copy();
+    const code = await runBroken(command(lab), lab, at, fault);
+    if (code === null) return expect(at).toBeGreaterThan(2);
+    expect(code).toBe(2);
+    const state = await stateOf(lab);
+    if (state !== before && state !== after)
+      expect(state).toMatch(/run assay record|export was interrupted/);
+    expect((await runCli((state === before ? command : repair)(lab))).code).toBe(0);
+    expect([await stateOf(lab), namesIn(lab)]).toEqual([after, namesIn(finished)]);
+  }
+}
+
+const programOf = (dump: string, digests: string) =>
+  script(temporaryFolder(), "p.sh", `case $* in *--digests) ${digests} ;; *) echo ${dump} ;; esac`);
+
+async function breakRecording(fault: (typeof FAULTS)[number], program: string): Promise<void> {
+  const original = temporaryFolder();
+  write(original, "cases.tsv", "-n\ta\n");
+  await runCli(["record", "--lab", original, "--program", programOf("old", "echo 0 aa")]);
+  const record = (lab: string) => ["record", "--lab", lab, "--program", program];
+  await breakEachWrite(original, fault, (lab) => [...record(lab), "--update=*"], record);
+}
+
+test("a recording that is killed while it removes digests leaves no weaker lab", () =>
+  breakRecording("is killed", programOf("old", "exit 2")));
+
+test.for(FAULTS)("a recording that %s leaves no weaker lab", { tags: "deep" }, (fault) =>
+  breakRecording(fault, programOf("new", "echo 0 bb")),
+);
+
+test.for(FAULTS)("an export that %s leaves no weaker lab", { tags: "deep" }, (fault) =>
+  breakEachWrite(temporaryFolder(), fault, (lab) => [
+    "export",
+    "--lab=kv",
+    "--suite=catalogue",
+    "--test=go",
+    lab,
+  ]),
+);
+
+test("dumps that don't fit into memory come back unchanged", () => {
+  const spool = new DumpSpool(3);
+  const dumps = [[1, 2], [3, 4, 5], [6], [7, 8]].map((bytes) => Uint8Array.from(bytes));
+  expect(dumps.map((dump) => spool.keep(dump)).map((read) => read())).toEqual(dumps);
+  spool.close();
+});

@@ -1,0 +1,504 @@
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { explainOracleOf } from "../../../src/cli/oracles/explain_oracle.ts";
+import { isInRange, proxyFor } from "../../../src/cli/oracles/proxy.ts";
+import { RemoteChecker } from "../../../src/cli/oracles/remote_checker.ts";
+import { Retrier, TransientError } from "../../../src/cli/oracles/retry.ts";
+import { extractUserHeaders } from "../../../src/cli/oracles/user_headers.ts";
+import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../../src/diagnose/check/submission.ts";
+import { explain } from "../../../src/diagnose/explain/explain.ts";
+import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { simulate, toExpected } from "../../../src/labs/expected.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import type { Scenario } from "../../../src/labs/lab.ts";
+import { registryOf } from "../../../src/labs/lab_entry.ts";
+import { versionsOf } from "../../../src/labs/version.ts";
+import { reportOf } from "../../../src/report/build.ts";
+import { explainResponse } from "../../../src/report/explain/explain_document.ts";
+import type { Report } from "../../../src/report/schema.ts";
+import {
+  flip,
+  HASH_OF_A,
+  mutantProgram,
+  program,
+  published,
+  ROOT,
+  run,
+  runCli,
+  script,
+  temporaryFolder,
+  write,
+} from "../support.ts";
+
+const zab = findLab("zab");
+const A = published("A");
+const NOBODY = "0".repeat(64);
+
+type Handler = (request: IncomingMessage, body: Buffer, response: ServerResponse) => unknown;
+
+/** Starts a server on 127.0.0.1 for one test. Returns its origin and a log of its requests. */
+async function serve(handler: Handler): Promise<{ url: string; asked: string[] }> {
+  const asked: string[] = [];
+  const server = createServer(async (request, response) => {
+    const chunks: Buffer[] = [];
+    for await (const chunk of request) chunks.push(chunk as Buffer);
+    asked.push(`${request.method} ${request.url} ${request.headers["content-type"]}`);
+    await handler(request, Buffer.concat(chunks), response);
+    response.end();
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, asked };
+}
+
+/** An oracle that only has the API's verify route. */
+const oracle: Handler = async (request, body, response) => {
+  response.write(JSON.stringify(await answered(request, body)));
+};
+
+/** Imitates an oracle of another version by applying `change` to our reports. */
+const changed =
+  (change: (report: Report) => object): Handler =>
+  async (request, body, response) => {
+    response.write(JSON.stringify(change(await answered(request, body))));
+  };
+
+async function answered(request: IncomingMessage, body: Buffer): Promise<Report> {
+  const query = new URL(request.url ?? "", "http://x").searchParams;
+  query.delete("diagnosis");
+  const id = query.get("scenario");
+  const scenario = id === null ? zab.scenario(new Map(query)) : published(id);
+  const checker = new LocalChecker();
+  const report = request.headers["content-type"]?.includes("json")
+    ? await checker.onHash(scenario, JSON.parse(body.toString()).sha256, "place")
+    : await checker.onDump(scenario, body, "place");
+  return { ...report, versions: { ...report.versions, engine: "9.9.9" } };
+}
+
+const answer =
+  (status: number, text: string): Handler =>
+  (_, __, response) =>
+    response.writeHead(status, { "Retry-After": "0" }).write(text);
+
+/** An origin whose server has ended. */
+async function vacant(): Promise<string> {
+  const server = createServer();
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const { port } = server.address() as AddressInfo;
+  await new Promise((resolve) => server.close(resolve));
+  return `http://127.0.0.1:${port}`;
+}
+
+test("an older oracle gets no hashes of events once it has refused them", async () => {
+  const text = JSON.stringify(explainResponse(await explain(zab, []), await versionsOf(zab), null));
+  const bodies: string[] = [];
+  const { url } = await serve((_, body, response) => {
+    const isKnown = !String(body).includes("events_sha256");
+    bodies.push(isKnown ? "without" : "with");
+    response.writeHead(isKnown ? 200 : 400).write(isKnown ? text : "{}");
+  });
+  const nothing = { scenario: A, sha256: NOBODY, digests_sha256: null, digests: null };
+  const seen = [{ ...nothing, events_sha256: NOBODY }];
+  const oracle = explainOracleOf(url);
+  expect(await oracle.ask(zab, seen, {})).toMatchObject({ lab: "zab" });
+  await oracle.ask(zab, seen, {});
+  expect(bodies).toEqual(["with", "without", "without"]);
+  await oracle.ask(zab, [nothing], {});
+  expect(bodies).toHaveLength(4);
+});
+
+describe("an oracle over HTTP", () => {
+  test.each<[string, Scenario, string]>([
+    ["a published scenario by its id", A, "scenario=A"],
+    [
+      "a published scenario given by its parameters",
+      scenarioOfFlags(
+        zab,
+        "--seed 42 --nodes 3 --rounds 1000 --proposals 3 --partition 2,0,1,0,0,2,0,1",
+      ),
+      "scenario=E",
+    ],
+    [
+      "another scenario",
+      scenarioOfFlags(
+        zab,
+        "--seed 18446744073709551615 --nodes 2 --rounds 9 --proposals 1 --partition 0,1",
+      ),
+      "seed=18446744073709551615&nodes=2&rounds=9&proposals=1&partition=0,1",
+    ],
+  ])("gives the same report as the engine here for %s", async (_, scenario, query) => {
+    const { url, asked } = await serve(oracle);
+    const remote = new RemoteChecker(`${url}//`);
+    const dump = flip(9)(simulate(scenario), scenario);
+    const local = await new LocalChecker().onDump(scenario, dump, "place");
+    const report = await remote.onDump(scenario, dump, "place");
+    expect(report.first_divergence).toEqual(local.first_divergence);
+    expect(await remote.onHash(scenario, report.expected.sha256, "place")).toMatchObject({
+      verdict: "match",
+    });
+    expect(asked).toEqual([
+      `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/octet-stream`,
+      `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/json`,
+    ]);
+  });
+
+  test.each<[string, Handler, string]>([
+    ["an error", answer(503, "try later\n"), "answered 503: try later"],
+    [
+      "a problem",
+      answer(400, `{"code":"invalid-parameters"}`),
+      'answered 400: {"code":"invalid-parameters"}',
+    ],
+    [
+      "a page",
+      answer(200, "<!doctype html>"),
+      `gave an answer that this version can't read, beginning with "<!doctype html>"`,
+    ],
+    ["nothing", answer(200, ""), `gave an answer that this version can't read, beginning with ""`],
+    [
+      "other JSON",
+      answer(200, `{"verdict":"match"}`),
+      "gave an answer that this version can't read",
+    ],
+    ["no content", answer(204, ""), "answered 204: "],
+    [
+      "a report on another scenario",
+      async (request, body, response) => {
+        request.url = "/v1/labs/zab/verify?scenario=B";
+        await oracle(request, body, response);
+      },
+      "answered for another scenario",
+    ],
+    [
+      "without end",
+      (_, __, response) =>
+        new Promise((resolve) => {
+          const chunk = Buffer.alloc(1024 * 1024, "x");
+          const timer = setInterval(() => response.write(chunk), 1);
+          response.once("close", () => {
+            clearInterval(timer);
+            resolve(null);
+          });
+        }),
+      "gave no answer: the answer has more than 4194304 bytes",
+    ],
+    [
+      "HTML",
+      (_, __, response) => response.setHeader("Content-Type", "text/html").write("<h1>"),
+      "no answer from the oracle: ",
+    ],
+  ])("that answers %s is an error", async (_, handler, message) => {
+    const { url } = await serve(handler);
+    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
+      name: "OracleError",
+      message: expect.stringContaining(message),
+    });
+  });
+
+  test("may be newer and send unknown members", async () => {
+    const newer = changed(({ versions, ...report }) => ({
+      ...report,
+      versions: { ...versions, added_later: "x" },
+      added_later: [{}],
+    }));
+    const { url } = await serve(newer);
+    const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
+    const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --format json`;
+    const { code, stdout } = await runCli(line.split(" "));
+    expect(code).toBe(1);
+    expect(stdout).toContain('"engine": "9.9.9"');
+    expect(stdout).not.toContain("added_later");
+  });
+
+  test("may be older: a request that it refuses is repeated without the new parameter", async () => {
+    const { url, asked } = await serve(async (request, body, response) => {
+      if (!request.url?.includes("diagnosis=bugs")) return oracle(request, body, response);
+      response.writeHead(400).write('{"errors":[{"parameter":"diagnosis","detail":"…"}]}');
+    });
+    const report = await new RemoteChecker(url).onHash(A, NOBODY, "bugs");
+    expect(report.verdict).toBe("mismatch");
+    expect(asked.map((line) => line.split(" ")[1])).toEqual([
+      "/v1/labs/zab/verify?scenario=A&diagnosis=bugs",
+      "/v1/labs/zab/verify?scenario=A",
+    ]);
+  });
+
+  test("is asked again after the time in Retry-After", async () => {
+    let refused = 0;
+    const { url } = await serve(async (request, body, response) => {
+      if (refused++ > 1) return oracle(request, body, response);
+      const later = refused === 1 ? "1" : new Date().toUTCString();
+      response.writeHead(429, { "Retry-After": later }).write("too many requests");
+    });
+    const line = `verify --lab zab --scenario A --sha256 ${HASH_OF_A} --endpoint ${url}`;
+    expect(await runCli(line.split(" "))).toEqual({
+      code: 0,
+      stdout: expect.stringMatching(/^MATCH/),
+      stderr: expect.stringContaining(`${url} is busy: trying again in 1 second`),
+    });
+    expect(refused).toBe(3);
+  });
+
+  test.each([
+    ["100000", 1],
+    ["0", 11],
+  ])("that always answers Retry-After: %s is asked %i times", async (later, times) => {
+    const { url, asked } = await serve((_, __, response) =>
+      response.writeHead(429, { "Retry-After": later }).write("not now"),
+    );
+    const answered = new RemoteChecker(url).onHash(A, NOBODY, "place");
+    await expect(answered).rejects.toThrow("answered 429: not now");
+    expect(asked).toHaveLength(times);
+  });
+
+  test("is asked again after a lost connection", async () => {
+    const { url, asked } = await serve((request, body, response) =>
+      asked.length === 1 ? response.destroy() : oracle(request, body, response),
+    );
+    expect((await new RemoteChecker(url).onHash(A, HASH_OF_A, "place")).verdict).toBe("match");
+  });
+
+  test("that stays down gets four tries, then one for each request until it is back", async () => {
+    const retrier = new Retrier("the oracle", async () => {});
+    const countTries = async () => {
+      const request = vi.fn(() => Promise.reject(new TransientError("down")));
+      await expect(retrier.run(request)).rejects.toThrow("down");
+      return request.mock.calls.length;
+    };
+    expect([await countTries(), await countTries()]).toEqual([4, 1]);
+    await retrier.run(async () => "back");
+    expect(await countTries()).toBe(4);
+  });
+
+  test.each([
+    ["http:", { http_proxy: "a:1", all_proxy: "b:2" }, "http://a:1"],
+    ["http:", { HTTP_PROXY: "a:1", https_proxy: "b:2" }, null],
+    ["https:", { http_proxy: "a:1", HTTPS_PROXY: "https://b:2" }, "https://b:2"],
+    ["https:", { https_proxy: "", ALL_PROXY: "b:2" }, "http://b:2"],
+  ])("at %s with %j uses the proxy %s, as curl does", (protocol, env, proxy) => {
+    expect(proxyFor(protocol, env)).toBe(proxy);
+  });
+
+  test("whose report lacks a member is an error that names the member", async () => {
+    const { url } = await serve(changed(({ unseen: _, ...report }) => report));
+    const asked = new RemoteChecker(url).onHash(A, NOBODY, "place");
+    await expect(asked).rejects.toThrow(/this version can't read, .* \(unseen: /);
+  });
+
+  describe("behind a login", () => {
+    const SECRET = "opensesame";
+    /** An oracle that redirects requests without the secret to a login page on another host. */
+    const guarded = async () => {
+      const login = await serve((_, __, response) => {
+        response.setHeader("Content-Type", "text/html").write("<h1>Log in</h1>");
+      });
+      const { url } = await serve(async (request, body, response) => {
+        if (request.headers["cf-access-client-secret"] === SECRET) {
+          return oracle(request, body, response);
+        }
+        response.writeHead(302, { Location: `${login.url}/login?state=long` });
+      });
+      return { url, login };
+    };
+    const answerWith = (url: string, headers: string) => {
+      const environment = { ASSAY_HEADERS: headers };
+      extractUserHeaders(environment);
+      onTestFinished(() => extractUserHeaders({}));
+      expect(environment).toEqual({});
+      return new RemoteChecker(url).onHash(A, NOBODY, "place");
+    };
+
+    test("gets the user's headers", async () => {
+      const { url } = await guarded();
+      const headers = `CF-Access-Client-Id: me\r\n\n CF-Access-Client-Secret:${SECRET} \n`;
+      expect((await answerWith(url, headers)).verdict).toBe("mismatch");
+    });
+
+    test.each([
+      [
+        "",
+        "If it asks for a login, put the headers that it wants into the variable ASSAY_HEADERS.",
+      ],
+      ["CF-Access-Client-Secret: hunter2", "It didn't accept the headers in ASSAY_HEADERS"],
+    ])("says what to do if ASSAY_HEADERS is %j", async (headers, advice) => {
+      const { url, login } = await guarded();
+      const message = expect.stringContaining(`leads to ${login.url}/login. ${advice}`);
+      await expect(answerWith(url, headers)).rejects.toMatchObject({ message });
+      // The headers must go only to the oracle, so with them no redirect is followed.
+      expect(login.asked).toHaveLength(headers === "" ? 1 : 0);
+    });
+
+    test.each([
+      [SECRET, "ASSAY_HEADERS: line 1 is not a header"],
+      [`A: b\nX-Key: ${SECRET}\u00e9`, "ASSAY_HEADERS: line 2 is not a header"],
+      ["X-Key: ", "ASSAY_HEADERS: line 1 has no value for X-Key"],
+    ])("refuses ASSAY_HEADERS %j without printing the secret", async (headers, message) => {
+      const { url } = await guarded();
+      const error = await answerWith(url, headers).catch((one) => one);
+      expect(error.message).toContain(message);
+      expect(error.message).not.toContain(SECRET);
+    });
+  });
+
+  test("that can't be reached is an error that says why", async () => {
+    const url = await vacant();
+    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toThrow(
+      new RegExp(
+        `^${url}/v1/labs/zab/verify\\?scenario=A&diagnosis=0 gave no answer: .*ECONNREFUSED`,
+      ),
+    );
+  });
+});
+
+describe("--endpoint", () => {
+  const words = (line: string): string[] => line.split(" ");
+
+  test("lets the oracle check an exam, which has the oracle's version", async () => {
+    const { url, asked } = await serve(oracle);
+    const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
+    const line = ["exam", "--lab", "zab", "--scenario", "A", "--program", command];
+    const { code, stdout } = await runCli([...line, "--endpoint", url, "--format", "json"]);
+    expect(code).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      totals: { failed: 1 },
+      versions: { engine: "9.9.9" },
+      cases: [{ report: { first_divergence: { offset: 0x1d } } }],
+    });
+    // One request each for the hash, the dump and the diagnosis.
+    expect(asked).toHaveLength(3);
+  });
+
+  test("keeps an exam's verdict if the oracle goes down before the diagnosis", async () => {
+    const { url, asked } = await serve((...exchange) =>
+      (asked.length <= 2 ? oracle : answer(503, "down"))(...exchange),
+    );
+    const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
+    const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
+    const { code, stdout } = await runCli([...line, command]);
+    expect([code, JSON.parse(stdout).cases]).toMatchObject([
+      1,
+      [{ report: { first_divergence: { offset: 0x1d } }, note: expect.stringContaining("503") }],
+    ]);
+  });
+
+  test("verifies without a cause if only the diagnosis fails", async () => {
+    const { url } = await serve((request, ...rest) =>
+      (request.url?.endsWith("diagnosis=0") ? oracle : answer(503, "killed"))(request, ...rest),
+    );
+    const line = `verify --lab zab --scenario A --sha256 ${NOBODY} --endpoint ${url}`;
+    expect(await runCli(words(line))).toEqual({
+      code: 1,
+      stdout: expect.stringMatching(/^MISMATCH/),
+      stderr: expect.stringContaining("the diagnosis failed"),
+    });
+  });
+
+  test("doesn't pass a case whose digests got no response", async () => {
+    const { url } = await serve((request, ...rest) =>
+      (request.url?.includes("/digests/") ? answer(503, "killed") : oracle)(request, ...rest),
+    );
+    const body = `case "$*" in *--digests) echo 0 ${NOBODY} ;; *) printf ${HASH_OF_A} ;; esac`;
+    const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
+    const { code, stdout } = await runCli([...line, script(temporaryFolder(), "it.sh", body)]);
+    expect([code, JSON.parse(stdout).cases]).toMatchObject([2, [{ trouble: { kind: "oracle" } }]]);
+  });
+
+  test.each([
+    ["", 2],
+    ["example.test,127.0.0.1", 0],
+    ["example.test 127.0.0.0/8", 0],
+  ])(
+    "uses http_proxy unless no_proxy, %j, has the oracle, and follows a redirect either way",
+    { tags: "deep" },
+    async (no_proxy, proxied) => {
+      const moved: Handler = (request, body, response) =>
+        request.url?.includes("/moved/")
+          ? oracle(request, body, response)
+          : response.writeHead(307, { Location: "/moved/verify?scenario=A" });
+      const [direct, proxy] = [await serve(moved), await serve(moved)];
+      const line = `verify --lab zab --scenario A --sha256 ${HASH_OF_A} --endpoint ${direct.url}`;
+      const env = { http_proxy: proxy.url, no_proxy, NO_PROXY: "" };
+      const { code } = await run(`${ROOT}/bin/assay`, words(line), { env });
+      expect([code, proxy.asked.length, direct.asked.length]).toEqual([0, proxied, 2 - proxied]);
+    },
+  );
+
+  test("explains a wrong program although the oracle is down", { tags: "deep" }, async () => {
+    const { url } = await serve(answer(503, "down"));
+    const line = words(`explain --lab zab --budget 1 --endpoint ${url} --program`);
+    const { code, stderr } = await runCli([...line, mutantProgram("zab counter-from-zero")]);
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringContaining("goes on with the built-in engine"),
+    ]);
+  });
+
+  test("reports an error for every case if the oracle fails", async () => {
+    const { url } = await serve(answer(500, "oops"));
+    const line = ["exam", "--lab", "zab", "--program", `printf ${HASH_OF_A} #`, "--endpoint", url];
+    const { code, stdout } = await runCli(line);
+    expect(code).toBe(2);
+    expect(stdout).toContain(
+      `TROUBLE  zab/A\noracle: the oracle gave no report: ${url} answered 500: oops`,
+    );
+    expect(stdout).toMatch(/\n0 passed, 0 failed, 6 in trouble\n$/);
+  });
+
+  test.each([
+    ["the expected dump", simulate(A), 0, /^MATCH /],
+    ["a wrong dump", flip(9)(simulate(A), A), 1, /^MISMATCH .* at 0x09/],
+  ])("lets the oracle verify %s", async (_, dump, code, stdout) => {
+    const { url } = await serve(oracle);
+    const file = write(temporaryFolder(), "dump", dump);
+    const ended = await runCli(words(`verify --lab zab --scenario A ${file} --endpoint ${url}`));
+    expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
+  });
+
+  test("prints the oracle's own commands and page", async () => {
+    const { url } = await serve(async (request, body, response) => {
+      const origin = `http://${request.headers.host}`;
+      const expected = await toExpected(A, simulate(A));
+      const submission = await submissionOf(expected, body);
+      const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
+      response.write(JSON.stringify(reportOf(findings, await versionsOf(zab), origin)));
+    });
+    const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
+    const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
+    const { stdout } = await runCli(words(line));
+    expect(stdout).toContain(
+      `            curl -sS --fail-with-body --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text&fail=1'\n`,
+    );
+    expect(stdout).toContain(`  page      ${url}/#verify?lab=zab`);
+    expect(stdout).not.toContain(" assay verify ");
+  });
+
+  test("makes verify exit with 2 if the oracle can't be reached", async () => {
+    const url = await vacant();
+    const line = `verify --lab zab --scenario A --sha256 ${NOBODY} --endpoint ${url}`;
+    expect(await runCli(words(line))).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringMatching(
+        /^assay verify: http.* gave no answer: [^\n]*ECONNREFUSED[^\n]*\n$/,
+      ),
+    });
+  });
+});
+
+test.each([
+  ["10.1.2.3", "10.0.0.0/8", true],
+  ["10.1.2.3", "10.0.0.0/16", false],
+  ["10.1.2.3", "10.0.0.0/33", false],
+  ["10.1.2.3", "::/0", false],
+  ["[fd00::1]", "fd00::/8", true],
+  ["[::1]", "::1", true],
+  ["localhost", "127.0.0.0/8", false],
+])("%s is in no_proxy's range %s: %s", (host, range, isIn) => {
+  expect(isInRange(host, range)).toBe(isIn);
+});

@@ -1,0 +1,48 @@
+import { once } from "node:events";
+import { connect } from "node:net";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+
+/** The scheduler in workerd as it is deployed, over real connections. */
+
+const longRun = (seed: number, ops = 1_000_000) =>
+  `/v1/labs/kv/digests?seed=${seed}&ops=${ops}&keys=9&workload=default&from=${ops - 1_000}`;
+
+let oracle: Oracle;
+beforeAll(async () => {
+  oracle = await startOracle({ hasPage: false });
+});
+afterAll(() => oracle.stop());
+
+async function get(path: string): Promise<string> {
+  const response = await fetch(oracle.url + path);
+  expect(response.status).toBe(200);
+  return response.text();
+}
+
+test("short requests are answered while long ones work and wait", async () => {
+  let isAnswered = false;
+  const long = [1, 2].map((seed) => get(longRun(seed)));
+  const first = Promise.race(long).finally(() => {
+    isAnswered = true;
+  });
+  let meanwhile = 0;
+  for (; !isAnswered; meanwhile++) await get("/v1/labs");
+  await first;
+  expect((await Promise.all(long)).map((text) => text.split("\n").length)).toEqual([1001, 1001]);
+  expect(meanwhile).toBeGreaterThan(5);
+});
+
+test("concurrent requests get the same responses as single ones, even behind a disconnected client", async () => {
+  const paths = [1, 2, 3].map((seed) => longRun(seed, 100_000));
+  const alone: string[] = [];
+  for (const path of paths) alone.push(await get(path));
+
+  const lost = connect(Number(new URL(oracle.url).port), "127.0.0.1");
+  await once(lost, "connect");
+  lost.write(`GET ${longRun(9)} HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n`);
+  const together = Promise.all(paths.map(get));
+  await get("/v1/labs");
+  lost.resetAndDestroy();
+  expect(await together).toEqual(alone);
+});

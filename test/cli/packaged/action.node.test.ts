@@ -1,0 +1,366 @@
+import { createHash } from "node:crypto";
+import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { load } from "js-yaml";
+import { describe, expect, test } from "vitest";
+import { examSchema, programsExamSchema } from "../../../src/report/exam/exam.ts";
+import { testRows } from "../../support/deep.ts";
+import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
+import {
+  BIN_COMMAND,
+  COMPILE_CACHE_ENV,
+  flip,
+  MISSING_PATH,
+  program,
+  published,
+  ROOT,
+  run,
+  runCli,
+  script,
+  temporaryFolder,
+  write,
+} from "../support.ts";
+import { STRICT_NPM, serveFile, writePackage } from "./fake_package.ts";
+
+interface Step {
+  readonly uses?: string;
+  readonly run?: string;
+  readonly shell?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly with?: Readonly<Record<string, string>>;
+}
+interface Action {
+  readonly inputs: Readonly<
+    Record<string, { description: string; required?: boolean; default?: string }>
+  >;
+  readonly outputs: Readonly<Record<string, { description: string; value: string }>>;
+  readonly runs: { readonly using: string; readonly steps: readonly Step[] };
+}
+
+const action: Action = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
+/** The annotation with the cause of the failures, or with the bugs that are ruled out. */
+const CONCLUSION = /^::notice title=Assay%3A conclusion::/;
+const SCRIPT = readFileSync(join(ROOT, "scripts/action.sh"), "utf8");
+const variable = (input: string): string => `ASSAY_${input.toUpperCase().replaceAll("-", "_")}`;
+
+describe("action.yml", () => {
+  const [step] = action.runs.steps as [Step];
+
+  test("passes every input in the environment, and nothing else", () => {
+    const inputs = Object.keys(action.inputs);
+    expect(step.env).toEqual(
+      Object.fromEntries(inputs.map((input) => [variable(input), `\${{ inputs.${input} }}`])),
+    );
+    for (const input of inputs) expect(SCRIPT).toContain(`\${${variable(input)}`);
+  });
+
+  test("runs no expression, because an input could be code", () => {
+    expect(action.runs.using).toBe("composite");
+    expect(action.runs.steps).toHaveLength(1);
+    expect(step).toMatchObject({
+      shell: "bash",
+      run: 'bash "$GITHUB_ACTION_PATH/scripts/action.sh"',
+    });
+    expect(SCRIPT).not.toContain("${{");
+  });
+
+  test("describes all inputs; the optional ones have defaults", () => {
+    for (const [name, { description, required, default: fallback }] of Object.entries(
+      action.inputs,
+    )) {
+      expect(description).toMatch(/\w/);
+      expect([name, fallback === undefined]).toEqual([name, required === true]);
+    }
+  });
+
+  test("has only outputs that the script writes", () => {
+    for (const [name, { value }] of Object.entries(action.outputs)) {
+      expect(value).toBe(`\${{ steps.exam.outputs.${name} }}`);
+      expect(SCRIPT).toContain(`echo "${name}=`);
+    }
+  });
+});
+
+/** A release writes both its version and its tarball's hash into action.yml. Otherwise both are absent. */
+test("the action installs the package of its own version by its hash, or runs the checkout", () => {
+  const { package: spec, integrity } = action.inputs;
+  const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  if (spec?.default === "") expect(integrity?.default).toBe("");
+  else {
+    expect(spec?.default?.replace(/^@[a-z0-9-]+/, "@OWNER")).toBe(`@OWNER/assay@${version}`);
+    expect(integrity?.default).toMatch(/^sha512-[A-Za-z0-9+/]{86}==$/);
+  }
+});
+
+test("the release workflow runs only for a tag of its version, can't write here, and runs no expression", () => {
+  const workflow = load(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
+  expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
+  expect(workflow.permissions).toEqual({ contents: "read" });
+  expect(workflow.jobs.publish.permissions).toEqual({ contents: "read", "id-token": "write" });
+  const steps: Step[] = workflow.jobs.publish.steps;
+  const lines = steps.map(({ run: line = "" }) => line);
+  for (const line of lines) expect(line).not.toContain("${{");
+  expect(lines.at(-1)).toMatch(
+    /^test .*\nnpm pkg set "name=@.*\/assay"\nnpm pkg set .*\nnpm publish\n$/,
+  );
+  // npm lets only the registered workflow publish.
+  const source = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
+  expect(source).toMatch(
+    /^# +npm trust github @OWNER\/assay --file release\.yml .*--allow-publish$/m,
+  );
+});
+
+test("the workflow for changes may only read, and runs no expression", () => {
+  const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
+  expect(workflow).toMatchObject({
+    on: ["push", "pull_request", "workflow_call"],
+    permissions: { contents: "read" },
+  });
+  const jobs = Object.values<{ steps: Step[] }>(workflow.jobs);
+  for (const { run: line = "" } of jobs.flatMap(({ steps }) => steps)) {
+    expect(line).not.toContain("${{");
+  }
+});
+
+test("the workflows run every stage of .ci/run, and a release waits for them and the nightly checks", () => {
+  const text = (name: string) => readFileSync(join(ROOT, ".github/workflows", name), "utf8");
+  const stages = readFileSync(join(ROOT, ".ci/run"), "utf8").match(/(?<=^run )\w+$/gm) ?? [];
+  expect(stages).toEqual(["verify", "cross_test", "deep"]);
+  for (const stage of stages) expect(text("ci.yml")).toContain(`run: bash scripts/${stage}.sh`);
+  expect(text("nightly.yml")).toContain("run: npm run nightly");
+  const { jobs } = load(text("release.yml"));
+  expect(jobs.publish.needs.map((job: string) => jobs[job].uses)).toEqual([
+    "./.github/workflows/ci.yml",
+    "./.github/workflows/nightly.yml",
+  ]);
+  expect(load(text("nightly.yml")).on).toHaveProperty("workflow_call");
+});
+
+describe.concurrent("scripts/action.sh", () => {
+  const folder = temporaryFolder();
+  const PUBLISHED = ["A", "B", "D"].map((id) => published(id));
+  const RIGHT = program(folder, "right", PUBLISHED);
+  const WRONG = program(folder, "wrong", PUBLISHED, flip(0x1d));
+
+  /** Runs the script in a folder that has an installed `assay`, and returns everything that it wrote. */
+  async function act(inputs: Readonly<Record<string, string>>) {
+    const root = temporaryFolder();
+    for (const name of ["bin", "scripts", "temp", "work"]) mkdirSync(join(root, name));
+    copyFileSync(join(ROOT, "scripts/action.sh"), join(root, "scripts/action.sh"));
+    // The script asks for the version first; skip starting Node for that.
+    const assay = `#!/bin/sh\n[ "$*" = --version ] || exec ${BIN_COMMAND} "$@"\n`;
+    chmodSync(write(root, "bin/assay", assay), 0o755);
+    const output = write(root, "output", "");
+    const summary = write(root, "summary", "before\n");
+    const given = {
+      lab: "zab",
+      scenario: "D",
+      "working-directory": join(root, "work"),
+      ...inputs,
+    };
+    const env = {
+      GITHUB_OUTPUT: output,
+      GITHUB_STEP_SUMMARY: summary,
+      RUNNER_TEMP: join(root, "temp"),
+      ...COMPILE_CACHE_ENV,
+      ...STRICT_NPM,
+      ...Object.fromEntries(Object.entries(given).map(([name, value]) => [variable(name), value])),
+    };
+    const ended = await run("bash", [join(root, "scripts/action.sh")], { env, cwd: folder });
+    const lines = readFileSync(output, "utf8").trimEnd().split("\n");
+    const outputs: Record<string, string> = Object.fromEntries(
+      lines.map((line) => line.split(/=(.*)/s)),
+    );
+    // GitHub runs commands only outside the lines between the stop marks.
+    const [before = "", stopped = "", after = ""] = ended.stdout.split(
+      /^::(?:stop-commands::)?[0-9a-f]{32}(?:::)?\n/m,
+    );
+    const commands = `${before}${after}`.split("\n").filter((line) => line.startsWith("::"));
+    return {
+      ...ended,
+      outputs,
+      summary: readFileSync(summary, "utf8"),
+      log: stopped,
+      commands,
+      root,
+    };
+  }
+
+  testRows<[string, string, number, string, string, RegExp[]]>(1, [
+    ["right", RIGHT, 0, "match", "1 passed, 0 failed, 0 in trouble", [CONCLUSION]],
+    [
+      "wrong",
+      WRONG,
+      1,
+      "divergence",
+      "0 passed, 1 failed, 0 in trouble",
+      [/^::error title=zab\/D%3A failed::mismatch at 0x1d/, CONCLUSION],
+    ],
+    [
+      "missing",
+      `${MISSING_PATH}/zabctl`,
+      2,
+      "trouble",
+      "0 passed, 0 failed, 1 in trouble",
+      [/^::error title=zab\/D%3A trouble%3A not-started::/],
+    ],
+  ])("reports a program that is %s", async (_, command, code, outcome, totals, errors) => {
+    // A single line of `programs` is like `program`.
+    const given = command === RIGHT ? { programs: `\n${RIGHT}\n` } : { program: command };
+    const acted = await act({ ...given, scenario: "D" });
+    expect(acted).toMatchObject({ code, outputs: { outcome, "exit-code": String(code) } });
+    expect(acted.log).toMatch(/^case +outcome/m);
+    expect(acted.log.trimEnd().endsWith(totals)).toBe(true);
+    expect(acted.commands).toEqual([
+      ...errors.map((command) => expect.stringMatching(command)),
+      `::notice title=Assay::${totals}`,
+    ]);
+    expect(acted.summary).toMatch(/^before\n## Assay: /);
+    expect(acted.summary).toContain(totals);
+    const [junit, sarif, json] = ["junit", "sarif", "json"].map((name) => {
+      expect(acted.outputs[name]?.startsWith(acted.root)).toBe(true);
+      return acted.outputs[name] as string;
+    }) as [string, string, string];
+    expect(readFileSync(junit, "utf8")).toMatch(/^<\?xml /);
+    expect(JSON.parse(readFileSync(sarif, "utf8"))).toMatchObject({ version: "2.1.0" });
+    expect(examSchema.parse(JSON.parse(readFileSync(json, "utf8"))).cases).toHaveLength(1);
+  });
+
+  test("writes every format from one run, with the folder and list of known failures of the inputs", {
+    tags: "deep",
+  }, async () => {
+    const list = write(folder, "known", "zab/D\n");
+    const counting = script(folder, "counting.sh", `echo >> runs; exec ${WRONG} "$@"`);
+    const acted = await act({ program: counting, scenario: "D", "known-failing": list });
+    expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
+    expect(acted.log).toContain("1 known failing");
+    // One run each for the hash, the dump, --digests and --events, however many formats are written.
+    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(4));
+  });
+
+  test("compares several programs, given one per line", { tags: "deep" }, async () => {
+    const programs = `${RIGHT}\r\n\n  ${WRONG}  \n`;
+    const acted = await act({ programs, names: "rust,go" });
+    expect(acted).toMatchObject({ code: 1, outputs: { outcome: "divergence" } });
+    expect(acted.log).toMatch(/^case +rust +go\nzab\/D +passed +failed, byte 29$/m);
+    expect(acted.commands[0]).toMatch(/^::error title=go%3Azab\/D%3A failed::/);
+    expect(acted.summary).toContain("## Assay: go did not pass");
+    const { programs: found } = programsExamSchema.parse(
+      JSON.parse(readFileSync(acted.outputs["json"] as string, "utf8")),
+    );
+    expect(found.map(({ name }) => name)).toEqual(["rust", "go"]);
+  });
+
+  test("compares programs with each other", { tags: "deep" }, async () => {
+    const acted = await act({
+      programs: `${WRONG}\nenv ${WRONG}`,
+      names: "rust,go",
+      cross: "true",
+    });
+    expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
+    expect(acted.summary).toContain("differs from the published hash");
+  });
+
+  test("examines programs that only write dumps, on a lab in the repository", {
+    tags: "deep",
+  }, async () => {
+    const work = temporaryFolder();
+    const reference = orchardProgram(work, "rust");
+    orchardProgram(work, "go", "[ $day -lt 90 ] || height=$((height + 1))");
+    const lab = orchardFolder(work);
+    expect(await runCli(["record", "--lab", lab, "--program", reference])).toMatchObject({
+      code: 0,
+    });
+    const inputs = { lab: "./orchard", scenario: "", "working-directory": work };
+    const acted = await act({ ...inputs, programs: "sh rust.sh\nsh go.sh" });
+    expect(acted).toMatchObject({ code: 1, outputs: { outcome: "divergence" } });
+    expect(acted.log).toMatch(/^orchard\/summer +passed +failed, byte 6$/m);
+    expect(acted.commands[0]).toMatch(/^::error title=go%3Aorchard\/summer%3A failed::/);
+  });
+
+  test("refuses to run without a program", { tags: "deep" }, async () => {
+    const acted = await act({ programs: " \n" });
+    expect(acted).toMatchObject({ code: 2, outputs: { outcome: "trouble" } });
+    expect(acted.log).toContain("--program is missing");
+  });
+
+  test("the step in docs/ci.md works as printed: it installs the package and runs it", {
+    tags: "deep",
+  }, async () => {
+    const page = readFileSync(join(ROOT, "docs/ci.md"), "utf8");
+    const [, printed = ""] = /^```yaml\n(- uses: .*?)^```$/ms.exec(page) ?? [];
+    const [{ with: inputs }] = load(printed);
+    const work = temporaryFolder();
+    mkdirSync(join(work, "ci"));
+    writePackage(join(work, inputs.package));
+    chmodSync(write(work, inputs.program, `#!/bin/sh\nexec ${WRONG} "$@"\n`), 0o755);
+    write(work, inputs["known-failing"], "zab/D\n");
+    const hash = createHash("sha512").update(readFileSync(join(work, inputs.package)));
+    const integrity = `sha512-${hash.digest("base64")}`;
+    const acted = await act({ ...inputs, integrity, "working-directory": work });
+    expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
+    const installed = join(acted.outputs["json"] as string, "../package/node_modules/assay");
+    expect(existsSync(installed)).toBe(true);
+  });
+
+  testRows(1, ["file", "URL"])("refuses a package with another hash: a %s", async (from) => {
+    const file = join(temporaryFolder(), "assay.tgz");
+    writePackage(file);
+    const content = readFileSync(file);
+    const hash = createHash("sha512").update(content).digest("base64");
+    const integrity = `sha512-${"A".repeat(86)}==`;
+    const inputs = { program: RIGHT, package: from === "URL" ? await serveFile(content) : file };
+    const acted = await act({ ...inputs, integrity });
+    expect(acted).toMatchObject({ code: 2, log: "" });
+    expect(acted.stderr).toContain(`the package has the hash sha512-${hash}, which doesn't match`);
+  });
+
+  const HOSTILE = "\"; touch pwned; $(touch pwned) `touch pwned` ' --help\n::error::x\nname=value";
+  testRows(1, ["lab", "scenario", "known-failing", "endpoint", "names"])(
+    "refuses a hostile value of %s, and neither runs nor obeys it",
+    async (input) => {
+      const acted = await act({ program: RIGHT, scenario: "D", [input]: HOSTILE });
+      expect(acted).toMatchObject({ code: 2, outputs: { outcome: "trouble", "exit-code": "2" } });
+      expect(Object.keys(acted.outputs)).toEqual(["outcome", "exit-code"]);
+      expect(acted.log).toMatch(/^assay exam: /m);
+      expect(acted.commands).toEqual([
+        "::error title=Assay::The exam could not be run: see the log of this step.",
+      ]);
+      expect(acted.summary).toBe("before\n");
+      for (const where of [folder, acted.root, join(acted.root, "work")]) {
+        expect(existsSync(join(where, "pwned"))).toBe(false);
+      }
+    },
+  );
+
+  test.each(["assay", "assay@1.2.3"])("refuses %s, which isn't ours on npm", async (name) => {
+    const { code, stderr } = await act({ program: RIGHT, package: name });
+    expect(code).toBe(2);
+    expect(stderr).toContain("the package assay on npm is not this project");
+  });
+
+  test("does not run a hostile value of package", async () => {
+    const { code, root } = await act({ program: RIGHT, package: HOSTILE });
+    expect(code).toBe(2);
+    expect(readdirSync(join(root, "work"))).toEqual([]);
+  });
+
+  test("stops GitHub from running commands that a program prints", async () => {
+    const command = script(
+      folder,
+      "evil.sh",
+      "echo ::error::x >&2; echo ::set-output name=a::b; exit 1",
+    );
+    const { code, commands } = await act({ program: command, scenario: "D" });
+    expect(code).toBe(2);
+    expect(commands).toEqual([
+      expect.stringMatching(/^::error title=zab\/D%3A trouble%3A crashed::/),
+      "::notice title=Assay::0 passed, 0 failed, 1 in trouble",
+    ]);
+  });
+
+  test("exits with 2 if the folder does not exist", async () => {
+    const { code, stdout } = await act({ program: RIGHT, "working-directory": MISSING_PATH });
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+  });
+});

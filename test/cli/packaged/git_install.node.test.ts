@@ -1,0 +1,128 @@
+import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
+import { delimiter, dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import packageJson from "../../../package.json" with { type: "json" };
+import { installNode, pack } from "../../../scripts/package/packed.ts";
+import { HASH_OF_A, ROOT, run, temporaryFolder, write } from "../support.ts";
+
+/** Tests a fresh clone: `npm install` from a git repository, which npm clones and builds, and bin/assay. */
+
+const AUTHOR = ["-c", "user.name=test", "-c", "user.email=test@localhost"];
+
+async function commitAll(repository: string): Promise<void> {
+  for (const args of [
+    ["init", "--quiet"],
+    ["add", "--all"],
+    [...AUTHOR, "commit", "--quiet", "--no-gpg-sign", "--message=all"],
+  ]) {
+    expect(await run("git", args, { cwd: repository })).toMatchObject({ code: 0 });
+  }
+}
+
+/** Installs a repository in a new folder, as docs/cli.md says. Returns the path of its `assay`. */
+async function installed(repository: string, PATH = process.env["PATH"] ?? ""): Promise<string> {
+  const folder = temporaryFolder();
+  const args = ["install", "--allow-git=root", `git+file://${repository}`];
+  const { code, stderr } = await run("npm", args, { cwd: folder, env: { PATH } });
+  expect(code, stderr).toBe(0);
+  expect(stderr).not.toContain("install-scripts");
+  return join(folder, "node_modules/.bin/assay");
+}
+
+/** Writes a repository with our npm scripts and a very fast build, whose `assay` prints its arguments. */
+function smallRepository(): string {
+  const repository = temporaryFolder();
+  const { name, version, type, bin, files, scripts } = packageJson;
+  write(repository, "package.json", JSON.stringify({ name, version, type, bin, files, scripts }));
+  write(repository, ".gitignore", "dist/\n");
+  mkdirSync(join(repository, "scripts/package"), { recursive: true });
+  write(
+    repository,
+    "scripts/package/main.ts",
+    `import { mkdirSync, writeFileSync } from "node:fs";
+console.log("building");
+mkdirSync("dist");
+writeFileSync("dist/assay.js", "#!/usr/bin/env node\\nconsole.log('built');\\n");
+`,
+  );
+  return repository;
+}
+
+test("npm builds the package when it installs it from git, but not at npm install in a checkout", {
+  tags: "deep",
+}, async () => {
+  const repository = smallRepository();
+  await commitAll(repository);
+  expect(await run(await installed(repository), [])).toMatchObject({ code: 0, stdout: "built\n" });
+
+  const options = ["--no-audit", "--no-fund", "--foreground-scripts", "--offline"];
+  const here = await run("npm", ["install", ...options], { cwd: repository });
+  expect(here.code, here.stderr).toBe(0);
+  expect(here.stdout).not.toContain("building");
+  // For example, a container image may install dependencies before it copies the sources.
+  const { postprepare } = packageJson.scripts;
+  expect(await run("sh", ["-c", postprepare], { cwd: temporaryFolder() })).toMatchObject({
+    code: 0,
+  });
+});
+
+test.each([10, 11, 12])(
+  "npm %i installs a working assay from git and from the tarball",
+  {
+    tags: "deep",
+    timeout: 15 * 60_000,
+  },
+  async (version) => {
+    const base = temporaryFolder();
+    const args = ["install", "--no-audit", "--no-fund", "--prefix", base, `npm@${version}`];
+    expect(await run("npm", args)).toMatchObject({ code: 0 });
+    const bin = join(base, "node_modules/.bin");
+    const PATH = [bin, dirname(process.execPath), process.env["PATH"]].join(delimiter);
+
+    const folder = temporaryFolder();
+    const ofTarball = ["install", "--offline", "--no-audit", "--no-fund", pack(base)];
+    const { code, stderr } = await run("npm", ofTarball, { cwd: folder, env: { PATH } });
+    expect(code, stderr).toBe(0);
+    // npm warns about scripts that it didn't run.
+    expect(stderr).not.toContain("install-scripts");
+    for (const assay of [
+      join(folder, "node_modules/.bin/assay"),
+      await installed(await copyOfCheckout(), PATH),
+    ]) {
+      const asked = ["expected", "--lab", "zab", "--scenario", "A"];
+      const answered = await run(assay, asked, { cwd: temporaryFolder(), env: { PATH } });
+      expect(answered).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
+    }
+
+    // scripts/pack_try.ts tests the package with this Node version.
+    const node = installNode(22, base, { ...process.env, PATH });
+    expect((await run(node, ["--version"])).stdout).toMatch(/^v22\./);
+    // This folder is so large that the usual cleanup hook would time out.
+    rmSync(base, { recursive: true });
+  },
+);
+
+test("a fresh clone finds a bug on Node 20, with few packages", {
+  tags: "deep",
+  timeout: 15 * 60_000,
+}, async () => {
+  const checkout = await copyOfCheckout();
+  const PATH = [dirname(installNode(20, temporaryFolder())), process.env["PATH"]].join(delimiter);
+  const assay = join(checkout, "bin/assay");
+  const line = ["exam", "--lab", "zab", "--program", `'${assay}' mutant zab no-vote-reply`];
+  const { code, stdout } = await run(assay, line, { env: { PATH } });
+  expect([code, stdout]).toEqual([1, expect.stringContaining("(no-vote-reply)\n")]);
+  expect(existsSync(join(checkout, "node_modules/vite"))).toBe(false);
+  rmSync(checkout, { recursive: true });
+});
+
+/** A repository with all files of this checkout, including uncommitted changes. */
+async function copyOfCheckout(): Promise<string> {
+  const repository = temporaryFolder();
+  const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate"];
+  const { stdout } = await run("git", list, { cwd: ROOT });
+  const paths = stdout.split("\0").filter((one) => one !== "" && existsSync(join(ROOT, one)));
+  for (const path of paths) cpSync(join(ROOT, path), join(repository, path));
+  await commitAll(repository);
+  return repository;
+}

@@ -1,0 +1,106 @@
+import { chmodSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { ROOT, run, temporaryFolder, write } from "../support.ts";
+
+/** A fake npm. Like the real one, it deletes the old packages, takes a while, and writes its package list last. */
+const NPM = `#!/bin/bash
+echo "$*" >> runs
+rm -rf node_modules
+sleep 0.3
+mkdir -p node_modules/.bin node_modules/a node_modules/@b/c
+sed 's|,"node_modules/windows".*|}}|' package-lock.json > node_modules/.package-lock.json
+ln -s "${process.execPath}" node_modules/.bin/node
+`;
+
+const lockOf = (version: string): string => {
+  const at = (integrity: string) => ({ integrity });
+  const there = { "node_modules/a": at(version), "node_modules/@b/c": at("1") };
+  const elsewhere = { "node_modules/windows": { ...at("1"), optional: true } };
+  return JSON.stringify({ packages: { "": {}, ...there, ...elsewhere } });
+};
+
+/** A folder with the scripts and the fake npm. */
+function checkout(): string {
+  const folder = temporaryFolder();
+  symlinkSync(join(ROOT, "scripts"), join(folder, "scripts"));
+  write(folder, "package-lock.json", lockOf("1"));
+  mkdirSync(join(folder, "bin"));
+  chmodSync(write(folder, "bin/npm", NPM), 0o755);
+  return folder;
+}
+
+const runsIn = (folder: string): number =>
+  readFileSync(join(folder, "runs"), "utf8").split("\n").length - 1;
+
+const WHOLE = [0, ["@b", "a", ""]];
+
+async function setup(folder: string): Promise<unknown> {
+  const script = `PATH=${folder}/bin:$PATH; . scripts/setup.sh; ls node_modules`;
+  const { code, stdout } = await run("bash", ["-ec", script], { cwd: folder });
+  return [code, stdout.split("\n").filter((line) => !line.includes("..."))];
+}
+
+test("of three first runs only one installs, and a broken installation is repaired", async () => {
+  const folder = checkout();
+  const three = [setup(folder), setup(folder), setup(folder)];
+  expect(await Promise.all(three)).toEqual([WHOLE, WHOLE, WHOLE]);
+  expect(runsIn(folder)).toBe(1);
+  for (const broken of ["node_modules/@b/c", "node_modules/.bin/node"]) {
+    rmSync(join(folder, broken), { recursive: true });
+    expect(await setup(folder)).toEqual(WHOLE);
+  }
+  expect(runsIn(folder)).toBe(3);
+});
+
+test("packages are installed again if the list has changed, whatever the clock says", async () => {
+  const folder = checkout();
+  await setup(folder);
+  const list = join(folder, "package-lock.json");
+  utimesSync(list, 2 ** 32, 2 ** 32);
+  await setup(folder);
+  expect(runsIn(folder)).toBe(1);
+  write(folder, "package-lock.json", lockOf("2"));
+  utimesSync(list, 0, 0);
+  await setup(folder);
+  expect(runsIn(folder)).toBe(2);
+});
+
+test("a build stays valid until a source's contents change, regardless of timestamps", async () => {
+  const folder = temporaryFolder();
+  const source = write(folder, "source", "a");
+  const stamp = join(folder, "stamp");
+  const script = `. ${ROOT}/scripts/support/changed.sh; cd ${folder}
+    if changed stamp source; then echo yes; contents source >stamp; else echo no; fi`;
+  const isChanged = async () => (await run("bash", ["-ec", script])).stdout.trim();
+  const now = Date.now() / 1000;
+  const seen: string[] = [];
+  for (const [text, ofSource, ofStamp] of [
+    ["a", now - 99, null],
+    ["a", now - 99, now],
+    ["a", now + 99, now],
+    ["b", now + 99, now],
+    // The clock was set back after the build.
+    ["b", now - 99, now + 999],
+    ["c", now - 99, now + 999],
+  ] as const) {
+    write(folder, "source", text);
+    utimesSync(source, ofSource, ofSource);
+    if (ofStamp !== null) utimesSync(stamp, ofStamp, ofStamp);
+    seen.push(await isChanged());
+  }
+  expect(seen).toEqual(["yes", "no", "no", "yes", "no", "yes"]);
+});
+
+test("a bundle is only used while no source is newer", async () => {
+  const folder = temporaryFolder();
+  const script = `. ${ROOT}/scripts/support/changed.sh; cd ${folder}; untouched bundle source`;
+  const now = Date.now() / 1000;
+  const codeAt = async (name: string, time: number) => {
+    utimesSync(write(folder, name, ""), time, time);
+    return (await run("bash", ["-c", script])).code;
+  };
+  expect(await codeAt("source", now - 99)).toBe(1);
+  expect(await codeAt("bundle", now - 50)).toBe(0);
+  expect(await codeAt("source", now - 9)).toBe(1);
+});
