@@ -1,5 +1,5 @@
 /**
- * `node scripts/package/main.ts` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line and the
+ * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line and the
  * library as plain JavaScript without external imports, the web UI, the Worker, and the type declarations.
  *
  * When npm installs Assay from git, it runs this through the script `postprepare` in package.json, because only npm's preparation

@@ -1,5 +1,5 @@
 /**
- * `node scripts/planted/main.ts` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
+ * `npm run planted` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
  * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
  * a bug can't be built. Results are cached in build/planted.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.

@@ -124,8 +124,10 @@ test("the workflow for changes may only read, and runs no expression", () => {
 
 test("the workflows run every stage of .ci/run, and a release waits for them and the nightly checks", () => {
   const text = (name: string) => readFileSync(join(ROOT, ".github/workflows", name), "utf8");
-  const stages = readFileSync(join(ROOT, ".ci/run"), "utf8").match(/(?<=^run )\w+$/gm) ?? [];
-  expect(stages).toEqual(["verify", "cross_test", "deep"]);
+  const stages = readFileSync(join(ROOT, ".ci/run"), "utf8")
+    .match(/^for stage in (.*?);/m)[1]
+    .split(" ");
+  expect(stages).toEqual(["verify", "cross_test", "integration", "deep"]);
   for (const stage of stages) expect(text("ci.yml")).toContain(`run: bash scripts/${stage}.sh`);
   expect(text("nightly.yml")).toContain("run: npm run nightly");
   const { jobs } = load(text("release.yml"));
