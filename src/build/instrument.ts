@@ -708,7 +708,7 @@ export class Instrumenter {
       (this.state.mutations[number - 1] as InstrumentedMutation).slot = first;
     const others = chosen
       .slice(0, -1)
-      .map(([number, other]) => `$.s[${first}] === ${number} ? (${other}) : `)
+      .map(([number, other]) => `$.s[${first}] === ${number - first + 1} ? (${other}) : `)
       .join("");
     return `($.s[${first}] === 0 ? ${text} : ${others}(${chosen.at(-1)?.[1]}))`;
   }

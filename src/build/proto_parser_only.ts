@@ -1,14 +1,20 @@
 import type { Plugin } from "vite";
 
 const LEFT_OUT = "\0left-out-of-protobufjs";
-const UNUSED = /(^|\/)(codegen|converter|decoder|encoder|verifier|fetch|fs|long)$/;
+const UNUSED =
+  /(^|\/)(codegen|converter|decoder|encoder|verifier|fetch|fs|long|reader|writer|rpc|message|wrappers|aspromise|eventemitter|float|pool|longbits)$/;
+/** This module only sets up the readers and writers. The others add their exports to it. */
+const RUNTIME = "/protobufjs/src/index-minimal.js";
 
-/** Assay only parses with protobufjs. Its code generators need `eval` and its loader needs Node, so no bundle has them. */
+/** Assay only parses with protobufjs. No bundle has its readers and writers, its code generators (which need `eval`) or its loader. */
 export const PROTO_PARSER_ONLY: Plugin = {
   name: "proto-parser-alone",
   enforce: "pre",
   resolveId(source, importer) {
     return importer?.includes("/protobufjs/src/") && UNUSED.test(source) ? LEFT_OUT : null;
   },
-  load: (id) => (id === LEFT_OUT ? "module.exports = null;" : null),
+  load(id) {
+    if (id.endsWith(RUNTIME)) return "module.exports = {};";
+    return id === LEFT_OUT ? "module.exports = null;" : null;
+  },
 };

@@ -20,7 +20,7 @@ export interface MutationPlaces {
 
 /** Controls a lab's instrumented simulation while it runs. Each lab has one. src/build generates the code that uses it. */
 export class Switch {
-  /** By slot: the mutation that is on; 0 if none is. */
+  /** By slot: which of its mutations is on, from 1; 0 if none is. Small numbers keep the generated code short. */
   readonly s: Uint16Array;
   /** By function: whether to run its instrumented copy (1) or the plain one (0). */
   readonly b: Uint8Array;
@@ -65,7 +65,10 @@ export class Switch {
     if (wasCutShort) this.s.fill(0);
     this.on = mutations;
     for (const mutation of before) this.s[this.slotOf(mutation)] = 0;
-    for (const mutation of mutations) this.s[this.slotOf(mutation)] = mutation;
+    for (const mutation of mutations) {
+      const slot = this.slotOf(mutation);
+      this.s[slot] = mutation - slot + 1;
+    }
     this.chooseBodies();
     if (wasCutShort || this.changeConstants(before) || this.changeConstants(mutations)) {
       for (const make of this.constants) make();

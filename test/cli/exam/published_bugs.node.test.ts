@@ -17,7 +17,7 @@ afterAll(async () => (await oracle)?.stop());
 
 /** Starts the oracle on first use, as the quick tests don't need it. */
 async function oracleUrl(): Promise<string> {
-  oracle ??= startOracle({ hasPage: false });
+  oracle ??= startOracle();
   return (await oracle).url;
 }
 
