@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { FORMS } from "../../src/diff/files/format_diff.ts";
 import { compare } from "../../src/front_door/compare.ts";
 import type { CompareOptions } from "../../src/front_door/compare_options.ts";
@@ -68,8 +69,12 @@ export async function checkLaws(
 
   if (outcome === "match" && report?.expected.sha256 !== report?.actual.sha256) {
     const isSaid = report?.files?.caveat === "all-ignored";
+    const isComparedWhole = format.isWrapper && isDeepStrictEqual(tables[0], tables[1]);
     const isTrue = areAllIgnored(tables, model);
-    law("an empty match says so", isSaid === isTrue || (isTrue && format.hasOtherValues === true));
+    law(
+      "an empty match says so",
+      isSaid === isTrue || (isTrue && (format.hasOtherValues ?? isComparedWhole) === true),
+    );
   }
 
   if (outcome === "match") {

@@ -25,6 +25,8 @@ export interface LawFormat {
   reread?(row: Row): Row;
   /** Set if the files have values outside the model's rows, such as a header. */
   readonly hasOtherValues?: true;
+  /** Set if the rows are packed. Equal contents are then compared whole, as bytes. */
+  readonly isWrapper?: true;
   /** The rule as a path for `--ignore` or `--only`; null if the format can't express it. */
   path(rule: ModelRule): string | null;
 }
@@ -215,6 +217,7 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   der: { fileName: "table.der", lacksFloats: true, write: der, path: derPath },
   pem: {
     fileName: "table.pem",
+    isWrapper: true,
     lacksFloats: true,
     form: "value spelling",
     write(rows, isWindows) {

@@ -38,7 +38,8 @@ export function resolveSelection(
   const wrapped = wrappedContentKind(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule | Rule[] => {
-    const mayBeEntry = wrapped === "entries" && !inherited.includes(rule.text);
+    const mayBeEntry =
+      wrapped === "entries" && !(inherited.includes(rule.text) && isEntryMember(trees, rule.text));
     const entries = mayBeEntry ? entriesNamed(trees, rule.text) : [];
     if (entries.length > 0)
       return entries.map((step) => ({ ...rule, path: [{ name: CONTENT }, step] }));
@@ -71,6 +72,14 @@ function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
     trees.some((tree) =>
       tree.parts(memberOf(tree, tree.root, CONTENT)).some((entry) => hasKey(tree, entry, step)),
     ),
+  );
+}
+
+function isEntryMember(trees: readonly BinaryTree[], name: string): boolean {
+  return trees.some((tree) =>
+    tree
+      .parts(memberOf(tree, tree.root, CONTENT))
+      .some((entry) => memberOf(tree, entry, name) !== NONE),
   );
 }
 
