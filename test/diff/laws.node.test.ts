@@ -3,9 +3,10 @@ import { checkLaws } from "../../scripts/laws/check.ts";
 import { LAW_FORMATS } from "../../scripts/laws/formats.ts";
 import { COMPARE_OPTIONS } from "../../src/front_door/compare_options.ts";
 import { verdictOn } from "../support/binary.ts";
+import { testRows } from "../support/deep.ts";
 
 // A sample. `node scripts/laws.ts` checks 100,000 pairs.
-test.each(Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
+testRows(3, Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
   const seed = Object.keys(LAW_FORMATS).indexOf(format);
   const results = [];
   for (let pair = 0; pair < 12; pair++) results.push(await checkLaws(format, seed, pair));

@@ -62,6 +62,7 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
 
 test.each(LABS.filter((lab) => lab.timer_constants))(
   "basic of $id catches every timer constant from half to twice the correct one",
+  { tags: "deep" },
   async (lab) => {
     const runs = await ChangedRuns.of(lab);
     const trials = basicOf(lab).map((one) => new Trial(runs, one));
@@ -84,7 +85,7 @@ test("basic of zab has a run that ends just after a NewLeader has brought a hist
   );
 });
 
-test("mutations in groups are caught as they are alone", async () => {
+test("mutations in groups are caught as they are alone", { tags: "deep" }, async () => {
   const runs = await ChangedRuns.of(kv);
   const targets = await targetsOf(runs);
   const trial = () => new Trial(runs, scenarioById(kv, "K01"));
@@ -92,7 +93,7 @@ test("mutations in groups are caught as they are alone", async () => {
   expect(new Set(new OpenTargets(runs, targets).caughtBy(trial()))).toEqual(new Set(alone));
 });
 
-test("random scenarios reveal what a weak suite misses", async () => {
+test("random scenarios reveal what a weak suite misses", { tags: "deep" }, async () => {
   const { missed } = await compareWithRandom(kv, basicOf(kv).slice(0, 1), { count: 5, seed: 1 });
   expect(missed.size).toBeGreaterThan(0);
 });

@@ -7,6 +7,7 @@ import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
+import { testRows } from "../support/deep.ts";
 import { checkedDump } from "../support/diagnoses.ts";
 import { FIXTURES } from "../support/files.ts";
 
@@ -23,7 +24,7 @@ test("every lab has golden reports", () => {
   expect(new Set(CASES.map(({ lab }) => lab))).toEqual(new Set(LABS.map(({ id }) => id)));
 });
 
-test.each(CASES)("the report on $lab $name is the golden one", async ({ lab, folder }) => {
+testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, folder }) => {
   const [scenario, dump] = [fileOf(folder, "scenario.txt"), fileOf(folder, "dump.hex")];
   const report = reportSchema.parse(await goldenReport(findLab(lab), scenario, dump));
   expect(renderText(report)).toBe(fileOf(folder, "report.txt"));

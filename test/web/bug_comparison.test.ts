@@ -5,6 +5,7 @@ import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingScenariosOf, isKnownTo } from "../../src/labs/parts/suite.ts";
 import { compareStep, compareWithBug } from "../../src/web/engine/bug_comparison.ts";
 import type { DrawnEntry } from "../../src/web/model/drawn_logs.ts";
+import { testRows } from "../support/deep.ts";
 
 const subjectOf = (lab: string, scenario: string) => ({
   lab,
@@ -155,7 +156,7 @@ describe("the harm of a bug", () => {
 });
 
 describe("a mutation that gives values impossible in a real program", () => {
-  test.each([
+  testRows(1, [
     ["paxos", "B", "accepts.Accepts.at:comparison:0dwe534"],
     ["paxos", "B", "learned.Learned.set:statement-left-out:0tv4pn0"],
     ["paxos", "A", "ballots.Ballots.Ballots:statement-left-out:0rtvaji"],

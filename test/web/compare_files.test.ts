@@ -93,7 +93,9 @@ test("JSON is shown as a table of its values, however the files are formatted", 
   expect(found.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
 });
 
-test("the web UI lists more differences than a report, and counts the rest", async () => {
+test("the web UI lists more differences than a report, and counts the rest", {
+  tags: "deep",
+}, async () => {
   const numbers = Array.from({ length: LIMITS.listed_on_page + 7 }, (_, i) => i);
   const json = (value: number) => `{${numbers.map((i) => `"m${i}":${value}`).join()}}`;
   const { values } = await comparedTexts(json(1), json(2));

@@ -11,6 +11,7 @@ import {
   parseStep,
 } from "../../src/web/model/moment.ts";
 import { timelineOf } from "../../src/web/model/timeline.ts";
+import { testRows } from "../support/deep.ts";
 
 test.each([
   [500, null, { tick: 500, event: 0 }],
@@ -21,7 +22,7 @@ test.each([
   expect(momentOf(1000, step, event)).toEqual(moment);
 });
 
-test.each(LABS)("a click on an episode of $id opens an event in it, and marks it", (lab) => {
+testRows(1, LABS)("a click on an episode of $id opens an event in it, and marks it", (lab) => {
   for (const id of ["A", lab.id === "kv" ? "K03" : "E", "T08"]) {
     const scenario = scenarioById(lab, id);
     const first = firstActiveStep(timelineOf(scenario));
@@ -53,7 +54,10 @@ test("only digits are accepted as a typed step", () => {
 });
 
 describe("a run opens at its first event or change", () => {
-  test.each(LABS.map((lab) => [lab.id, lab] as const))("%s", (_, lab) => {
+  testRows(
+    2,
+    LABS.map((lab) => [lab.id, lab] as const),
+  )("%s", (_, lab) => {
     for (const { id } of lab.scenarios) {
       const scenario = scenarioById(lab, id);
       const timeline = timelineOf(scenario);

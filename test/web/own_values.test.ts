@@ -12,6 +12,7 @@ import { sidesOf } from "../../src/web/engine/sides.ts";
 import { fieldCount, pathOf } from "../../src/web/model/dump_fields.ts";
 import { describeValue } from "../../src/web/model/field_values.ts";
 import { savedDumps } from "../../src/web/model/saved_dumps.ts";
+import { testRows } from "../support/deep.ts";
 import { dumpOf, type Part, partsOf } from "../support/dump_parts.ts";
 
 const tableOf = (sides: Sides) => savedDumps([], sides).fields.map((row) => Object.values(row));
@@ -71,7 +72,7 @@ const CHANGES = fc.array(fc.array(fc.noBias(fc.nat(9999)), { minLength: 4, maxLe
   maxLength: 3,
 });
 
-test.each(LABS)("a well-formed dump of $id is shown with its own values", (lab) => {
+testRows(1, LABS)("a well-formed dump of $id is shown with its own values", (lab) => {
   const dumps = lab.scenarios.map(({ id }) => simulate(scenarioById(lab, id)));
   const right = dumps.filter(({ length }) => length > 400).sort((a, b) => a.length - b.length)[0];
   if (right === undefined) throw new Error("no scenario has lists");
@@ -173,7 +174,9 @@ test("a value is never named by the key of another element", async () => {
   expect(tableOf(sides)[0]).toEqual(["recs[0].term", "1", "2"]);
 });
 
-test("a well-formed file of a user's layout is shown with its own values", async () => {
+test("a well-formed file of a user's layout is shown with its own values", {
+  tags: "deep",
+}, async () => {
   const rec = fc.tuple(fc.nat(3), fc.stringMatching(/^[ab]{0,4}$/), fc.nat(1));
   const places = fc.array(fc.nat(5), { maxLength: 6 });
   await fc.assert(

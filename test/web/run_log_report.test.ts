@@ -30,7 +30,9 @@ describe("a list of digests", () => {
     expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
-  test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
+  test("has a known bug as a partial cause only if that gives the first wrong line", {
+    tags: "deep",
+  }, async () => {
     const { causes } = (await reported(await withBug("quorum-minus-one"), 250)).answer;
     expect(causes).toMatchObject([
       {

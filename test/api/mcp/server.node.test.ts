@@ -8,6 +8,7 @@ import { handleMcp } from "../../../src/api/mcp/server.ts";
 import { toolsOf } from "../../../src/api/mcp/tools.ts";
 import { LEGACY_REVISIONS, META_PREFIX, MODERN_REVISION } from "../../../src/api/mcp/transport.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
+import { testRows } from "../../support/deep.ts";
 
 /** Compares our server with one built on the MCP SDK, and our argument validation with Ajv. */
 
@@ -196,7 +197,7 @@ test.each([
   await client.close();
 });
 
-test.each(TOOLS)("$name takes exactly the arguments that its schema allows", ({ input }) => {
+testRows(1, TOOLS)("$name takes exactly the arguments that its schema allows", ({ input }) => {
   const fits = new Ajv({ strict: false }).compile(input);
   const hash = "ab".repeat(32);
   const values = [null, true, -1, 0, 1.5, "", "zab", "json", "0", "00", hash, [], ["a"], [1], {}];

@@ -246,7 +246,7 @@ describe("two bugs at once", () => {
 });
 
 describe("a dump that no bug reproduces", () => {
-  test("is consistent with a bug that explains most of it", async () => {
+  test("is consistent with a bug that explains most of it", { tags: "deep" }, async () => {
     const scenario = published(zab, "E");
     const expected = await expectedOf(scenario);
     const bytes = dumpWith(scenario, { bug: "role-from-one", variant: 0 });
@@ -259,7 +259,9 @@ describe("a dump that no bug reproduces", () => {
     expect(findings.at(-1)).toMatchObject({ certainty: "likely", bug: null });
   });
 
-  test("is consistent with an encoding bug if it has that bug's layout", async () => {
+  test("is consistent with an encoding bug if it has that bug's layout", {
+    tags: "deep",
+  }, async () => {
     const scenario = published(kv, "B");
     const expected = await expectedOf(scenario);
     const bytes = dumpWith(scenario, { bug: "lengths-u16", variant: 0 });
@@ -274,7 +276,9 @@ describe("a dump that no bug reproduces", () => {
     });
   });
 
-  test("is consistent with a bug if it is the beginning of the bug's dump", async () => {
+  test("is consistent with a bug if it is the beginning of the bug's dump", {
+    tags: "deep",
+  }, async () => {
     const scenario = published(zab, "B");
     const dump = dumpWith(scenario, { bug: "epoch-plus-two", variant: 0 });
     const { findings } = await diagnosisOfDump(await expectedOf(scenario), dump.subarray(0, 1000));

@@ -20,7 +20,7 @@ import {
   renderEventsReport,
 } from "../../../src/report/runs/events_report.ts";
 import { trackRuns } from "../../support/counted_runs.ts";
-import { sampled } from "../../support/deep.ts";
+import { sampled, testRows } from "../../support/deep.ts";
 import { ring } from "../../support/ring/index.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -427,7 +427,7 @@ describe("the report", () => {
     return eventsReport(findings, await versionsOf(scenario.lab), "http://x");
   }
 
-  test.each([...LABS, ring])(
+  testRows(1, [...LABS, ring])(
     "fits its schema and has a text for every kind of difference in $id",
     async (lab) => {
       const scenario = firstOf(lab);

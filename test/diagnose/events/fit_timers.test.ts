@@ -4,6 +4,7 @@ import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { deadlinesWith, EXPECTED_TIMING } from "../../../src/labs/cluster/timing.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
+import { testRows } from "../../support/deep.ts";
 
 /** Node 0 is cut off, so that many election timers expire. */
 function scenarioOf(lab: string, rounds = 2500): Scenario {
@@ -30,7 +31,7 @@ test.each(LABS)("%s: the expected constants give the correct run", (lab) => {
   expect(logOf(scenario, { deadlines })).toBe(logOf(scenario, {}));
 });
 
-test.each([
+testRows(1, [
   ["timers-40-150-150", [40]],
   ["timers-51-150-150", [51]],
   ["timers-50-97-150", [97]],

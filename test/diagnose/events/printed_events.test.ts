@@ -31,7 +31,7 @@ describe.each(LABS)("the events that a program of $id prints", (lab) => {
     for (const variant of variants) expect(normaliseEvents(lab, variant)).toBe(log);
   });
 
-  test("are read as the parser reads them, however a line is damaged", () => {
+  test("are read as the parser reads them, however a line is damaged", { tags: "deep" }, () => {
     const draws = new Draws({ hi: 0, lo: 1 });
     for (let i = 0; i < 3_000; i++) {
       const line = draws.pick(lines);

@@ -121,7 +121,9 @@ describe("a bug that explains all suites", LONG, () => {
   });
 });
 
-test("a bug is ruled out if the program's states match it but its messages don't", async () => {
+test("a bug is ruled out if the program's states match it but its messages don't", {
+  tags: "deep",
+}, async () => {
   // Models a program whose events report a different key, while its states match the bug's.
   const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const evidence = await examEvidence(kv, late, "published");
@@ -132,7 +134,9 @@ test("a bug is ruled out if the program's states match it but its messages don't
   expect(candidates).toEqual([]);
 });
 
-test("without events, nothing is proven, and the next step is to print them", async () => {
+test("without events, nothing is proven, and the next step is to print them", {
+  tags: "deep",
+}, async () => {
   const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const { cases } = await examEvidence(kv, late, "thorough");
   const seen = cases.map((one) => ({ ...one, events: null }));

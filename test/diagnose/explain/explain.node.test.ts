@@ -13,6 +13,7 @@ import {
   explainResponseSchema,
 } from "../../../src/report/explain/explain_schema.ts";
 import { renderExplainText, renderResponseText } from "../../../src/report/explain/explain_text.ts";
+import { testRows } from "../../support/deep.ts";
 
 const kv = findLab("kv");
 
@@ -86,7 +87,9 @@ const last = (answers: ProgramExplanation[]): ProgramExplanation =>
   answers.at(-1) as ProgramExplanation;
 
 describe("the explanation of a program", () => {
-  test("is found by running all suites, then getting the digests of a few failing scenarios", async () => {
+  test("is found by running all suites, then getting the digests of a few failing scenarios", {
+    tags: "deep",
+  }, async () => {
     const answers = await conversation(kv, having("gap-refused"));
     expect(answers.slice(0, 2).map(({ next }) => next?.kind)).toEqual(["hashes", "listings"]);
     expect(answers[0]?.next?.scenarios).toHaveLength(listedScenarios(kv).length);
@@ -126,7 +129,7 @@ describe("the explanation of a program", () => {
     expect(sets).toEqual([["draws-on-demand", "no-commit-count"]]);
   });
 
-  test("is empty for a correct program", async () => {
+  test("is empty for a correct program", { tags: "deep" }, async () => {
     const { first_wrong, diagnosis, next, extent } = last(await conversation(kv, {}));
     expect({ first_wrong, diagnosis, next }).toEqual({
       first_wrong: null,
@@ -136,13 +139,13 @@ describe("the explanation of a program", () => {
     expect(extent.scenarios).toBe(listedScenarios(kv).length);
   });
 
-  test("can be found from hashes alone", async () => {
+  test("can be found from hashes alone", { tags: "deep" }, async () => {
     const found = last(await conversation(kv, having("commit-late"), { withRunLogs: false }));
     expect(found.first_wrong?.step).toBeNull();
     expect(found.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
   });
 
-  test("is not proven if a scenario gave no answer", async () => {
+  test("is not proven if a scenario gave no answer", { tags: "deep" }, async () => {
     const scenarios = listedScenarios(kv).map((one) => scenarioOfSuite(kv, one));
     const seen: Observation[] = [];
     for (const [i, scenario] of scenarios.entries()) {
@@ -158,7 +161,7 @@ describe("the explanation of a program", () => {
 });
 
 describe("an answer", () => {
-  test.each([
+  testRows(1, [
     ["nothing seen", {}, 0],
     ["a single bug", having("gap-refused"), 3],
     ["two", having("draws-on-demand", "no-commit-count"), 3],

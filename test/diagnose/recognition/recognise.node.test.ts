@@ -87,7 +87,7 @@ test("a scenario in which a known bug gives the dump wins over a more similar on
   });
 });
 
-test.each([
+testRows(1, [
   ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
   ["raft", "K04", "simulation", /commit_index/],
   ["paxos", "K05", "misreading", /timer/],

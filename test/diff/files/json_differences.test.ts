@@ -76,7 +76,7 @@ test.each([
   expect(await reportLines(text, actual)).toEqual(lines);
 });
 
-test("lists of any length are compared by their values", async () => {
+test("lists of any length are compared by their values", { tags: "deep" }, async () => {
   const hp = new Array(150_000).fill(0);
   expect(await reportLines(JSON.stringify({ hp }), JSON.stringify({ hp: hp.with(5, 7) }))).toEqual([
     "hp[5] is 7, expected 0",

@@ -36,7 +36,7 @@ async function reportOn(fields: string, expected: Uint8Array, actual: Uint8Array
   return reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
 }
 
-test("a very long list may be in a different order", async () => {
+test("a very long list may be in a different order", { tags: "deep" }, async () => {
   const numbers = Uint32Array.from({ length: MANY }, (_, i) => i);
   const { files } = await reportOn(
     "{id: ids, type: u4le, repeat: eos}",

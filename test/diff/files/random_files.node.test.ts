@@ -6,15 +6,16 @@ import {
   findFalseStatements,
 } from "../../../scripts/judge/run_samples.ts";
 import { SUBJECTS, type Subject } from "../../../scripts/judge/subjects.ts";
+import { testRows } from "../../support/deep.ts";
 
-test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
-  "reports about random %s are true",
-  async (_, subject) => {
-    const { groups } = await checkSamples(subject, 1, 0, Math.ceil(700 * subject.share));
-    const [first] = groups.values();
-    expect(first && (await describeSmallestSample(subject, first))).toBeUndefined();
-  },
-);
+testRows(
+  1,
+  SUBJECTS.map((subject) => [subject.name, subject] as const),
+)("reports about random %s are true", async (_, subject) => {
+  const { groups } = await checkSamples(subject, 1, 0, Math.ceil(700 * subject.share));
+  const [first] = groups.values();
+  expect(first && (await describeSmallestSample(subject, first))).toBeUndefined();
+});
 
 /** Rare samples: switches whose cases share a path, names with an index, keys that look like something else. */
 const RARE = [

@@ -53,7 +53,9 @@ test.each([
   expect((await reportOf(a, b)).files?.varying?.names ?? []).not.toContain("n=");
 });
 
-test("logs match exactly if only ignored parts differ, and the report names each of those", async () => {
+test("logs match exactly if only ignored parts differ, and the report names each of those", {
+  tags: "deep",
+}, async () => {
   const NAMES = ["timestamps", "pid=", "id="];
   const SAID = ["the time in timestamps", "the value after pid=", "the value after id="];
   // Each digit is a placeholder for a value of NAMES[digit].

@@ -233,7 +233,9 @@ describe("a finding is only reported if it reproduces the actual dump", () => {
   });
 });
 
-test("the edits of a dump, applied to the expected one, give the actual one", async () => {
+test("the edits of a dump, applied to the expected one, give the actual one", {
+  tags: "deep",
+}, async () => {
   const fields = `seq: [{id: n, type: u1}, {id: units, type: unit, repeat: expr, repeat-expr: n}, {id: end, type: u2}]
 types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
   const unit = fc.tuple(fc.nat(3), fc.constantFrom("", "61", "6162"));

@@ -57,7 +57,7 @@ test.each([
   expect(differences.expected.size).toBeLessThan(300);
 });
 
-test("skipping equal elements changes no finding", () => {
+test("skipping equal elements changes no finding", { tags: "deep" }, () => {
   const index = fc.nat(SHIPS.length - 2);
   // Keys stay unique, because duplicates aren't detected in skipped elements.
   const change = fc.oneof(

@@ -278,9 +278,10 @@ test.each([
   await expect(reportOn("0801", "0802", options)).rejects.toMatchObject({ items: [{ detail }] });
 });
 
-test("every byte counts", () =>
+test("every byte counts", { tags: "deep" }, () =>
   expectEveryByteToCount(
     "0801 0802 1801 2205 0a0161 1000 2a020102 3001 2803 4202 1001 4200 4801 7b 0801 7c",
     ORDER,
     [1, 2, 8, 128],
-  ));
+  ),
+);

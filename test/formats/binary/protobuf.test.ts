@@ -261,9 +261,10 @@ describe("recognition", () => {
   });
 });
 
-test("every byte counts", () =>
+test("every byte counts", { tags: "deep" }, () =>
   expectEveryByteToCount(
     "088100 1207 0a026869 880005 1801 250000c03f 1802 1a020304 2b 0801 2c 3200 38ffffffffffffffffff01",
     { as },
     [1, 2, 8, 128],
-  ));
+  ),
+);

@@ -271,7 +271,7 @@ test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {
   }
 });
 
-test("reading many entries pauses, with a directory and without one", () => {
+test("reading many entries pauses, with a directory and without one", { tags: "deep" }, () => {
   const zipOf = (count) =>
     zipSync(Object.fromEntries(Array.from({ length: count }, (_, i) => [i, new Uint8Array(0)])));
   const pausesIn = (file) => [...parseBinary(ZIP, file, undefined, 100_000)].length;

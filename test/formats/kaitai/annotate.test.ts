@@ -6,6 +6,7 @@ import {
   listNamesAndValues,
 } from "../../../src/formats/kaitai/naming/annotate_dump.ts";
 import type { DumpParseResult } from "../../../src/formats/kaitai/walk/list_fields.ts";
+import { testRows } from "../../support/deep.ts";
 
 type Rendering = typeof annotateAsText;
 
@@ -117,7 +118,7 @@ test.each([
   expect(written(listNamesAndValues, captioned(caption, rest), "4142").text).toBe(text);
 });
 
-test.each([
+testRows(2, [
   captioned("{sum}", `${BYTES}, instances: {sum: {value: a + b}}`),
   ...[
     "type: strz, size: 3, encoding: ASCII",

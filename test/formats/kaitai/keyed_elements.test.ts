@@ -104,7 +104,7 @@ types:
   ship: {seq: [{id: hp, type: u1}, {id: id, type: u1}, {id: name, type: strz}]}
 `;
 
-test("exactly the missing, new and changed ships are found", async () => {
+test("exactly the missing, new and changed ships are found", { tags: "deep" }, async () => {
   const flat = readLayout("t.ksy", FLAT, () => null);
   // Use few different values, so that neighbours are similar.
   const fleet = fc.dictionary(fc.integer({ min: 1, max: 30 }).map(String), fc.nat(2), {

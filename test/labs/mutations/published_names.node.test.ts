@@ -82,7 +82,9 @@ test("the generated code has the current names", async () => {
   expect([...modules.values()].join()).toContain("truncateAndReplay_Renamed(");
 });
 
-test("a variable may get a name that a member or another function has too", async () => {
+test("a variable may get a name that a member or another function has too", {
+  tags: "deep",
+}, async () => {
   const read = (path: string): string =>
     withLocals(path, sourceOf(path), (_, node) => {
       const locals = localNames(node);

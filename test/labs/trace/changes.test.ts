@@ -7,6 +7,7 @@ import type { DigestPart, Lab, Run, Scenario } from "../../../src/labs/lab.ts";
 import { type ChangedField, changesBetween } from "../../../src/labs/trace/changes.ts";
 import { summariseStep } from "../../../src/labs/trace/step_summary.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { testRows } from "../../support/deep.ts";
 import { fieldsOf } from "../../support/fields.ts";
 import { anyScenario } from "../../support/random.ts";
 import { published } from "../../support/scenarios.ts";
@@ -56,7 +57,7 @@ function statesAt(scenario: Scenario, ...steps: number[]): DigestPart[][] {
     });
 }
 
-test.each(LABS)(
+testRows(1, LABS)(
   "the changed fields between two states of $id are the same as from a simple comparison",
   (lab) => {
     fc.assert(
