@@ -8,9 +8,11 @@ options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 const first = document.getElementById("first")?.textContent;
 const page = document.getElementById("page");
-// The static file lacks the served labs, which the Worker adds at "/".
-if (location.pathname === "/index.html") location.replace(`/${location.hash}`);
-else if (page !== null && first) {
+// The static file lacks the served labs, which the Worker adds at "/". Beyond the free plan's daily limit, only the file answers.
+if (location.pathname === "/index.html") {
+  void fetch("/", { method: "HEAD" }).then(({ ok }) => ok && location.replace(`/${location.hash}`));
+}
+if (page !== null && first) {
   const data: ComponentProps<typeof App> = JSON.parse(first);
   render(<App {...data} />, page);
   markReady();

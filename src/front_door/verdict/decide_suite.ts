@@ -64,7 +64,8 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
     ...tally,
     compared,
     offered: OUTPUT_NAMES.filter((name) => compared[name] > 0),
-    hasDeclinedDigests: tally.hasDeclinedDigests || isDeclined(outputs, "digests"),
+    hasDeclinedDigests:
+      tally.hasDeclinedDigests || (state !== undefined && isDeclined(outputs, "digests")),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
     ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
   };
