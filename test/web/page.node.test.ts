@@ -242,3 +242,19 @@ describe("a file that a newer deployment no longer has", () => {
     await page.close();
   });
 });
+
+test.each([
+  [200, "/"],
+  [429, "/index.html"],
+])("if the Worker answers %i, /index.html shows the web UI at %s", async (status, path) => {
+  const page = await context.newPage();
+  // Cloudflare serves this file without the Worker.
+  const body = await (await fetch(ORACLE, { headers: { Accept: "text/html" } })).text();
+  await page.route(`${ORACLE}/index.html`, (route) =>
+    route.fulfill({ body, contentType: "text/html" }),
+  );
+  if (status !== 200) await page.route(`${ORACLE}/`, (route) => route.fulfill({ status }));
+  await page.goto(`${ORACLE}/index.html#explore?lab=zab&scenario=A`, { waitUntil: "commit" });
+  await page.getByRole("button", { name: "Next event" }).waitFor();
+  await expect.poll(() => new URL(page.url()).pathname).toBe(path);
+});

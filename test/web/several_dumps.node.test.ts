@@ -8,7 +8,7 @@ import { dropFiles } from "../../scripts/support/browser.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
-import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
+import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
@@ -36,7 +36,7 @@ test("the script saves every dump with its events, and goes on after a run that 
   writeFileSync(join(cwd, "dumps/raft-B.events"), "from an earlier run");
   execFileSync("sh", ["dumps.sh", "sh", "my program"], { cwd, stdio: "pipe" });
   const names = readdirSync(join(cwd, "dumps"));
-  expect(names.filter((name) => name.endsWith(".bin"))).toHaveLength(listedScenarios(raft).length);
+  expect(names.filter((name) => name.endsWith(".bin"))).toHaveLength(offeredScenarios(raft).length);
   const written = (name: string) => readFileSync(join(cwd, `dumps/raft-${name}`), "utf8");
   expect(written("K02.bin")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
   expect(written("K02.events")).toBe(`${scenarioById(raft, "K02").flags} --events\n`);
