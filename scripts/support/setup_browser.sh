@@ -12,3 +12,12 @@ if ! command -v chromium-headless-shell chromium chromium-browser google-chrome 
     exit 2
   fi
 fi
+
+# Tests measure the layout with Arial's widths. Debian's Chromium only recommends that font, so it may be missing.
+if command -v apt-get >/dev/null 2>&1 && ! dpkg -s fonts-liberation >/dev/null 2>&1; then
+  if [ "$(id -u)" = 0 ]; then
+    apt-get update -qq && apt-get install -y -qq fonts-liberation >/dev/null
+  else
+    echo "fonts-liberation is missing: tests of the layout may fail" >&2
+  fi
+fi
