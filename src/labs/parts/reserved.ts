@@ -56,6 +56,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "layout",
   "ignore",
   "update",
+  "force",
   "reference",
   "test",
   "cross",
