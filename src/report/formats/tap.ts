@@ -17,7 +17,7 @@ import { visible } from "../words/visible.ts";
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;
 
 /**
- * The exam in the Test Anything Protocol, version 13 (testanything.org): Perl's prove refuses 14. A case that is known
+ * The exam in the Test Anything Protocol, version 14 (testanything.org). A case that is known
  * to fail is `not ok` with the directive TODO, which a harness does not count as a failure.
  */
 export function renderTap(exam: Exam, more: readonly string[] = []): string {
@@ -35,7 +35,7 @@ export function renderTap(exam: Exam, more: readonly string[] = []): string {
       diagnostic: { message, outcome: kind },
     })),
   ];
-  const lines = ["TAP version 13", `1..${points.length}`];
+  const lines = ["TAP version 14", `1..${points.length}`];
   for (const [index, { isOk, name, directive, diagnostic: block }] of points.entries()) {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
