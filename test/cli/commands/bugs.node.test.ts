@@ -39,7 +39,12 @@ describe("assay bugs", () => {
     const { stdout } = await bugs("magic-nul", "--lab", "kv", "--format", "json");
     expect(JSON.parse(stdout)).toMatchObject({
       bugs: [
-        { lab: "kv", id: "magic-nul", kind: "encoding", fails: [{ suite: "published" }, {}, {}] },
+        {
+          lab: "kv",
+          id: "magic-nul",
+          kind: "encoding",
+          fails: [{ suite: "published" }, {}, {}, { suite: "basic" }],
+        },
       ],
     });
   });
