@@ -23,7 +23,7 @@ import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_l
 
 interface Participant extends NamedProgram {
   readonly program: UserProgram;
-  /** Of the cases of `examineAll` so far. */
+  /** Counts the cases that `examineAll` has run so far. */
   tally: SuiteTally;
   /** Missing until it was looked for. */
   uninitialised?: DifferingRuns | null;

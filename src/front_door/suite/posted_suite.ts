@@ -40,7 +40,7 @@ export interface PostedResults {
   readonly notes: ReadonlyMap<string, string>;
 }
 
-/** What a job must do before it asks again. */
+/** The steps that a job must take before it asks again. */
 export interface Instructions {
   readonly runs: Map<string, StartRequest>;
   readonly sends: Set<string>;

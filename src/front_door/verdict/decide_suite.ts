@@ -12,7 +12,7 @@ import { type CaseOutputs, type GivenOutput, OUTPUT_NAMES } from "./outputs.ts";
 
 /** The rules that need all cases of a suite. */
 
-/** What a program's cases add up to. It stays small, so that a long suite can be decided in parts. */
+/** The totals of a program's cases. They stay small, so that a long suite can be decided in parts. */
 export interface SuiteTally extends ProgramTraits {
   readonly compared: Compared;
   readonly hasDeclinedDigests: boolean;

@@ -60,7 +60,7 @@ export const OUTPUT_NAMES: readonly OutputName[] = ["hash", "dump", "digests"];
 /** A flag that no program has. */
 export const UNKNOWN_FLAG = "--no-such-flag";
 
-/** All that a program gave in one case. An output that it wasn't asked for is missing. */
+/** A program's outputs in one case. An output that it wasn't asked for is missing. */
 export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output | undefined>>> {
   /** The output that the program must give. The others are optional. */
   readonly required: "hash" | "dump" | "either";

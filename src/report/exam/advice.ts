@@ -23,7 +23,7 @@ function isPass(exam: Exam): boolean {
   );
 }
 
-/** What a pass rests on: `hash and dump of 6 cases; not digests or the large run`. null unless the exam passed. */
+/** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */
 export function describeCompared(exam: Exam): string | null {
   const { compared, random } = exam;
   if (
