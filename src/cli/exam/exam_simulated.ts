@@ -26,11 +26,10 @@ import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
-import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { Invocation } from "../usage.ts";
-import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
+import { defaultSuite, largeCaseOf, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import type { ExamFindings, ExaminedCase, ExaminedLab } from "./examine.ts";
 import {
@@ -74,12 +73,6 @@ export async function simulatedExam(
   };
 }
 
-/** The large run of a lab as a case; null if the lab has none. */
-export function largeCaseOf(lab: Lab): SuiteCase | null {
-  if (lab.large === undefined) return null;
-  return { name: `${lab.id}/large`, scenario: lab.scenario(lab.large), is_large: true };
-}
-
 interface ExamContext {
   readonly lab: Lab;
   /** As given to `--suite`. */
@@ -93,12 +86,14 @@ type Results = readonly ExaminedCase<SuiteCase>[];
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
 export async function concludeExam(context: ExamContext, results: Results): Promise<ExamFindings> {
-  const { lab, suite } = context;
+  const { lab, suite, examination } = context;
   const cases = results.map(({ result }) => result);
   const versions = await oracleVersions(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
   const nondeterminism = await differingRunsIn(context, results);
-  const lacks = await findUnsupportedFlags(context, results);
+  // A failed case only gets --digests with its diagnosis, which the suite's tally doesn't see.
+  const hasDigests = cases.some(({ listing }) => listing !== undefined);
+  const lacks = !hasDigests && examination.digestChecker?.wasRefused ? ["--digests"] : [];
   const refused = scenariosOf(results, ({ trouble }) => trouble?.kind === "refused");
   const accepted = scenariosOf(results, ({ trouble }) => trouble?.kind !== "refused");
   const found = { versions, score, lacks, ...findRefusedFlags(lab, refused, accepted) };
@@ -217,22 +212,6 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
     return [{ scenario: one.scenario, final, digestsHash: listed ?? null, states: [] }];
   });
   return { lab, cases };
-}
-
-/**
- * The optional flags that the program refuses. If no digests were compared, tries --digests on the shortest scenario that has
- * a report.
- */
-async function findUnsupportedFlags(
-  { examination, interruption }: ExamContext,
-  results: Results,
-): Promise<string[]> {
-  if (results.some(({ result }) => result.listing !== undefined)) return [];
-  const [shortest] = scenariosOf(results, ({ report }) => report !== null);
-  if (shortest === undefined || shortest.steps > LIMITS.digest_lines || interruption.isOver)
-    return [];
-  const result = await runProgram(examination, `${shortest.flags} --digests`);
-  return result.kind === "trouble" && result.trouble.kind === "refused" ? ["--digests"] : [];
 }
 
 /** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */

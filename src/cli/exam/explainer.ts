@@ -27,7 +27,7 @@ import { isCrash, summariseCrashes } from "./crashes.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import { differsFromSuite, findEarlyDivergence } from "./early_divergence.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
-import { isWrong, runExtraScenarios } from "./extra_scenarios.ts";
+import { failedLargeRun, isWrong, runExtraScenarios } from "./extra_scenarios.ts";
 import { shrinkFailure } from "./shrink.ts";
 
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
@@ -78,6 +78,7 @@ export class Explainer {
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
   private extraScenarioCount: number | null = null;
+  private failedLargeRun: Scenario | null = null;
   /** How many scenarios were run after the last answer, with no time left to use them. */
   private unweighed = 0;
 
@@ -123,9 +124,8 @@ export class Explainer {
     if (answer.status === "right") await this.lookForWrongEvents(observer);
     // The search has only seen hashes and digests. A pass needs every output.
     const isPassSoFar = answer.status === "right" && observer.trouble.length === 0;
-    const bad = isPassSoFar
-      ? await findBadScenario(examination, contractScenarios(lab), this.input)
-      : null;
+    const scenarios = contractScenarios(lab).concat(this.failedLargeRun ?? []);
+    const bad = isPassSoFar ? await findBadScenario(examination, scenarios, this.input) : null;
     const differing_runs = bad?.uninitialised ?? this.differing_runs;
     if (differing_runs !== null) {
       return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
@@ -410,12 +410,19 @@ export class Explainer {
   private async tryExtraScenarios(observer: ProgramObserver): Promise<boolean> {
     // A program with a run failure hasn't passed all suites.
     if (this.extraScenarioCount !== null || observer.trouble.length > 0) return false;
-    const { lab, interruption, jobs, seconds } = this.input;
+    const { lab, examination, interruption, jobs, seconds } = this.input;
     logProgress("all suites pass: tries random scenarios");
+    this.failedLargeRun = await failedLargeRun(lab, examination);
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = observer.fork();
     const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
-    const { scenarios, wrong } = await runExtraScenarios(lab, other, jobs, shouldContinue);
+    const { scenarios, wrong } = await runExtraScenarios(
+      lab,
+      other,
+      jobs,
+      shouldContinue,
+      this.failedLargeRun,
+    );
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);

@@ -3,9 +3,13 @@ import {
   ObservationChecker,
   UNLIMITED,
 } from "../../diagnose/explain/observations.ts";
+import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
+import { notice } from "../usage.ts";
+import { largeCaseOf } from "./cases.ts";
+import { type Examination, examine } from "./examine_scenario.ts";
 
 /** How many scenarios are drawn, and how many run before the results are checked. */
 const SCENARIO_COUNT = 160;
@@ -19,22 +23,19 @@ export interface ExtraScenarioResults {
   readonly wrong: readonly Scenario[];
 }
 
-/**
- * Tests a program that has passed every suite: first on one scenario with large numbers, then on random ones, until some fail or
- * `shouldContinue` returns false. The seed is fixed.
- */
+/** Runs a program on `first`, then on random scenarios, until some fail or `shouldContinue` returns false. The seed is fixed. */
 export async function runExtraScenarios(
   lab: Lab,
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
   jobs: number,
   shouldContinue: () => boolean,
+  first: Scenario | null = null,
 ): Promise<ExtraScenarioResults> {
-  if (lab.large !== undefined && shouldContinue()) {
-    const large = lab.scenario(lab.large);
-    await observer.observe([large], jobs);
-    const observation = observer.fullObservation(large);
+  if (first !== null) {
+    await observer.observe([first], jobs);
+    const observation = observer.fullObservation(first);
     if (observation !== null && (await isWrong(observation)))
-      return { scenarios: 1, wrong: [large] };
+      return { scenarios: 1, wrong: [first] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
   const drawn = Array.from({ length: SCENARIO_COUNT }, (_, i) => {
@@ -56,6 +57,16 @@ export async function runExtraScenarios(
     if (wrong.length > 0) return { scenarios, wrong };
   }
   return { scenarios, wrong: [] };
+}
+
+/** Examines the large run as an exam does. null unless the program fails it. */
+export async function failedLargeRun(lab: Lab, examination: Examination): Promise<Scenario | null> {
+  const large = largeCaseOf(lab);
+  if (large === null) return null;
+  const result = await examine(examination, large);
+  if (largeRunOf(result) === "compared") return result.outcome === "passed" ? null : large.scenario;
+  notice("assay explain: skips the large run, which took too long");
+  return null;
 }
 
 export async function isWrong(observation: Observation): Promise<boolean> {

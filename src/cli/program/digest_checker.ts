@@ -37,6 +37,8 @@ const NO_DIGESTS: DigestCheckResult = { check: null, report: null };
  * lines; `assay contract` reports those.
  */
 export class DigestChecker {
+  /** Whether the program has refused --digests in any scenario. */
+  wasRefused = false;
   private readonly timed: TimedProgram;
   private readonly oracle: StateOracle;
 
@@ -69,6 +71,7 @@ export class DigestChecker {
       } as const;
       return { output: checkedDigests(check), check, report: verdict === "match" ? null : report };
     } catch (error) {
+      this.wasRefused ||= error instanceof ProgramFailure && error.trouble.kind === "refused";
       return { ...NO_DIGESTS, output: uncomparedOutput(error, digests) };
     }
   }

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { sha256Hex } from "../../../src/base/sha256.ts";
-import type { SuiteCase } from "../../../src/cli/exam/cases.ts";
-import { largeCaseOf } from "../../../src/cli/exam/exam_simulated.ts";
+import { largeCaseOf, type SuiteCase } from "../../../src/cli/exam/cases.ts";
 import { examineLargeRun } from "../../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
 import { LocalChecker } from "../../../src/front_door/local_checker.ts";
 import { EMPTY_TALLY } from "../../../src/front_door/verdict/decide_suite.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;
@@ -36,3 +36,33 @@ test("only a timeout skips the large run", async () => {
 test("the large run needs a program that passes everything else", async () => {
   expect(await outcomeOf("false", 9000, "failed")).toBe("not-run");
 });
+
+test.each([
+  ["hangs", "exec sleep 600", 0],
+  ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2],
+])(
+  "explain has an exam's verdict if the large run %s",
+  { tags: "deep" },
+  async (_, fault, expected) => {
+    const sha256 = await sha256Hex(simulate(large.scenario));
+    const program = script(
+      temporaryFolder(),
+      "large.sh",
+      `case "$*" in
+      *--digests | *--events* | *--no-such-flag) echo unknown flag >&2; exit 2 ;;
+      "${large.scenario.flags}"*) ${fault}; printf ${sha256} ;;
+      *) exec ${mutantProgram("raft none")} "$@" ;;
+    esac`,
+    );
+    const { code, stdout } = await runCli([
+      "explain",
+      "--lab",
+      "raft",
+      "--budget",
+      "1",
+      "--program",
+      program,
+    ]);
+    expect(code, stdout).toBe(expected);
+  },
+);
