@@ -11,7 +11,7 @@ import { readKnownFailing } from "../exam/known_failing.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
-import { exitCodeOf, notice } from "../usage.ts";
+import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 
 /** `assay exam --cross`. Returns the exit code. */
@@ -43,11 +43,7 @@ export async function runCrossExam<One extends NamedCase>(
   const cases = [...results.values()].map(check);
   const found = { suite, cases, not_run, large_run, stale_entries: [...(checked?.stale ?? [])] };
   const code = writeCrossExam(line, examiner, found, interruption);
-  if (checked && known?.isWrong(checked)) {
-    notice(
-      `\n# The known-failing list corrected by this run\n${known.corrected(checked.rows, others).trimEnd()}`,
-    );
-  }
+  if (checked) known?.printCorrection(checked, others);
   return code;
 }
 
