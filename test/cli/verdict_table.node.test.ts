@@ -3,7 +3,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
-import { suiteOutcome } from "../../src/front_door/verdict/decide_suite.ts";
+import {
+  decideSuite,
+  findingsOf,
+  suiteOutcome,
+} from "../../src/front_door/verdict/decide_suite.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
@@ -78,7 +82,9 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
       "--reference": [mode, right],
     }[mode] ?? [];
   const args = [name, "--lab", await labOf(kind), ...other, "--program", programOf(kind, fault)];
-  const timeout = fault.includes("sleep") ? ["--timeout", "1", "--jobs", "6"] : [];
+  // Only in this column would a correct program that runs out of time change the outcome.
+  const seconds = command === "random --reference" ? "10" : "1";
+  const timeout = fault.includes("sleep") ? ["--timeout", seconds, "--jobs", "6"] : [];
   return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more]);
 }
 
@@ -261,3 +267,9 @@ test.each(Object.keys(COMMANDS.recorded))(
     expect(stdout).toContain('all 2 cases gave the same output, which begins "usage\\n"');
   },
 );
+
+test("a case without an output doesn't count as giving the same one", () => {
+  const given = { required: "dump", dump: { kind: "given", sha256: "", text: "" } };
+  const { tally } = decideSuite([given, given, { required: "dump" }]);
+  expect(findingsOf(tally).notes).toEqual([expect.stringMatching(/^2 of 3 cases /)]);
+});

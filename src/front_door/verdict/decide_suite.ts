@@ -84,10 +84,11 @@ export function findingsOf(
 }
 
 /** Programs that only print their usage agree with each other in every case. */
-function noteOnSameOutput({ states, onlyState }: SuiteTally): string | null {
+function noteOnSameOutput({ states, onlyState, compared: { cases } }: SuiteTally): string | null {
   if (states < 2 || onlyState === null) return null;
   const { text, sha256 } = onlyState;
-  const same = `all ${states} cases gave the same output`;
+  const which = states === cases ? `all ${cases}` : `${states} of ${cases}`;
+  const same = `${which} cases gave the same output`;
   if (text === undefined) return `${same}, with the SHA-256 ${sha256}`;
   return text === "" ? `${same}, which is empty` : `${same}, which begins ${JSON.stringify(text)}`;
 }
