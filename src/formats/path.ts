@@ -16,7 +16,7 @@ export interface KeyStep {
   readonly isPrefix?: true;
 }
 
-/** What a plain name may mean in an archive or folder: the entry `README`, or all entries in `lib` or `lib/`. */
+/** The meanings of a plain name in an archive or folder: the entry `README`, or all entries in `lib` or `lib/`. */
 export function entrySteps(text: string): KeyStep[] {
   const folder = JSON.stringify(text.replace(/\/?$/, "/")).slice(0, -1);
   const inFolder = { key: "name", value: folder, isPrefix: true } as const;

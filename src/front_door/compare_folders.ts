@@ -6,7 +6,7 @@ import { type CompareContext, Comparer } from "./compare.ts";
 import { type CompareOptions, listItems } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
-/** What the options leave to compare in two folders. */
+/** The files that the options leave to compare in two folders. */
 export interface FolderPlan {
   readonly pairs: readonly {
     readonly names: readonly [a: string, b: string];
@@ -24,7 +24,7 @@ export interface FolderPlan {
 interface FileRule {
   /** The files that it is about; null for all. */
   readonly files: readonly KeyStep[] | null;
-  /** What it names in these files; null for the whole files. */
+  /** The path inside these files; null for the whole files. */
   readonly inner: string | null;
 }
 

@@ -10,7 +10,7 @@ export type Bindings = Partial<Env> & {
 /** The app's fetch handler. */
 export type Api = (request: Request, env: Bindings) => Response | Promise<Response>;
 
-/** What middleware and handlers tell each other about a request. */
+/** Request state that middleware and handlers share. */
 interface Variables {
   /** For an endpoint that calls others. */
   api: Api;

@@ -80,7 +80,7 @@ function groupByCase(
   return cases;
 }
 
-/** A hash in place of a dump counts as the printed hash, whatever its line end. */
+/** A hash sent instead of a dump counts as the printed hash, whatever its line end. */
 function moveBareHash(fields: Map<string, FormPart>): void {
   const dump = fields.get("dump");
   const hash = dump && hashInFile(dump.bytes);

@@ -45,7 +45,7 @@ export interface OfferedLab {
   runOf(given: ReadonlyMap<string, string>): OfferedRun;
 }
 
-/** What a body is, by its media type. An `untyped` one is a dump, or a hash as text. */
+/** Follows from the media type. An `untyped` body is a dump, or a hash as text. */
 export type BodyKind = "hash" | "dump" | "untyped";
 
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */

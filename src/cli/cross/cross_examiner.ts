@@ -30,7 +30,7 @@ interface Participant extends NamedProgram {
   missingFlags?: MissingFlags | undefined;
 }
 
-/** What each program gave in one case. */
+/** Each program's outputs in one case. */
 interface CollectedRow {
   readonly runs: readonly Collected[];
   readonly seconds: number;

@@ -146,7 +146,7 @@ function drawNewFlags(
   return batch;
 }
 
-/** What a program gave for some flags, and why the reference gave nothing to compare it with. */
+/** A program's outputs for some flags, and the reference's failure if it had one. */
 interface RandomRun {
   readonly outputs: CaseOutputs;
   readonly referenceFailure: RunFailure | null;

@@ -38,7 +38,7 @@ export async function lookUpCauses(
     : causes;
 }
 
-/** What the index blames for a hash; null if it has no entry. This runs nothing, so a diagnosis must confirm it. */
+/** The kind of cause that the index has for a hash; null if it has no entry. This runs nothing, so a diagnosis must confirm it. */
 export async function lookUpKind(
   scenario: Scenario,
   sha256: string,

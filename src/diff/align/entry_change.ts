@@ -1,6 +1,6 @@
 import type { Entry, EntryList } from "../../formats/dump/entry_lists.ts";
 
-/** What happened to an entry of a list. The report's schema describes the members. */
+/** The report's schema describes the members. */
 export interface EntryChange {
   readonly kind: "missing" | "extra" | "repeated" | "moved" | "replaced" | "changed";
   readonly id: string;

@@ -12,7 +12,7 @@ export interface FileParseError extends BinaryParseError {
   readonly path: Path | null;
 }
 
-/** What was taken for protobuf, or for a message, a float or a default value in it, without a schema. */
+/** Bytes that were taken for protobuf, or for a message, a float or a default value in it, without a schema. */
 export interface Guess {
   readonly is: "protobuf" | "message" | "float" | "default";
   readonly path: Path;

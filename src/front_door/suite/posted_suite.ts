@@ -15,7 +15,7 @@ export interface StartRequest {
   readonly readsFile?: boolean;
 }
 
-/** What one start gave. `output` is null if the program wrote no file. */
+/** `output` is null if the program wrote no file. */
 export interface PostedStart {
   readonly code: number;
   readonly stderr: string;
@@ -36,7 +36,7 @@ export interface PostedResults {
   readonly starts: ReadonlyMap<string, PostedStart>;
   /** The whole outputs that the job sent on request. */
   readonly files: ReadonlyMap<string, Uint8Array>;
-  /** What earlier answers gave the job to keep. */
+  /** State from earlier answers, which the job sends back. */
   readonly notes: ReadonlyMap<string, string>;
 }
 

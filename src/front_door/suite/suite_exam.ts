@@ -9,7 +9,7 @@ import { SHELL } from "../verdict/ending.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 
-/** What the exams of posted suites have in common. */
+/** Code shared by the exams of posted suites. */
 
 export interface SuiteContext {
   readonly posted: PostedSuite;

@@ -17,7 +17,7 @@ export interface CaseVerdict
   readonly shownBy: OutputName | null;
 }
 
-/** What the other cases of a suite say about the program. */
+/** Facts about the program from the other cases of a suite. */
 export interface ProgramTraits {
   /** The outputs that it gave in any case. It must give them in all, or some cases would silently go unchecked. */
   readonly offered: readonly OutputName[];
@@ -80,7 +80,7 @@ export function needsUnknownFlag(outputs: CaseOutputs): boolean {
   );
 }
 
-/** A crash or a wrong text in place of an optional output. Some programs panic, or print their usage, for any unknown flag. */
+/** A crash or a wrong text instead of an optional output. Some programs panic, or print their usage, for any unknown flag. */
 function doubtfulAnswer(outputs: CaseOutputs, name: OutputName): string | undefined {
   const { [name]: output, hash, required } = outputs;
   if (name === required || output === undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 
-/** What the end of a process means: a success, a refusal, a rejection or a crash. */
+/** Classifies the end of a process as a success, a refusal, a rejection or a crash. */
 
 export interface ProcessEnd {
   readonly code: number | null;

@@ -2,9 +2,9 @@ import type { DigestsCheck, OutputName, RunFailure } from "../../report/exam/exa
 import type { Report } from "../../report/schema.ts";
 import type { ProcessEnd } from "./ending.ts";
 
-/** What a runner collects. read_outputs.ts makes these values, and decide_case.ts says what they mean. */
+/** The outputs that a runner collects. read_outputs.ts makes them, and decide_case.ts says what they mean. */
 
-/** What one start of a program gave. `ending` is missing if the runner stopped the program. */
+/** The result of one start of a program. `ending` is missing if the runner stopped the program. */
 export type Start<Bytes = Uint8Array> = GoodStart<Bytes> | FailedStart;
 
 interface GoodStart<Bytes> {

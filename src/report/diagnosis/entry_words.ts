@@ -29,7 +29,7 @@ export function describeEntry(entry: WrongEntry, isReversed = false): string {
   }
 }
 
-/** What follows the values of the first wrong field, if it is in an entry or counts entries; otherwise empty. */
+/** The text after the values of the first wrong field, if it is in an entry or counts entries; otherwise empty. */
 export function entrySuffix({ first_divergence: first }: EntrySource, isReversed = false): string {
   return first?.entry?.is_first ? `; ${describeEntry(first.entry, isReversed)}` : "";
 }

@@ -26,7 +26,7 @@ export interface FileNames {
 
 const NO_LAYOUT = { name: "files", sha256: "0".repeat(64) };
 
-/** What a report on two files has in place of a lab and its versions. */
+/** Two files have no lab, so their layout provides these members of a report. */
 export function labOfFiles(layout: FileNames["layout"]): Pick<Report, "lab" | "versions"> {
   const { name, sha256 } = layout ?? NO_LAYOUT;
   return {
