@@ -34,7 +34,7 @@ const IN_WORKERD = [
 const NATIVE = { viteModuleRunner: false };
 
 /** Only a test that hangs should run out of time. A hook may be the first to load the Worker or to start a browser. */
-const TIMEOUTS = { testTimeout: 180_000, hookTimeout: 180_000 };
+const TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 const COMMAND_LINE = {
   include: [COMMANDS],

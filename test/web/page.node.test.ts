@@ -178,17 +178,11 @@ describe("a dropped dump", () => {
     const page = await open(new URL(given.url()).hash);
     await page.locator(".finding.reproduces").first().waitFor();
     await settled(page);
-    const shift = await page.evaluate(
-      () =>
-        new Promise<number>((resolve) => {
-          new PerformanceObserver((list) => {
-            const shifts = list.getEntries() as (PerformanceEntry & { value: number })[];
-            resolve(shifts.reduce((sum, { value }) => sum + value, 0));
-          }).observe({ type: "layout-shift", buffered: true });
-          // The observer isn't called if nothing has moved.
-          setTimeout(resolve, 300, 0);
-        }),
-    );
+    const shift = await page.evaluate(() => {
+      const observer = new PerformanceObserver(() => {});
+      observer.observe({ type: "layout-shift", buffered: true });
+      return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+    });
     expect(shift).toBeLessThan(0.02);
   });
 });

@@ -828,8 +828,8 @@ describe.concurrent("output that can't be written", () => {
     tags: "deep",
   }, async () => {
     const exam = `${BIN_COMMAND} exam --lab zab --scenario B --program '${HALF_WRONG}'`;
-    // The sleep outlives the reader, so that the write finds a closed pipe.
-    const line = `{ sleep 0.3; exec ${exam}; } | :; echo "\${PIPESTATUS[0]}"`;
+    // `yes` only ends once the reader has closed the pipe.
+    const line = `{ yes 2>/dev/null; exec ${exam}; } | :; echo "\${PIPESTATUS[0]}"`;
     expect(await bash(line)).toEqual({ code: 0, stdout: "1\n", stderr: "" });
   });
 

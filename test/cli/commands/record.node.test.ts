@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { withFolderLock } from "../../../src/cli/lab_folder/folder_lock.ts";
 import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
-import { runCli, script, spawnCli, temporaryFolder, write } from "../support.ts";
+import { BIN_COMMAND, run, runCli, script, temporaryFolder, write } from "../support.ts";
 
 const folder = temporaryFolder();
 const reference = orchardProgram(folder, "reference");
@@ -144,14 +144,31 @@ test("two recordings of one folder wait for each other, and keep all cases", {
   tags: "deep",
 }, async () => {
   const lab = orchardFolder(folder, "both");
-  const slow = script(folder, "slow.sh", `sleep 0.2; ${reference} "$@"`);
+  const log = write(folder, "both.log", "");
+  // The first recording goes on only after the other has said that it waits.
+  const slow = script(
+    folder,
+    "slow.sh",
+    `until [ -s ${log} ]; do sleep 0.05; done; ${reference} "$@"`,
+  );
   const both = await Promise.all(
     ["spring", "summer"].map((name) =>
-      spawnCli(["record", "--lab", lab, "--program", slow, "--scenario", name]),
+      run("sh", [
+        "-c",
+        `${BIN_COMMAND} "$@" 2>>${log}`,
+        "sh",
+        "record",
+        "--lab",
+        lab,
+        "--program",
+        slow,
+        "--scenario",
+        name,
+      ]),
     ),
   );
   expect(both.map(({ code }) => code)).toEqual([0, 0]);
-  expect(both.map(({ stderr }) => stderr).join("")).toMatch(
+  expect(readFileSync(log, "utf8")).toMatch(
     /^assay record: waits for process \d+, which records in .*\/both\n$/,
   );
   const { cases } = JSON.parse(contents(lab)["manifest.json"] ?? "");
