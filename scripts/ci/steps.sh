@@ -22,7 +22,7 @@ step() {
 # tests quick|deep|all GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
-  local folder="build/tests/$kind" options=(--maxWorkers=1 --hideSkippedTests --reporter=default --reporter=json)
+  local folder="build/tests/$kind" options=(--hideSkippedTests --reporter=default --reporter=json)
   shift
   case $kind in
     quick) options+=(--tags-filter='!deep') ;;
@@ -31,13 +31,15 @@ tests() {
   echo "--- $kind tests: $*"
   rm -rf "$folder"
   mkdir -p "$folder"
-  # The groups run side by side, with one process per project: a second would load and optimize the same code again.
+  # The groups run side by side, each in one process: a second would load and optimize the same code again. Only core gets two,
+  # because it takes longer than the others together.
   for group; do
-    local projects=()
+    local projects=() workers=1
+    if [ "$group" = core ]; then workers=2; fi
     for project in ${group//,/ }; do projects+=(--project "$project"); done
     reports+=("$folder/$group.json")
     # workerd warns whenever a test reads NDJSON as text.
-    vitest run "${projects[@]}" "${options[@]}" --outputFile.json="$folder/$group.json" 2>&1 |
+    vitest run "${projects[@]}" "${options[@]}" --maxWorkers="$workers" --outputFile.json="$folder/$group.json" 2>&1 |
       grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' &
     pids+=("$!")
   done

@@ -1,3 +1,5 @@
+import { availableParallelism } from "node:os";
+import { inParallel } from "../../src/cli/exam/examine.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { build, lint, type Port, programOf } from "./ports.ts";
@@ -43,19 +45,20 @@ async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
 }
 
 async function examineCheckedBuild({ tally }: DeepRun, port: Port): Promise<void> {
-  if (port.checked === null) return;
-  const problem = await build(port, port.checked);
+  const { checked } = port;
+  if (checked === null) return;
+  const problem = await build(port, checked);
   if (!tally.check(problem === null, `${port.name}: ${problem}`)) return;
-  for (const lab of LABS) {
+  await inParallel(LABS, availableParallelism(), async (lab) => {
     const runs = recordedGroups(lab).flatMap((group) => group.runs);
-    const program = programOf(port, lab.program, port.checked);
+    const program = programOf(port, lab.program, checked);
     const missed = await programMismatches(program, runs);
     const [first] = missed;
     tally.count(runs.length - missed.length, runs.length);
     if (first !== undefined) tally.failures.push(await reportOn(program, first.scenario));
     printRow(`${port.name} ${lab.program}`, [
       formatScore(runs.length - missed.length, runs.length),
-      port.checked.programs,
+      checked.programs,
     ]);
-  }
+  });
 }

@@ -26,8 +26,8 @@ export async function compareWithRandom(
   { count, seed, groupSize }: HeldOutOptions,
 ): Promise<HeldOutResult> {
   const runs = await ChangedRuns.of(lab);
-  // The longest runs are last, and catch the most.
-  const trials = suite.toReversed().map((scenario) => new Trial(runs, scenario));
+  // The short runs are first, and spare most targets the long ones.
+  const trials = suite.map((scenario) => new Trial(runs, scenario));
   const { caught = [], left = [] } = Object.groupBy(await targetsOf(runs), (target) =>
     trials.some((trial) => trial.catches(target)) ? "caught" : "left",
   );
