@@ -1,6 +1,7 @@
 /**
  * `node scripts/held_out.ts [LAB]` compares the suite `basic` with random scenarios that its search hasn't seen. Both have only
- * published flags, and only final hashes count. It names every wrong program that only the random scenarios catch. Options:
+ * published flags, and only final hashes count. It names every wrong program that only the random scenarios catch. A crash or the
+ * work limit counts as caught. Options:
  *   --count N: how many scenarios (5000).
  *   --seed N: draws other scenarios (1).
  *   --alone: runs each mutation alone, not in groups in which one may hide another. Much slower.

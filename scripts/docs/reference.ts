@@ -88,9 +88,7 @@ export function reference(): string {
     "On the command line, an error means [no verdict](cli.md#exit-codes).",
     problemTable(),
     "## Runbooks",
-    "A report names the row that its first wrong byte falls into. Rows that aren't marked as published have the source `assay`.",
+    "A report names the row that its first wrong byte falls into. Rows that aren't marked as published have the source `assay`. `GET /v1/labs/{lab}` also lists the rows that all labs share, for reversed bytes and for files that are cut off or aren't dumps.",
     ...LABS.map((lab) => labRunbook(lab, places)),
-    "### All labs",
-    runbookTable(shared),
   ].join("\n\n")}\n`;
 }
