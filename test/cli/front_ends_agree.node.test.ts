@@ -26,7 +26,7 @@ import { program, published, temporaryFolder } from "./support.ts";
 let oracle: Oracle;
 beforeAll(async () => {
   oracle = await startOracle();
-}, 60_000);
+});
 afterAll(() => oracle.stop());
 
 type Comparable = Omit<Report, "reproduce">;

@@ -3,7 +3,6 @@ import { mutantProgram, spawnCli } from "../support.ts";
 
 test("an exam shows the cause on standard error before its proof, and reports it as proven", {
   tags: "deep",
-  timeout: 300_000,
 }, async () => {
   const exam = "exam --lab kv --suite thorough --format json --program".split(" ");
   const { code, stdout, stderr } = await spawnCli([...exam, mutantProgram("kv commit-late")]);

@@ -54,7 +54,7 @@ const WRONG = {
 
 test.for(LANGUAGES)(
   "the exported test in $name passes only equal bytes, and says what is wrong",
-  { tags: "deep", timeout: 300_000 },
+  { tags: "deep" },
   async ({ name, file, stub, filled, build, panicCode }) => {
     const cwd = temporaryFolder();
     const lab = join(cwd, "lab");
@@ -129,7 +129,6 @@ test.for(LANGUAGES)(
 
 test("go test repeats no cached pass after a lab outside the module has changed", {
   tags: "deep",
-  timeout: 300_000,
 }, async () => {
   const cwd = temporaryFolder();
   const module = join(cwd, "go");

@@ -31,7 +31,7 @@ beforeAll(() => {
   tarball = pack(temporaryFolder());
   folder = install(tarball, temporaryFolder());
   elsewhere = temporaryFolder();
-}, 120_000);
+});
 
 /** Runs the installed command by its path. `assay` is on the PATH for the programs under exam. */
 function assay(args: readonly string[], stdin: string | Uint8Array = ""): Promise<CommandResult> {

@@ -63,10 +63,7 @@ async function said(
 const sayings = ({ findings }: EvidenceDiagnosis): string[] =>
   findings.map(({ certainty, bugs }) => `${certainty}: ${bugs[0]?.id ?? "a change"}`);
 
-/** These tests need hundreds of runs. */
-const LONG = { timeout: 300_000 };
-
-describe("a bug that explains all suites", LONG, () => {
+describe("a bug that explains all suites", () => {
   test("is proven if it predicts the program in fresh scenarios", { tags: "deep" }, async () => {
     const { diagnosis, asked } = await said(
       programWith(await findHypothesis(kv, "bug:commit-late/0")),
