@@ -19,6 +19,8 @@ export async function detectNondeterminism(
   one: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {
+  // Each further start would wait for the timeout again.
+  if (result.trouble?.kind === "timed-out") return null;
   const uninitialised = await findUninitialisedMemoryOf(context, program, one);
   if (uninitialised !== null) return uninitialised;
   const {
