@@ -142,6 +142,10 @@ export class Explainer {
     }));
     if (bad?.check.outcome === "trouble")
       trouble.push({ command: bad.check.command, message: bad.check.message ?? "" });
+    if (this.failedLargeRun && isPassSoFar && bad === null && !interruption.isOver) {
+      const message = "the large run didn't pass at first, and running it again didn't show why";
+      trouble.push({ command: commandOf(program, this.failedLargeRun), message });
+    }
     const contract = summariseContract(withBadScenario(checks, bad));
     const hasOtherHash = contract.broken.some(({ id }) => id === "dump");
     const isUnexplained = answer.explanations.length === 0 && !faults[0]?.is_foundation;

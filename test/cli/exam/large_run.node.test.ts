@@ -40,6 +40,7 @@ test("the large run needs a program that passes everything else", async () => {
 test.each([
   ["hangs", "exec sleep 600", 0],
   ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2],
+  ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, 2],
 ])(
   "explain has an exam's verdict if the large run %s",
   { tags: "deep" },
@@ -50,7 +51,7 @@ test.each([
       "large.sh",
       `case "$*" in
       *--digests | *--events* | *--no-such-flag) echo unknown flag >&2; exit 2 ;;
-      "${large.scenario.flags}"*) ${fault}; printf ${sha256} ;;
+      "${large.scenario.flags}"*) ${fault}; case "$*" in *--dump) exit 2 ;; esac; printf ${sha256} ;;
       *) exec ${mutantProgram("raft none")} "$@" ;;
     esac`,
     );
