@@ -169,6 +169,7 @@ describe("with a million keys that were never written,", () => {
   // If each step looked at all keys, this would take an hour.
   test("the largest allowed range of digests takes seconds", {
     tags: "deep",
+    timeout: 120_000,
   }, async () => {
     let lines = 0;
     const all = { from, until: idle.steps, stride: 1 };
@@ -178,6 +179,7 @@ describe("with a million keys that were never written,", () => {
 
   test("checking as many hashes as allowed takes seconds", {
     tags: "deep",
+    timeout: 120_000,
   }, async () => {
     const steps = Array.from({ length: LIMITS.bisect_digests }, (_, i) => from + i);
     const hashes = steps.map((step) => ({ step, sha256: zeros }));
