@@ -82,7 +82,7 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
       "--reference": [mode, right],
     }[mode] ?? [];
   const args = [name, "--lab", await labOf(kind), ...other, "--program", programOf(kind, fault)];
-  // Only in this column would a correct program that runs out of time change the outcome.
+  // The reference shares this timeout, and must not reach it. The other columns expect an error anyway.
   const seconds = command === "random --reference" ? "10" : "1";
   const timeout = fault.includes("sleep") ? ["--timeout", seconds, "--jobs", "6"] : [];
   return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more]);

@@ -26,7 +26,7 @@ export async function compareWithRandom(
   { count, seed, groupSize }: HeldOutOptions,
 ): Promise<HeldOutResult> {
   const runs = await ChangedRuns.of(lab);
-  // The short runs are first, and spare most targets the long ones.
+  // Short runs come first: a target that they catch needs no long run.
   const trials = suite.map((scenario) => new Trial(runs, scenario));
   const { caught = [], left = [] } = Object.groupBy(await targetsOf(runs), (target) =>
     trials.some((trial) => trial.catches(target)) ? "caught" : "left",

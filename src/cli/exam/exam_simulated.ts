@@ -91,7 +91,7 @@ export async function concludeExam(context: ExamContext, results: Results): Prom
   const versions = await oracleVersions(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
   const nondeterminism = await differingRunsIn(context, results);
-  // A failed case only gets --digests with its diagnosis, which the suite's tally doesn't see.
+  // The suite's tally misses refusals in failed cases, because only their diagnosis runs --digests.
   const hasDigests = cases.some(({ listing }) => listing !== undefined);
   const lacks = !hasDigests && examination.digestChecker?.wasRefused ? ["--digests"] : [];
   const refused = scenariosOf(results, ({ trouble }) => trouble?.kind === "refused");
