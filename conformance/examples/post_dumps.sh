@@ -5,9 +5,17 @@ set -f; shopt -u patsub_replacement 2>/dev/null || true
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 fail() { echo "$1" >&2; exit 1; }
+# Without a command, the oracle's first argument would be run.
+[[ $PROGRAM == *[![:space:]]* ]] || fail 'PROGRAM is blank; expected a command, such as ./zabctl'
 for report; do [[ $report == ?*=?* ]] || fail "$report: expected FORMAT=FILE, such as junit=assay.xml"; done
 sha256=sha256sum; type $sha256 &>/dev/null || sha256='shasum -a 256'
 printf %s "$PROGRAM" >"$work/program"
+
+# check_name NAME: a name becomes part of a path and of curl's -F, where / = @ ; and " are syntax.
+check_name() {
+  [[ $1 =~ ^[A-Za-z0-9][A-Za-z0-9._-]*$ ]] && return
+  fail "the oracle sent $(printf %q "$1"), which isn't a plain file name; check ORACLE"
+}
 
 # ask PATH FILE HEADER_PATTERN [CURL_ARGUMENTS]: saves an answer. Tries again after 429, 5xx or a lost connection.
 ask() {
@@ -48,7 +56,7 @@ exam() {
     [ "$(<"$work/answer")" != "$previous" ] || fail 'the oracle repeats its instructions'
     previous=$(<"$work/answer") wanted= new=() input=/dev/null
     while read -r verb name rest; do
-      [[ $name != */* ]] || fail "the oracle names a file outside the job's folder: $name"
+      case $verb in input | run | send | note) check_name "$name" ;; esac
       case $verb in
         input) input=$work/$name; ask "/${rest#/}" "$input" application/octet-stream || exit 1 ;;
         run) run "$name" $rest >>"$work/starts" 2>/dev/null ;;

@@ -232,14 +232,38 @@ test("a long suite goes in parts, and passes only if all do", { tags: "deep" }, 
   expect(stdout).toContain("n is 2, expected 1");
 });
 
-test("the job sends no file outside its folder", async () => {
-  const ORACLE = await standIn((_, response) =>
-    response.writeHead(202, { "Assay-Verdict": "pending" }).end("send ../private\n"),
-  );
-  expect(await job({ ORACLE })).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining("../private"),
+const BAD_NAMES = ["../private", "a=@notes.txt;b", 'a"b', "a,b", "-a", ".."];
+
+test.each(["input NAME /a", "run NAME - stdout", "send NAME", "note NAME 1"])(
+  "the job takes only a plain name in the instruction %s",
+  async (instruction) => {
+    for (const name of BAD_NAMES) {
+      let requests = 0;
+      const ORACLE = await standIn((_, response) => {
+        requests++;
+        response.writeHead(202, { "Assay-Verdict": "pending" });
+        response.end(`${instruction.replace("NAME", name)}\n`);
+      });
+      expect({ ...(await job({ ORACLE })), requests }, name).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining("isn't a plain file name"),
+        requests: 1,
+      });
+    }
+  },
+);
+
+test("the manual's login reaches the oracle, and no later curl call", async () => {
+  const manual = readFileSync(join(ROOT, "docs/ci.md"), "utf8");
+  const [commands] = /^login=[^`]*/m.exec(manual);
+  const secrets = [];
+  const ORACLE = await standIn(({ headers }, response) => {
+    secrets.push(headers["cf-access-client-secret"]);
+    response.writeHead(200, { "Assay-Verdict": "match" }).end("passed\n");
   });
+  const env = { ORACLE, LAB: "zab", PROGRAM: RIGHT, ID: "id", SECRET: "secret" };
+  const { code } = await run("bash", ["-ec", `${commands}curl "$ORACLE"`], { cwd: EXAMPLES, env });
+  expect([code, secrets]).toEqual([0, ["secret", undefined]]);
 });
 
 test("a program that reads standard input doesn't eat the suite", async () => {
@@ -256,6 +280,7 @@ test.each([
   ["an unknown lab", { LAB: "zap" }, "zap"],
   ["an unknown suite", { SUITE: "all" }, "catalogue"],
   ["a missing variable", { PROGRAM: "" }, "PROGRAM"],
+  ["a blank program", { PROGRAM: " \t" }, "PROGRAM is blank"],
 ])("%s fails the job, and is named", async (_, change, word) => {
   const { code, stdout, stderr } = await job(change);
   expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(word)]);
