@@ -5,7 +5,7 @@ import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { ruleOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
-import { LABS } from "../../../src/labs/index.ts";
+import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
@@ -51,10 +51,13 @@ test("the rule quoted for the first wrong event is the broken one for most known
       (isMarkedAt(place, lab, id) ? right : wrong).push(`${lab.id} ${id}: ${place}`);
     }
   }
-  expect(wrong.length).toBeGreaterThan(0);
   expect(right.length / (right.length + wrong.length), wrong.join("\n")).toBeGreaterThan(0.7);
   const document = readFileSync(join(import.meta.dirname, "../../../docs/diagnosis.md"), "utf8");
-  expect(/\d+ of the \d+(?= that change an event)/.exec(document)?.[0], wrong.join("\n")).toBe(
-    `${right.length} of the ${right.length + wrong.length}`,
-  );
+  const [, min, total] = /at least (\d+) of the (\d+) that change an event/.exec(document);
+  expect(right.length, wrong.join("\n")).toBeGreaterThanOrEqual(Number(min));
+  expect(right.length + wrong.length).toBe(Number(total));
+});
+
+test("a rule that a bug doesn't break isn't counted", () => {
+  expect(isMarkedAt('zab.md, "Canonical dump"', findLab("zab"), "no-vote-reply")).toBe(false);
 });

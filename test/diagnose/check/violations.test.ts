@@ -24,6 +24,9 @@ import { anyScenario, kvScenario, zabWithFaults } from "../../support/random.ts"
 import { ring } from "../../support/ring/index.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
 
+/** Begins the lines of a report that list broken invariants. */
+const BROKEN_LABEL = "\n  broken    ";
+
 const ALL: readonly Lab[] = [zab, kv, raft, paxos, ring];
 
 /** Changes some fields of a correct dump. Texts must keep their length. */
@@ -562,7 +565,7 @@ describe("a report", () => {
       total: 2,
     });
     expect(renderText(report)).toContain(
-      "\n  broken    This state is impossible in a correct run: 3 rules are broken\n" +
+      `${BROKEN_LABEL}This state is impossible in a correct run: 3 rules are broken\n` +
         "            node 2: last_committed 1:21 is above last_zxid 1:20, and 1 more. Rule: last_committed <= last_zxid.\n",
     );
   });
@@ -583,7 +586,7 @@ describe("a report", () => {
       registryOf([zab]),
     );
     expect([match.violations, hash.violations]).toEqual([[], []]);
-    expect(renderText(reportOf(hash, await versions, null))).not.toContain("  invariant ");
+    expect(renderText(reportOf(hash, await versions, null))).not.toContain(BROKEN_LABEL);
   });
 
   test("mentions no invariants and no next step for a dump of another lab", async () => {
