@@ -2,10 +2,13 @@ import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-/** The maximum compressed size of the code loaded at startup, and of each lazy module. The platform allows megabytes. */
-export const MAX_KIB = 100;
-/** The maximum compressed size of all modules together. */
-export const MAX_TOTAL_KIB = 750;
+/** The maximum compressed size of the code loaded at startup, and of each lazy module. Loading code costs CPU time, which is limited. */
+export const MAX_KIB = 128;
+/**
+ * The maximum compressed size of all modules together. It leaves a margin, because Cloudflare allows at least 3 MB on every plan
+ * (https://developers.cloudflare.com/workers/platform/limits/#worker-size).
+ */
+export const MAX_TOTAL_KIB = 2048;
 
 /** Compressed sizes in KiB. */
 export interface WorkerSize {

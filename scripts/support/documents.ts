@@ -1,6 +1,6 @@
 /**
  * `node scripts/support/documents.ts FOLDER` writes the static files served with the web UI: the documents generated from schemas, the
- * specification and its rules, the CI job, and the headers that the platform sets. `node scripts/build.ts` calls it.
+ * specification, the CI job, and the headers that the platform sets. `node scripts/build.ts` calls it.
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,9 +9,7 @@ import { HEADERS_FILE } from "../../src/api/http/headers_file.ts";
 import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
 import { JOB_SCRIPT } from "../../src/api/routes/verify_suite.ts";
 import { specificationPages } from "../../src/build/specification_pages.ts";
-import { RULES_PATH } from "../../src/diagnose/rules/rule_table.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { RULE_STEPS, RULES } from "../../src/labs/mutations/generated/rules.js";
 
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error("which folder? node scripts/support/documents.ts FOLDER");
@@ -23,8 +21,7 @@ const script = readFileSync(
   "utf8",
 );
 const job = [JOB_SCRIPT, script] as const;
-const rules = [RULES_PATH, JSON.stringify({ RULES, RULE_STEPS })] as const;
-for (const [path, text] of [...builtDocuments(LABS), ...specification, rules, job, headers]) {
+for (const [path, text] of [...builtDocuments(LABS), ...specification, job, headers]) {
   const file = join(folder, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);

@@ -6,7 +6,7 @@ export interface RunContext {
   readonly diagnosis_work?: number | undefined;
   /** Whether the work shares a Worker's memory and time with other requests. Lower limits apply then. */
   readonly isServed?: true;
-  /** Reads a file of the cause index, which saves a diagnosis most of its work, or the rules beside it; null if it is missing. */
+  /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching mutations; 1 by default. */
   readonly patience?: number;

@@ -4,15 +4,10 @@ import type { Plugin } from "vite";
 import { QUIET, stampOf } from "./build_page.ts";
 import { licensePlugins } from "./licenses.ts";
 import { PROTO_PARSER_ONLY } from "./proto_parser_only.ts";
-import { PURE_YAML } from "./pure_yaml.ts";
 import { VERSION_ONLY } from "./version_only.ts";
-import { WITHOUT_RULES } from "./without_rules.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-
-/** Each instrumented simulation has its own copy of the kernel. The warm-up loads all of them, and they compress better in one module. */
-const KERNEL_COPIES = /generated[\\/]\w+[\\/](base|labs[\\/](kernel|cluster))[\\/]/;
 
 /** The properties of an endpoint's declaration that only the OpenAPI document needs, at any depth. */
 const DOC_PROPERTIES = new Set(["summary", "description", "responses", "schema", "example"]);
@@ -85,8 +80,6 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       WITHOUT_DOCUMENTATION,
       VERSION_ONLY,
       PROTO_PARSER_ONLY,
-      PURE_YAML,
-      WITHOUT_RULES,
       licensePlugins(),
     ],
     // A Worker has no node_modules, so all packages are bundled.
@@ -113,7 +106,6 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
           codeSplitting: {
             groups: [
               { name: "start", tags: ["$initial"], test: (id) => id !== resolve(ROOT, main) },
-              { name: "kernels", test: KERNEL_COPIES },
             ],
           },
         },

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { kv } from "../../src/labs/kv/index.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
-import { dumpOf, type ProblemBody, post } from "./client.ts";
+import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
 /** A suite that is posted by hand. test/cli/post_dumps.node.test.ts has the job. */
 
@@ -41,6 +41,18 @@ test("a wrong dump gets its first divergence", async () => {
   const { cases } = examSchema.parse(await response.json());
   expect(response.headers.get("Assay-Verdict")).toBe("mismatch");
   expect([cases[0].outcome, cases[1].report.first_divergence.offset]).toEqual(["passed", 9]);
+});
+
+test("the report quotes the rule of the first wrong event", { tags: "deep" }, async () => {
+  // No known bug explains an event log that lacks a line.
+  const events = await (await call("/v1/labs/zab/events?scenario=A")).text();
+  const form = new FormData();
+  form.append("A", ZERO);
+  form.append("A:events", new Blob([events.split("\n").toSpliced(20, 1).join("\n")]));
+  const response = await post("/v1/labs/zab/suites/published/verify", form);
+  expect(await response.json()).toMatchObject({
+    conclusion: { first_fault: { rule: { section: expect.stringContaining(".md") } } },
+  });
 });
 
 test.each<[Record<string, string>, string]>([

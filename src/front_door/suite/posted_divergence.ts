@@ -1,7 +1,6 @@
 import { mixHash } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { loadRules } from "../../diagnose/rules/rule_table.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { DivergenceFinder, type ProgramProbe } from "../divergence_finder.ts";
 import { verify } from "../verify.ts";
@@ -53,7 +52,6 @@ export async function findDivergence(
   const finder = new DivergenceFinder(probe, []);
   if (posted.isPending || scenario.steps === 0) return finder;
 
-  await loadRules(runContext);
   const checked =
     digests &&
     (await unlessUnreadable(verifyDigests(scenario, whole, (push) => push(digests), options)));

@@ -21,6 +21,9 @@ import { type CommandResult, ROOT, run, temporaryFolder, write } from "../suppor
 
 /** Tests the tarball as a user installs it, without this repository. */
 
+/** Our own bound, which shows files that were packed by accident. Raise it if the product grows. */
+const MAX_TARBALL_BYTES = 5_000_000;
+
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
 let folder = "";
@@ -41,10 +44,8 @@ function assay(args: readonly string[], stdin: string | Uint8Array = ""): Promis
 }
 
 describe("the tarball", () => {
-  test("is as small as docs/cli.md says, and has no sources", () => {
-    const page = readFileSync(join(ROOT, "docs/cli.md"), "utf8");
-    const megabytes = Number(/in one file of less than (\d+) MB/.exec(page)?.[1]);
-    expect(statSync(tarball).size).toBeLessThan(megabytes * 1_000_000);
+  test("is small, and has no sources", () => {
+    expect(statSync(tarball).size).toBeLessThan(MAX_TARBALL_BYTES);
     const root = join(folder, "node_modules/assay");
     for (const file of [
       "LICENSE",
