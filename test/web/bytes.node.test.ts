@@ -20,7 +20,6 @@ async function fetched(query: string): Promise<Uint8Array> {
 }
 
 /** The visible text, with white space as on the screen. */
-// biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 
 /** The dump with `count` extra bytes. */

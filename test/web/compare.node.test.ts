@@ -10,7 +10,6 @@ import { ORACLE, open } from "./pages.ts";
 
 /** The Compare tab in a real browser. */
 
-// biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const verdict = (page: Page) => page.locator(".verdict");
 const bytes = (content: string) => new TextEncoder().encode(content);

@@ -19,7 +19,6 @@ async function open(fragment: string): Promise<Page> {
 }
 
 /** The visible text, with white space as on the screen. */
-// biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const diagram = (page: Page) => page.locator(".diagram img");
 const heading = (page: Page, name: string | RegExp) => page.getByRole("heading", { name });

@@ -14,7 +14,6 @@ async function dumpOf(query: string, lab = "zab"): Promise<Uint8Array> {
 }
 
 /** The visible text, with white space as on the screen. */
-// biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const sentence = (page: Page) => page.locator(".verdict");
 const current = (page: Page) => page.locator(".current .path");

@@ -16,7 +16,6 @@ import { context, ORACLE, open, openUrl } from "./pages.ts";
 
 /** Links and saved reports show everybody the same result. */
 
-// biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const verdict = (page: Page) => textOf(page.locator(".verdict").first());
 

@@ -60,8 +60,7 @@ export function verdictResponses<Content extends object>(content: Content, verdi
 
 /** Documents one media type of a body. JSON has a schema, which may depend on the lab; other types have an example. */
 export type Content =
-  | { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) }
-  | { readonly example: string | null };
+  { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) } | { readonly example: string | null };
 
 /** Representations without a schema or an example. */
 export function plain(...mediaTypes: readonly string[]): Record<string, Content> {

@@ -77,8 +77,7 @@ export type ValidRule =
   | { readonly kind: "in-enum" };
 
 export type FieldRepeat =
-  | { readonly kind: "to-end" }
-  | { readonly kind: "count" | "until"; readonly rule: Expression };
+  { readonly kind: "to-end" } | { readonly kind: "count" | "until"; readonly rule: Expression };
 
 /** A field of `seq`, or an instance. */
 export interface LayoutField extends SourceLocation {

@@ -8,13 +8,7 @@ import { ExpressionCache, type ExpressionInput, keyAt, namesIn } from "./express
 
 /** How the batch reader finds the end of a field. */
 export type FieldFraming =
-  | "fixed"
-  | "bits"
-  | "constant"
-  | "sized"
-  | "terminated"
-  | "rest"
-  | "struct";
+  "fixed" | "bits" | "constant" | "sized" | "terminated" | "rest" | "struct";
 
 /** A size or count; undefined or negative if `DumpWalk` has to read the element instead. */
 export interface Amount {
