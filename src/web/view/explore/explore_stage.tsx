@@ -168,7 +168,9 @@ export function Stage({
                       line === value ? "value" : line === votes && !isStale ? "votes" : undefined
                     }
                     x={line === value ? clampTextCentre(middle, value ?? "", width, size) : middle}
-                    style={line === value && size < 1.5 ? { fontSize: 9.5 * size } : undefined}
+                    style={
+                      line === value && size < 1.5 ? { fontSize: `${9.5 * size}px` } : undefined
+                    }
                     dy={spacing}
                   >
                     {` ${line}`}

@@ -21,8 +21,9 @@ export function RuleText({ children: text }: { children: string }) {
 /** A link to a section such as `raft.md, "on_tick"`. It opens a new tab, because leaving this page would lose the dropped dump. */
 export function SectionLink({ section }: { section: string }) {
   const rule = ruleOfSection(section);
+  if (rule === null) return <span>{section}</span>;
   return (
-    <a href={rule === null ? undefined : ruleAddress(rule)} target="_blank" rel="noreferrer">
+    <a href={ruleAddress(rule)} target="_blank" rel="noreferrer">
       {section}
     </a>
   );

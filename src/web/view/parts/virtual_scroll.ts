@@ -26,7 +26,7 @@ export function toRem(pixels: number): string {
   return `${pixels / 16}rem`;
 }
 
-export function useViewport(ref: RefObject<HTMLElement>): Viewport {
+export function useViewport(ref: RefObject<HTMLElement | null>): Viewport {
   const [view, setView] = useState<Viewport>({ top: 0, width: 0, height: 0, scale: 1 });
   useLayoutEffect(() => {
     const element = ref.current;
@@ -88,7 +88,7 @@ export function useIncrementalRows(wanted: readonly number[], max: number, key: 
 
 /** When `row` changes, scrolls it to a third of the way down the container, unless it is already in view. */
 export function useRowInView(
-  ref: RefObject<HTMLElement>,
+  ref: RefObject<HTMLElement | null>,
   row: number | null,
   rowHeight: number,
   key: unknown,
