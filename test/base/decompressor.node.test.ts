@@ -1,5 +1,5 @@
 import { deflateRawSync, deflateSync, gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Compression, Decompressor } from "../../src/base/decompressor.ts";
 
@@ -18,10 +18,10 @@ function unpack(method: Compression, bytes: Uint8Array, size: number): string | 
 
 test.each(Object.entries(COMPRESS))(
   "%s is decompressed wherever the chunk boundaries fall",
-  (method, compress) => {
+  async (method, compress) => {
     const length = fc.constantFrom(0, 1, 65_535, 65_536, 65_537, 131_072);
     const size = fc.constantFrom(7, 1_000, 1_000_000);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.string({ minLength: 1 }),
         length,

@@ -13,10 +13,10 @@ test.each([
   ["lines", [units, ...units, { units }].map((one) => JSON.stringify(one)).join("\n")],
 ])(
   "resuming from the scan of a similar file gives the same result as a full scan: %s",
-  (_, text) => {
+  async (_, text) => {
     const twin = scanOf(text);
     const put = fc.constantFrom("", "1", ",", " ", '"', "]", "[", "\n", "1,");
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(text.length),
         put,

@@ -99,7 +99,7 @@ test("the changes turn the expected text into the actual one", async () => {
   const line = fc.constantFrom("", "a", "ab", "b", "a\r", "é");
   const text = fc.tuple(fc.array(line, { maxLength: 8 }), fc.boolean());
   await fc.assert(
-    fc.asyncProperty(text, text, async (...given) => {
+    fc.property(fc.tuple(text, text), async (given) => {
       const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
       const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
       const { text: found } = await compareFiles([expected, actual], null, {

@@ -18,7 +18,7 @@ test.each(["", "a..b", "a[", "a[x]", 'a"', "a[id=]", "a."])("%j isn't a path", (
   expect(readPath(text)).toBeNull();
 });
 
-test("every printed path is read back", () => {
+test("every printed path is read back", async () => {
   const text = fc.string({ unit: fc.constantFrom(...'ab1 .,[]"\\=()\né'), maxLength: 5 });
   const step = fc.oneof(
     fc.record({ name: text }),
@@ -27,7 +27,7 @@ test("every printed path is read back", () => {
     fc.record({ key: text, value: text }),
     fc.constant(ANY),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), (path) => {
       expect(readPath(pathText(path))).toEqual(path);
     }),

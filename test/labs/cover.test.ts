@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { smallestCovers } from "../../scripts/suites/cover.ts";
 import { titleOf } from "../../scripts/suites/suite_search.ts";
@@ -20,8 +20,8 @@ function everyCover(sets: readonly bigint[], everything: bigint): number[][] {
   return covers.filter(({ length }) => length === min);
 }
 
-test("finds the same smallest covers as a search through every subset", () => {
-  fc.assert(
+test("finds the same smallest covers as a search through every subset", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.bigInt(0n, 63n), { maxLength: 8 }), fc.bigInt(0n, 63n), (sets, all) => {
       const found = smallestCovers(sets, all, 6, UNBOUNDED).map((cover) => cover.toSorted().join());
       expect(new Set(found)).toEqual(new Set(everyCover(sets, all).map((cover) => cover.join())));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import {
@@ -44,14 +44,14 @@ describe("the type of a parameter", () => {
 });
 
 describe("shrinking a value", () => {
-  test("only gives other valid values", () => {
+  test("only gives other valid values", async () => {
     const check = <T>(type: ParameterType<T>, value: T): void => {
       for (const simpler of type.shrink(value)) {
         expect(type.parse(type.format(simpler))).toEqual(simpler);
         expect(simpler).not.toEqual(value);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.nat(0xffff_ffff), fc.nat(100), (hi, lo, minimum) => {
         check(u64, { hi, lo });
         check(u32(), lo);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { verify } from "../../src/front_door/verify.ts";
@@ -60,7 +60,7 @@ describe.each<[string, number, (i: number) => string]>([
 ])("%s, list %i", (lab, list, idOf) => {
   test("a lost, doubled or swapped entry is named, whether or not it is counted", async () => {
     const places = fc.record({ i: fc.nat(4), node: fc.nat(2), isCounted: fc.boolean() });
-    const property = fc.asyncProperty(places, async ({ i, ...place }) => {
+    const property = fc.property(places, async ({ i, ...place }) => {
       const entryAfter = async (change: Change) =>
         (await changed(lab, change, { ...place, list })).report.first_divergence?.entry;
       const own = { id: idOf(i), is_first: true };

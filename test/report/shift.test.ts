@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
@@ -56,10 +56,10 @@ describe.each(LABS)("$id", (lab) => {
 
   test("a new field of any width and value is found before any field", async () => {
     const expected = await scenarioA(lab.id);
-    const values = fc.infiniteStream(fc.nat(255));
+    const values = fc.iterator(fc.nat(255), { minLength: Number.POSITIVE_INFINITY });
     const ranges = fc.constantFrom(1, 2, 256);
     for (const { kind, repeats } of leaves) {
-      const property = fc.asyncProperty(
+      const property = fc.property(
         fc.integer({ min: 1, max: 20 }),
         values,
         ranges,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Values that CBOR and MessagePack both hold. */
 export const anyValue = fc.letrec((tie) => ({

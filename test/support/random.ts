@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A number or a pointer inside a struct. `path` is the same in C++ and in a layout. */
 interface Leaf {
@@ -24,8 +24,8 @@ typedef void (*Callback)(int);
  * A C++ program with the struct `All`, which holds `count` random structs. It prints a line for each leaf: its kind, its path, and
  * its offset and width in bits. Offsets come from offsetof; a bit field is found by setting its bits.
  */
-export function randomStructs(seed: number, count: number): string {
-  const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 60 * count });
+export async function randomStructs(seed: number, count: number): Promise<string> {
+  const numbers = await fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 60 * count });
   const below = (limit: number) => (numbers.pop() as number) % limit;
   const pick = <T>(list: readonly T[]) => list[below(list.length)] as T;
   const structs: { name: string; leaves: Leaf[]; ancestors: string[] }[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { changedWords } from "../../src/web/model/changed_words.ts";
 
@@ -18,9 +18,9 @@ test.each([
   expect(changedWords(a, b).map(bracketed)).toEqual(marked);
 });
 
-test("a text's parts join to the whole text, and unmarked parts are equal on both sides", () => {
+test("a text's parts join to the whole text, and unmarked parts are equal on both sides", async () => {
   const text = fc.string({ unit: fc.constantFrom(..."ab1.- =ä订😀"), maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       const both = changedWords(a, b);
       expect(both.map((parts) => parts.join(""))).toEqual([a, b]);

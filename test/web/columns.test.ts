@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   actualBytesBeside,
@@ -30,8 +30,8 @@ const segments: fc.Arbitrary<Segment[]> = fc
   });
 
 describe("columns", () => {
-  test("hold every byte of both dumps once and in order, and never a gap on both sides", () => {
-    fc.assert(
+  test("hold every byte of both dumps once and in order, and never a gap on both sides", async () => {
+    await fc.assert(
       fc.property(segments, (given) => {
         const columns = columnsOf(given);
         const cells = cellsOf(columns, 0, columns.size);
@@ -50,8 +50,8 @@ describe("columns", () => {
     );
   });
 
-  test("are found by an offset in either dump", () => {
-    fc.assert(
+  test("are found by an offset in either dump", async () => {
+    await fc.assert(
       fc.property(segments, (given) => {
         const columns = columnsOf(given);
         for (const [cell, { expected, actual }] of cellsOf(columns, 0, columns.size).entries()) {
@@ -62,8 +62,8 @@ describe("columns", () => {
     );
   });
 
-  test("are the same in any window as in the whole", () => {
-    fc.assert(
+  test("are the same in any window as in the whole", async () => {
+    await fc.assert(
       fc.property(segments, fc.nat(60), fc.nat(20), (given, from, size) => {
         const columns = columnsOf(given);
         const all = cellsOf(columns, 0, columns.size);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fieldsOf } from "../../src/formats/dump/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
@@ -94,9 +94,9 @@ describe("differences", () => {
     });
   }
 
-  test("are the differing fields if the dumps are compared by offset", () => {
+  test("are the differing fields if the dumps are compared by offset", async () => {
     const places = fc.array(fc.nat(dump.length - 1), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(places, (offsets) => {
         const actual = dump.slice();
         for (const offset of offsets) actual[offset] = (actual[offset] as number) ^ 0x55;

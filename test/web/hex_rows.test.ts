@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type HexRows, lineAt, lineOf, rowsAround } from "../../src/web/model/hex_rows.ts";
 
@@ -47,9 +47,9 @@ describe("the rows of a hex pane", () => {
     expect(linesOf(rowsAround(given, rows, 16))).toEqual(lines);
   });
 
-  test("are each shown once or hidden, and never hidden if they differ", () => {
+  test("are each shown once or hidden, and never hidden if they differ", async () => {
     const cells = fc.uniqueArray(fc.nat(999), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(cells, fc.nat(999), (froms, selected) => {
         const places = froms.sort((a, b) => a - b).map((from) => ({ from, until: from + 1 }));
         const one = { from: selected, until: selected + 1 };

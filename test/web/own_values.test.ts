@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { alignDumps } from "../../src/diff/align/align.ts";
@@ -72,11 +72,11 @@ const CHANGES = fc.array(fc.array(fc.noBias(fc.nat(9999)), { minLength: 4, maxLe
   maxLength: 3,
 });
 
-testRows(1, LABS)("a well-formed dump of $id is shown with its own values", (lab) => {
+testRows(1, LABS)("a well-formed dump of $id is shown with its own values", async (lab) => {
   const dumps = lab.scenarios.map(({ id }) => simulate(scenarioById(lab, id)));
   const right = dumps.filter(({ length }) => length > 400).sort((a, b) => a.length - b.length)[0];
   if (right === undefined) throw new Error("no scenario has lists");
-  fc.assert(
+  await fc.assert(
     fc.property(CHANGES, (changes) => {
       const parts = partsOf(lab, right);
       for (const one of changes) change(parts, one);
@@ -180,7 +180,7 @@ test("a well-formed file of a user's layout is shown with its own values", {
   const rec = fc.tuple(fc.nat(3), fc.stringMatching(/^[ab]{0,4}$/), fc.nat(1));
   const places = fc.array(fc.nat(5), { maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(rec, { minLength: 6, maxLength: 6 }),
       places,
       places,

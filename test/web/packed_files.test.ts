@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type FileSet, packFiles, unpackFiles } from "../../src/web/model/packed_files.ts";
 
@@ -11,7 +11,7 @@ test("a link restores the files with their names and layouts", async () => {
   });
   const layout = fc.record({ name: fc.string(), text: fc.string({ unit: "grapheme" }) });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.option(file),
       fc.option(file),
       fc.array(layout, { maxLength: 2 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
@@ -85,8 +85,8 @@ const state: fc.Arbitrary<PageState> = fc
   .chain((rest) => submission.map((one) => ({ ...rest, ...one })));
 
 describe("the URL", () => {
-  test("holds the whole state", () => {
-    fc.assert(
+  test("holds the whole state", async () => {
+    await fc.assert(
       fc.property(state, (given) => {
         const fragment = fragmentOf(given);
         expect(fragment).toMatch(/^#[!-~]*$/);
@@ -100,8 +100,8 @@ describe("the URL", () => {
     expect(parseFragment(`${run}&play=1&open=messages,dump&follow=3`)).toEqual(parseFragment(run));
   });
 
-  test("can be any text", () => {
-    fc.assert(
+  test("can be any text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (fragment) => {
         const state = { ...parseFragment(fragment), parseErrors: [] };
         expect(parseFragment(fragmentOf(state))).toEqual(state);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseJson } from "../../../src/api/http/json_body.ts";
 import { anything, type BodyShape, integer, membersOf } from "../../../src/api/http/json_shape.ts";
@@ -87,14 +87,14 @@ test("accepts long strings and names, and shortens them in errors", () => {
   }
 });
 
-test("reads any JSON like JSON.parse, and rejects it with a duplicate member", () => {
+test("reads any JSON like JSON.parse, and rejects it with a duplicate member", async () => {
   const name = fc.string({ unit: "grapheme" }).filter((text) => text !== "__proto__");
   const value = fc.dictionary(name, fc.jsonValue({ maxDepth: 5 }), {
     minKeys: 1,
     maxKeys: 5,
     noNullPrototype: true,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(value, (object) => {
       const text = JSON.stringify(object);
       if (text.includes("__proto__")) return;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type * as z from "zod";
 import type { BodyShape, ValidationIssue } from "../../../src/api/http/json_shape.ts";
@@ -46,18 +46,21 @@ const body = fc.oneof(
   ),
 );
 
-test.each(BODIES)("%s is valid exactly if its documented schema accepts it", (_, shape, schema) => {
-  fc.assert(
-    fc.property(body, (value) => {
-      const issues: ValidationIssue[] = [];
-      const read = shape(value, [], issues);
-      const parsed = schema.safeParse(value);
-      expect([value, issues.length === 0]).toEqual([value, parsed.success]);
-      if (parsed.success) expect(read).toEqual(parsed.data);
-    }),
-    { numRuns: 2_000 },
-  );
-});
+test.each(BODIES)(
+  "%s is valid exactly if its documented schema accepts it",
+  async (_, shape, schema) => {
+    await fc.assert(
+      fc.property(body, (value) => {
+        const issues: ValidationIssue[] = [];
+        const read = shape(value, [], issues);
+        const parsed = schema.safeParse(value);
+        expect([value, issues.length === 0]).toEqual([value, parsed.success]);
+        if (parsed.success) expect(read).toEqual(parsed.data);
+      }),
+      { numRuns: 2_000 },
+    );
+  },
+);
 
 test("a list that is too long is rejected with its length and the limit", () => {
   const digests = Array.from({ length: LIMITS.bisect_digests + 1 }, (_, step) => ({

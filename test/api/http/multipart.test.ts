@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readParts } from "../../../src/api/http/multipart.ts";
 
@@ -14,7 +14,7 @@ const part = fc.record({
 
 test("reads the forms that the platform writes", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(part, { maxLength: 5 }), async (parts) => {
+    fc.property(fc.array(part, { maxLength: 5 }), async (parts) => {
       const form = new FormData();
       for (const { name, filename, bytes } of parts) form.append(name, new Blob([bytes]), filename);
       const sent = new Response(form);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Scheduler, SILENT_MS, Task } from "../../../src/api/http/scheduler.ts";
 
@@ -74,7 +74,7 @@ test("it is never idle while a request can run, and never gives out more memory 
     memory: fc.nat(CAPACITY),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
+    fc.property(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
       const { slices, max } = await simulate(requests);
       // Without idling, a slice begins when the one before it has ended, or else when its request arrives.
       const arrivals = requests

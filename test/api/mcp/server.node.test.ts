@@ -1,7 +1,7 @@
 import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { createMcpHandler, fromJsonSchema, McpServer } from "@modelcontextprotocol/server";
 import { Ajv } from "ajv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ArgumentError, type Arguments, checkArgument } from "../../../src/api/mcp/arguments.ts";
 import { handleMcp } from "../../../src/api/mcp/server.ts";
@@ -197,30 +197,37 @@ test.each([
   await client.close();
 });
 
-testRows(1, TOOLS)("$name takes exactly the arguments that its schema allows", ({ input }) => {
-  const fits = new Ajv({ strict: false }).compile(input);
-  const hash = "ab".repeat(32);
-  const values = [null, true, -1, 0, 1.5, "", "zab", "json", "0", "00", hash, [], ["a"], [1], {}];
-  const nested = values.flatMap((one) => [{ seed: one }, [{ sha256: one }], [{ digests: [one] }]]);
-  const right = { lab: "zab", observations: [], expected_base64: "", actual_base64: "" };
-  const minimal = Object.entries(right).filter(([name]) => input.required?.includes(name));
-  const names = [...Object.keys(input.properties ?? {}), "other", "toString"];
-  const member = fc.tuple(
-    fc.constantFrom(...names),
-    fc.constantFrom(...values, ...nested, undefined),
-  );
-  const isTaken = (given: Arguments): boolean => {
-    try {
-      checkArgument(input, given);
-      return true;
-    } catch (error) {
-      if (error instanceof ArgumentError) return false;
-      throw error;
-    }
-  };
-  const property = fc.property(fc.array(member, { maxLength: 2 }), (members) => {
-    const given = JSON.parse(JSON.stringify(Object.fromEntries([...minimal, ...members])));
-    expect(isTaken(given)).toBe(fits(given));
-  });
-  fc.assert(property, { numRuns: 1000 });
-});
+testRows(1, TOOLS)(
+  "$name takes exactly the arguments that its schema allows",
+  async ({ input }) => {
+    const fits = new Ajv({ strict: false }).compile(input);
+    const hash = "ab".repeat(32);
+    const values = [null, true, -1, 0, 1.5, "", "zab", "json", "0", "00", hash, [], ["a"], [1], {}];
+    const nested = values.flatMap((one) => [
+      { seed: one },
+      [{ sha256: one }],
+      [{ digests: [one] }],
+    ]);
+    const right = { lab: "zab", observations: [], expected_base64: "", actual_base64: "" };
+    const minimal = Object.entries(right).filter(([name]) => input.required?.includes(name));
+    const names = [...Object.keys(input.properties ?? {}), "other", "toString"];
+    const member = fc.tuple(
+      fc.constantFrom(...names),
+      fc.constantFrom(...values, ...nested, undefined),
+    );
+    const isTaken = (given: Arguments): boolean => {
+      try {
+        checkArgument(input, given);
+        return true;
+      } catch (error) {
+        if (error instanceof ArgumentError) return false;
+        throw error;
+      }
+    };
+    const property = fc.property(fc.array(member, { maxLength: 2 }), (members) => {
+      const given = JSON.parse(JSON.stringify(Object.fromEntries([...minimal, ...members])));
+      expect(isTaken(given)).toBe(fits(given));
+    });
+    await fc.assert(property, { numRuns: 1000 });
+  },
+);

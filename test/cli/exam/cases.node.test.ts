@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   defaultSuite,
@@ -61,9 +61,9 @@ describe("a pattern for case names", () => {
     expect(globMatcher(`*${"*".repeat(10_000)}y`)("a".repeat(10_000))).toBe(false);
   });
 
-  test("matches as a simple recursive matcher does", () => {
+  test("matches as a simple recursive matcher does", async () => {
     const text = (alphabet: string) => fc.array(fc.constantFrom(...alphabet), { maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(text("ab.[*?"), text("ab.["), (glob, name) => {
         expect(globMatcher(glob.join(""))(name.join(""))).toBe(
           matches(glob.join(""), name.join("")),

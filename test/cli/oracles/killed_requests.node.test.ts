@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
@@ -9,7 +9,7 @@ import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.
  */
 
 const SEED = Number(process.env["TEST_SEED"] ?? 1);
-const [seed] = fc.sample(fc.nat(), { seed: SEED, numRuns: 1, unbiased: true });
+const [seed] = await fc.sample(fc.noBias(fc.nat()), { seed: SEED, numRuns: 1 });
 const SMALL = `seed=${seed}&nodes=3&rounds=1000&proposals=5`;
 const LARGE = `seed=${seed}&nodes=5&rounds=100000&proposals=5`;
 

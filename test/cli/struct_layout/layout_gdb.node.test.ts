@@ -65,7 +65,7 @@ const NEEDS_TOOLS = { tags: "deep" };
 
 describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
   test.each([1, 2])("random structs agree with offsetof, seed %i", async (seed) => {
-    const program = compiled("g++", `random${seed}.cpp`, randomStructs(seed, 60));
+    const program = compiled("g++", `random${seed}.cpp`, await randomStructs(seed, 60));
     const [size, ...rows] = execFileSync(program, { encoding: "utf8" }).trim().split("\n");
     const data = rows
       .map((row) => row.split(" "))

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
@@ -506,7 +506,7 @@ describe("checking invariants doesn't fail", () => {
     [raft, simulate(published(raft, "A"))],
     [paxos, simulate(published(paxos, "A"))],
     [ring, R1],
-  ])("on damaged and random bytes ($id)", (lab, right) => {
+  ])("on damaged and random bytes ($id)", async (lab, right) => {
     const places = fc.array(fc.tuple(fc.nat(right.length - 1), fc.nat(255)), { maxLength: 6 });
     const bytes = fc.oneof(
       places.map((changes) => changes.reduce((dump, [at, to]) => dump.with(at, to), right)),
@@ -515,7 +515,7 @@ describe("checking invariants doesn't fail", () => {
         .map((tail) => Uint8Array.of(...right.subarray(0, 40), ...tail)),
       fc.uint8Array({ maxLength: 400 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (dump) => {
         for (const { details } of violationsOf(lab, dump)) {
           // Texts from the dump are quoted and shortened.

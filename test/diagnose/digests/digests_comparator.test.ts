@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { DigestsComparator, wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
@@ -132,7 +132,7 @@ describe("a digest list without wrong lines", () => {
         (step) => step >= from && step < until && (step - from) % stride === 0,
       );
     await fc.assert(
-      fc.asyncProperty(range, range, async (given, meant) => {
+      fc.property(range, range, async (given, meant) => {
         const [has, wanted] = [steps(given), steps(meant)];
         const text = digestText(OF_D, given.from, given.until, given.stride);
         const verdict = await compare(D, text, meant).then(
@@ -286,7 +286,7 @@ test("a digest list may arrive in any chunks", async () => {
   const wrong = digestText(OF_D.with(77, NOBODY));
   const whole = await compare(D, wrong);
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(20_000), { maxLength: 30 }), async (cuts) => {
+    fc.property(fc.array(fc.nat(20_000), { maxLength: 30 }), async (cuts) => {
       expect(await compare(D, wrong, {}, cuts)).toEqual(whole);
     }),
     { numRuns: 30 },

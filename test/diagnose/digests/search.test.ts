@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkStates, nextFinding } from "../../../src/labs/digests/search.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
@@ -21,8 +21,8 @@ function play(steps: number, agrees: (step: number) => boolean) {
 const steps = fc.integer({ min: 1, max: 3000 });
 
 describe("a bisection", () => {
-  test("finds the first wrong step in log2(steps) questions if the run stays wrong", () => {
-    fc.assert(
+  test("finds the first wrong step in log2(steps) questions if the run stays wrong", async () => {
+    await fc.assert(
       fc.property(steps, fc.nat(3000), (count, any) => {
         const wrong = any % count;
         const { finding, questions } = play(count, (step) => step < wrong);
@@ -32,8 +32,8 @@ describe("a bisection", () => {
     );
   });
 
-  test("always finds a wrong step that follows a correct one", () => {
-    fc.assert(
+  test("always finds a wrong step that follows a correct one", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 300 }), (answers) => {
         const { finding } = play(answers.length, (step) => answers[step] as boolean);
         if (answers.at(-1) === true) {
@@ -48,8 +48,8 @@ describe("a bisection", () => {
     );
   });
 
-  test("can continue from any known states", () => {
-    fc.assert(
+  test("can continue from any known states", async () => {
+    await fc.assert(
       fc.property(
         steps,
         fc.nat(3000),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
@@ -33,7 +33,7 @@ test("the findings for a damaged dump really reproduce it", { tags: "deep" }, as
   });
   let proofs = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(subjects.length - 1),
       fc.nat(40),
       fc.array(edit, { minLength: 1, maxLength: 2 }),

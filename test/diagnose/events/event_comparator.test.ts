@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
@@ -210,7 +210,7 @@ sampled("the counts agree with a naive comparison, tick by tick", 40, async (sam
   const byTick = (lines: readonly string[]) => Map.groupBy(lines, (line) => JSON.parse(line).tick);
   const right = byTick(RIGHT);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(fc.nat(RIGHT.length - 1), fc.constantFrom("leave", "twice", "other")), {
         minLength: 1,
         maxLength: 5,

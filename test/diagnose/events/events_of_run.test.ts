@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { eventLine, type LoggedEvent } from "../../../src/diagnose/events/event_lines.ts";
 import { observeAll, streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
@@ -22,9 +22,9 @@ const linesOf = (scenario: Scenario, range = whole(scenario)): string[] =>
 const few = (scenario: Scenario) => ({ from: 0, until: Math.min(scenario.steps, 700) });
 
 describe.each([...LABS, ring])("the events of $id", (lab) => {
-  sampled("fit their schema, with the members in its order", 20, (samples) => {
+  sampled("fit their schema, with the members in its order", 20, async (samples) => {
     const schema = eventLineSchema(lab);
-    fc.assert(
+    await fc.assert(
       fc.property(anyScenario(lab), (scenario) => {
         for (const line of linesOf(scenario, few(scenario))) {
           const parsed = schema.parse(JSON.parse(line)) as object;
@@ -36,31 +36,35 @@ describe.each([...LABS, ring])("the events of $id", (lab) => {
     );
   });
 
-  sampled("are those of the trace, and each message is sent before it arrives", 20, (samples) => {
-    fc.assert(
-      fc.property(anyScenario(lab), (scenario) => {
-        const { until } = few(scenario);
-        const trace: RunEvent[] = [];
-        const run = scenario.start({ observer: (event) => trace.push(event) });
-        const all: LoggedEvent[] = [];
-        const watched = scenario.start();
-        observeAll(watched, (event) => all.push(event));
-        for (const one of [run, watched]) while (one.step_index < until) one.step();
-        expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
-        if (watched.observeSends === undefined) return;
-        const sent = new Map<unknown, LoggedEvent>();
-        for (const event of all) {
-          if (event.kind === "sent") sent.set(event["seq"], event);
-          else if (event.kind === "delivered" || event.kind === "lost") {
-            const { from, to, type, contents, sent: tick } = event as never;
-            expect(sent.get(event["seq"])).toMatchObject({ tick, from, to, type, contents });
+  sampled(
+    "are those of the trace, and each message is sent before it arrives",
+    20,
+    async (samples) => {
+      await fc.assert(
+        fc.property(anyScenario(lab), (scenario) => {
+          const { until } = few(scenario);
+          const trace: RunEvent[] = [];
+          const run = scenario.start({ observer: (event) => trace.push(event) });
+          const all: LoggedEvent[] = [];
+          const watched = scenario.start();
+          observeAll(watched, (event) => all.push(event));
+          for (const one of [run, watched]) while (one.step_index < until) one.step();
+          expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
+          if (watched.observeSends === undefined) return;
+          const sent = new Map<unknown, LoggedEvent>();
+          for (const event of all) {
+            if (event.kind === "sent") sent.set(event["seq"], event);
+            else if (event.kind === "delivered" || event.kind === "lost") {
+              const { from, to, type, contents, sent: tick } = event as never;
+              expect(sent.get(event["seq"])).toMatchObject({ tick, from, to, type, contents });
+            }
           }
-        }
-        expect([...sent.keys()]).toEqual(Array.from({ length: watched.messages }, (_, i) => i));
-      }),
-      samples,
-    );
-  });
+          expect([...sent.keys()]).toEqual(Array.from({ length: watched.messages }, (_, i) => i));
+        }),
+        samples,
+      );
+    },
+  );
 
   test("can be listed in ranges", () => {
     const scenario = lab.scenario(

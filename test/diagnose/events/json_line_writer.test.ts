@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { JsonLineWriter } from "../../../src/diagnose/events/json_line_writer.ts";
 
@@ -12,7 +12,7 @@ function expectSameAsStringify(records: readonly object[]): void {
   ]);
 }
 
-test("random records are written as JSON.stringify writes them", () => {
+test("random records are written as JSON.stringify writes them", async () => {
   const value = fc.oneof(
     fc.jsonValue(),
     fc.integer(),
@@ -21,7 +21,7 @@ test("random records are written as JSON.stringify writes them", () => {
     fc.constant(undefined),
   );
   const records = fc.array(fc.dictionary(fc.string(), value));
-  fc.assert(fc.property(records, expectSameAsStringify), { seed: 1 });
+  await fc.assert(fc.property(records, expectSameAsStringify), { seed: 1 });
 });
 
 test("a log may outgrow the buffer", () => {

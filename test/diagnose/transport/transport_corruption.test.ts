@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { areEqual, concatenated } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
@@ -118,7 +118,7 @@ const foundIn = async (arrived: Uint8Array, dump: Uint8Array): Promise<string[]>
 describe("damage in transport is recognised by the received bytes", () => {
   test.each(CARRIED)("%s %s", async (id, _, carry) => {
     await fc.assert(
-      fc.asyncProperty(dumps, fc.nat(), async (dump, place) => {
+      fc.property(dumps, fc.nat(), async (dump, place) => {
         const arrived = await carry(dump);
         expect(await foundIn(arrived, dump)).toEqual([id]);
         // The corruption must not be recognised if even one byte doesn't fit.
@@ -144,7 +144,7 @@ describe("damage in transport is recognised by the received bytes", () => {
 
   test("an undamaged dump has no such bug", async () => {
     await fc.assert(
-      fc.asyncProperty(dumps, async (dump) => {
+      fc.property(dumps, async (dump) => {
         expect(await foundIn(dump, dump)).toEqual([]);
       }),
       { seed: 1, numRuns: 40 },

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { concatenated } from "../../../src/base/bytes.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
@@ -403,8 +403,8 @@ describe("finds no alignment", () => {
     },
   );
 
-  sampled("with unrelated bytes", 200, (samples) => {
-    fc.assert(
+  sampled("with unrelated bytes", 200, async (samples) => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...SUBJECTS),
         fc.oneof(
@@ -544,8 +544,8 @@ function remove(dump: Uint8Array, at: number, size: number): Uint8Array {
 }
 
 describe("recognises damage:", () => {
-  sampled("one insertion, anywhere", 200, (samples) => {
-    fc.assert(
+  sampled("one insertion, anywhere", 200, async (samples) => {
+    await fc.assert(
       fc.property(
         subject,
         fc.nat(4000),
@@ -568,8 +568,8 @@ describe("recognises damage:", () => {
     );
   });
 
-  sampled("one removal, anywhere", 200, (samples) => {
-    fc.assert(
+  sampled("one removal, anywhere", 200, async (samples) => {
+    await fc.assert(
       fc.property(
         subject,
         fc.nat(4000),
@@ -602,9 +602,9 @@ describe("recognises damage:", () => {
     }
   });
 
-  sampled("two insertions of foreign bytes, a few fields apart", 200, (samples) => {
+  sampled("two insertions of foreign bytes, a few fields apart", 200, async (samples) => {
     const foreign = fc.integer({ min: 1, max: 9 }).map((size) => new Uint8Array(size).fill(0xee));
-    fc.assert(
+    await fc.assert(
       fc.property(
         subject,
         fc.nat(4000),
@@ -633,13 +633,13 @@ describe("recognises damage:", () => {
     );
   });
 
-  sampled("the edits turn one dump into the other, and the counts add up", 200, (samples) => {
+  sampled("the edits turn one dump into the other, and the counts add up", 200, async (samples) => {
     const damage = fc.record({
       kind: fc.constantFrom("insert", "remove", "change"),
       place: fc.nat(4000),
       bytes: fc.uint8Array({ minLength: 1, maxLength: 12 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         subject,
         fc.array(damage, { minLength: 1, maxLength: 5 }),

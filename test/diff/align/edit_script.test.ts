@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import type { AlignedRange } from "../../../src/diff/align/edit_script.ts";
@@ -92,8 +92,8 @@ const costs: fc.Arbitrary<Costs> = fc.record({
 });
 
 describe("an edit script", () => {
-  sampled("has the lowest possible cost", 500, (samples) => {
-    fc.assert(
+  sampled("has the lowest possible cost", 500, async (samples) => {
+    await fc.assert(
       fc.property(bytes, bytes, costs, (expected, actual, of) => {
         const script = alignBytes(expected, actual, of, ROOMY);
         if (script === null) throw new Error("beyond the limits");
@@ -103,8 +103,8 @@ describe("an edit script", () => {
     );
   });
 
-  sampled("covers both dumps and turns one into the other", 500, (samples) => {
-    fc.assert(
+  sampled("covers both dumps and turns one into the other", 500, async (samples) => {
+    await fc.assert(
       fc.property(bytes, bytes, costs, (expected, actual, of) => {
         const script = alignBytes(expected, actual, of, ROOMY) ?? [];
         expectTiling(withEqualRanges(script, expected.length), expected, actual);
@@ -117,8 +117,8 @@ describe("an edit script", () => {
     );
   });
 
-  sampled("combines an adjacent removal and insertion into a replacement", 500, (samples) => {
-    fc.assert(
+  sampled("combines an adjacent removal and insertion into a replacement", 500, async (samples) => {
+    await fc.assert(
       fc.property(bytes, bytes, costs, (expected, actual, of) => {
         const changes = withReplacements(alignBytes(expected, actual, of, ROOMY) ?? []);
         for (const [i, change] of changes.entries()) {
@@ -137,8 +137,8 @@ describe("an edit script", () => {
     );
   });
 
-  sampled("is only found if it costs no more than the limit", 500, (samples) => {
-    fc.assert(
+  sampled("is only found if it costs no more than the limit", 500, async (samples) => {
+    await fc.assert(
       fc.property(bytes, bytes, costs, fc.nat(20), (expected, actual, of, cost) => {
         const script = alignBytes(expected, actual, of, { ...ROOMY, cost });
         const min = distance(expected, actual, of);

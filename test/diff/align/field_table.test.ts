@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { elementPath } from "../../../src/diff/align/element_table.ts";
@@ -14,8 +14,8 @@ const subject = fc
   .map((scenario) => ({ map: scenario.lab.field_map, dump: runToEnd(scenario).dump() }));
 
 describe("a table of fields agrees with a walk over the dump", () => {
-  test("on fields and their boundaries", () => {
-    fc.assert(
+  test("on fields and their boundaries", async () => {
+    await fc.assert(
       fc.property(subject, ({ map, dump }) => {
         const table = finished(FieldTable.of(map, dump));
         const fields = writtenFields(map, dump);
@@ -42,8 +42,8 @@ describe("a table of fields agrees with a walk over the dump", () => {
     );
   });
 
-  test("on elements, which are fields with a common path prefix", () => {
-    fc.assert(
+  test("on elements, which are fields with a common path prefix", async () => {
+    await fc.assert(
       fc.property(subject, ({ map, dump }) => {
         const table = finished(FieldTable.of(map, dump));
         const paths = new Map<string, { start: number; end: number }>();
@@ -77,9 +77,9 @@ describe("a table of fields agrees with a walk over the dump", () => {
   });
 });
 
-test("within its extents, a partial table agrees with one of the whole dump", () => {
+test("within its extents, a partial table agrees with one of the whole dump", async () => {
   const extents = fc.array(fc.tuple(fc.nat(9999), fc.nat(60)), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(subject, extents, ({ map, dump }, drawn) => {
       const whole = finished(FieldTable.of(map, dump));
       const asked = drawn.map(([from, size]) => {

@@ -31,7 +31,7 @@ test.each([
   "the reported first difference of two files is their first different byte, %s",
   async (_, layout) => {
     await fc.assert(
-      fc.asyncProperty(bytes, bytes, fc.nat(120), async (a, other, cut) => {
+      fc.property(bytes, bytes, fc.nat(120), async (a, other, cut) => {
         const b = Uint8Array.from([...a.slice(0, cut), ...other]);
         const { comparison, base } = await compareFiles([a, b], layout, {
           ignoredPaths: [],

@@ -270,10 +270,10 @@ describe("another spelling of the same value", () => {
     expect(describeJsonDiff(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED)).toEqual(["changed v"]);
   });
 
-  test("is recognised for any string", () => {
+  test("is recognised for any string", async () => {
     const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
     const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((max) => fc.nat(max)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(code), (codes) => {
         const one = String.fromCodePoint(...codes);
         const [expected, actual] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
@@ -339,9 +339,9 @@ test("lines of JSON are compared by their values", async () => {
   ]);
 });
 
-test("two JSON texts differ exactly if their values or the order of members differ", () => {
+test("two JSON texts differ exactly if their values or the order of members differ", async () => {
   const value = fc.jsonValue({ maxDepth: 3 }).map((one) => ({ one }));
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, fc.boolean(), (a, b, isSame) => {
       const texts = [JSON.stringify(a), JSON.stringify(isSame ? a : b, null, 1)] as const;
       expect(jsonDiff(...texts).isSame).toBe(texts[0] === JSON.stringify(isSame ? a : b));

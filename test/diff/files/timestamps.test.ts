@@ -96,9 +96,11 @@ test("with ignored timestamps, logs match exactly if all else is the same", asyn
   const text = fc.array(fc.constantFrom("@ a\n", "@ b\n", "@ a\r\n", "a\n", "@ ", "\n"), {
     maxLength: 4,
   });
-  const times = fc.infiniteStream(fc.constantFrom("9:00:00", "10:00:00.5", "2026-01-31T10:00:00Z"));
+  const times = fc.iterator(fc.constantFrom("9:00:00", "10:00:00.5", "2026-01-31T10:00:00Z"), {
+    minLength: Number.POSITIVE_INFINITY,
+  });
   await fc.assert(
-    fc.asyncProperty(text, fc.option(text, { freq: 2 }), times, async (one, other, time) => {
+    fc.property(text, fc.option(text, { freq: 2 }), times, async (one, other, time) => {
       const [a, b] = [one.join(""), (other ?? one).join("")];
       const timed = (all: string) => utf8Bytes(all.replaceAll("@", () => time.next().value));
       const { comparison } = await compareFiles([timed(a), timed(b)], null, {

@@ -63,7 +63,7 @@ test("logs match exactly if only ignored parts differ, and the report names each
     ...["0 pid=1 id=2 a\n", "0 pid=1,id=2 a\n", "0 pid=1 id=2 b\n", "0 pid=1 id=2 a\r\n"],
     ...["0 pid= id=2 a\n", "0 ppid=x id=2\n", "0 ppid=y id=2\n", "pid=1:x\n", "pid=1:y\n", "\n"],
   );
-  const check = fc.asyncProperty(
+  const check = fc.property(
     fc.array(shape, { minLength: 1, maxLength: 14, size: "max" }),
     fc.option(fc.tuple(fc.nat(), fc.nat(1), fc.array(shape, { maxLength: 1 })), { freq: 2 }),
     fc.subarray(NAMES),

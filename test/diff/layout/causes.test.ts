@@ -136,7 +136,7 @@ const MISTAKES: readonly [string, Partial<Writer>][] = [
 describe("a mistake is only named if it explains all bytes", () => {
   test.each(MISTAKES)("%s", async (words, mistake) => {
     await fc.assert(
-      fc.asyncProperty(ships, async (all) => {
+      fc.property(ships, async (all) => {
         const expected = dumpOf(all, RIGHT);
         const actual = dumpOf(all, { ...RIGHT, ...mistake, time: 2 });
         expect(await causeOf(expected, actual)).toBe(`${words} gives exactly these bytes`);

@@ -243,7 +243,7 @@ types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
     [`0${units.length}`, ...units.map(([id, name]) => `0${id}${name}00`), "0700"].join("");
   const units = fc.array(unit, { maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(units, units, fc.nat(6), async (one, other, same) => {
+    fc.property(units, units, fc.nat(6), async (one, other, same) => {
       const [expected, actual] = [dump(one), dump([...one.slice(0, same), ...other].slice(0, 9))];
       const { alignment } = await checked(fields, expected, actual);
       if ("skipped" in alignment || alignment.reordered.length > 0) return;

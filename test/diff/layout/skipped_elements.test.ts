@@ -57,7 +57,7 @@ test.each([
   expect(differences.expected.size).toBeLessThan(300);
 });
 
-test("skipping equal elements changes no finding", { tags: "deep" }, () => {
+test("skipping equal elements changes no finding", { tags: "deep" }, async () => {
   const index = fc.nat(SHIPS.length - 2);
   // Keys stay unique, because duplicates aren't detected in skipped elements.
   const change = fc.oneof(
@@ -70,7 +70,7 @@ test("skipping equal elements changes no finding", { tags: "deep" }, () => {
           ships.with(i, ships[i].with(at, byte)),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 2 }), (changes) => {
       const actual = dumpOf(changes.reduce((ships, one) => one(ships), SHIPS));
       expect(compared(actual, 64)).toEqual(compared(actual, 2 * EXPECTED.length));

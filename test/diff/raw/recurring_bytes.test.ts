@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { equalEnds } from "../../../src/diff/align/edit_script.ts";
 import { findRecurringBytes } from "../../../src/diff/raw/recurring_bytes.ts";
@@ -29,11 +29,11 @@ test.each([
   expect(report.files?.notes).toEqual(notes);
 });
 
-test("a fixed distance holds for every byte that differs", () => {
+test("a fixed distance holds for every byte that differs", async () => {
   const some = (max: number, minLength: number, maxLength: number) =>
     fc.array(fc.nat(max), { minLength, maxLength });
   let found = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(20),
       fc.integer({ min: 2, max: 17 }),

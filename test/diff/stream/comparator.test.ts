@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
@@ -166,8 +166,8 @@ function apply(
 }
 
 describe("the comparator agrees with a naive reference", () => {
-  sampled("on damaged dumps, in pieces of any size", 1500, (samples) => {
-    fc.assert(
+  sampled("on damaged dumps, in pieces of any size", 1500, async (samples) => {
+    await fc.assert(
       fc.property(subject, fc.array(edit, { maxLength: 4 }), cuts, ({ lab, dump }, edits, at) => {
         const actual = edits.reduce(apply, dump);
         expectSame(lab, dump, actual, compare(lab, dump, actual, at));
@@ -176,8 +176,8 @@ describe("the comparator agrees with a naive reference", () => {
     );
   });
 
-  sampled("on arbitrary bytes", 1500, (samples) => {
-    fc.assert(
+  sampled("on arbitrary bytes", 1500, async (samples) => {
+    await fc.assert(
       fc.property(subject, fc.uint8Array({ maxLength: 600 }), cuts, ({ lab, dump }, actual, at) => {
         expectSame(lab, dump, actual, compare(lab, dump, actual, at));
       }),

@@ -15,8 +15,8 @@ function commonLength(a: readonly number[], b: readonly number[]): number {
   return at < 0 ? without : Math.max(without, 1 + commonLength(rest, b.slice(at + 1)));
 }
 
-test("the fewest edits turn one sequence into the other", () => {
-  fc.assert(
+test("the fewest edits turn one sequence into the other", async () => {
+  await fc.assert(
     fc.property(ITEMS, ITEMS, (a, b) => {
       const whole = { from: 0, until: a.length, start: 0, end: b.length };
       const gaps = searchEdits(Int32Array.from(a), Int32Array.from(b), whole, 100) ?? [];
@@ -31,8 +31,8 @@ test("the fewest edits turn one sequence into the other", () => {
   );
 });
 
-test("no item has two partners, and only moved items change their order", () => {
-  fc.assert(
+test("no item has two partners, and only moved items change their order", async () => {
+  await fc.assert(
     fc.property(ITEMS, ITEMS, fc.boolean(), (a, b, mayDiffer) => {
       const pairing = finished(pairItems(Int32Array.from(a), Int32Array.from(b), 4, mayDiffer));
       const partners = [...pairing.partners];

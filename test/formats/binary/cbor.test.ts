@@ -1,5 +1,5 @@
 import { encode } from "cbor2";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { CBOR } from "../../../src/formats/binary/cbor.ts";
@@ -15,8 +15,8 @@ import { fromHex } from "../../support/hex.ts";
 
 const as = "cbor";
 
-test("reads what cbor2 writes", () => {
-  fc.assert(
+test("reads what cbor2 writes", async () => {
+  await fc.assert(
     fc.property(anyValue, (value) => {
       expect(readAs(CBOR, encode(value)).values).toEqual([asRead(value, "null")]);
     }),

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey } from "node:crypto";
 import * as asn1 from "asn1js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DER } from "../../../src/formats/binary/der.ts";
 import {
@@ -57,12 +57,12 @@ const { item } = fc.letrec((tie) => {
   };
 });
 
-test("reads what asn1js writes", () => {
+test("reads what asn1js writes", async () => {
   const property = fc.property(item, ([written, expected]) => {
     const { values, parseError } = readAs(DER, written.toBER());
     expect([values, parseError]).toEqual([[expected], null]);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test("reads the keys that Node writes", () => {

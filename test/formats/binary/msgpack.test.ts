@@ -1,5 +1,5 @@
 import { ExtData, encode } from "@msgpack/msgpack";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MSGPACK } from "../../../src/formats/binary/msgpack.ts";
 import { differencesOf, expectEveryByteToCount, readAs, verdictOn } from "../../support/binary.ts";
@@ -7,8 +7,8 @@ import { anyValue, asRead } from "../../support/binary_values.ts";
 
 const as = "msgpack";
 
-test("reads what @msgpack/msgpack writes", () => {
-  fc.assert(
+test("reads what @msgpack/msgpack writes", async () => {
+  await fc.assert(
     fc.property(fc.array(anyValue, { minLength: 1, maxLength: 3 }), (values) => {
       const stream = Buffer.concat(values.map((value) => encode(value)));
       expect(readAs(MSGPACK, stream).values).toEqual(values.map((one) => asRead(one, "nil")));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
@@ -84,7 +84,7 @@ test.each(Object.keys(SCALARS))("reads each %s that protobufjs writes", async (t
   const M = protobuf.parse(proto[0].text).root.lookupType("M");
   const given = (value) =>
     type === "bool" ? value === "true" : type.endsWith("64") ? String(value) : value;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(SCALARS[type], { minLength: 1 }), (values) => {
       const all = values.map(given);
       const bytes = M.encode(M.fromObject({ one: all[0], packed: all, apart: all })).finish();

@@ -1,5 +1,5 @@
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
@@ -31,7 +31,7 @@ function encode(message, writer = new BinaryWriter()) {
   return writer.finish();
 }
 
-test("guesses what @bufbuild/protobuf writes", () => {
+test("guesses what @bufbuild/protobuf writes", async () => {
   const number = fc.oneof(fc.maxSafeInteger(), fc.bigInt(2n ** 53n, 2n ** 63n - 1n));
   const inner = fc.record({ 1: number, 2: fc.string(), 300: number }, { requiredKeys: ["1"] });
   const message = fc.record({
@@ -46,7 +46,7 @@ test("guesses what @bufbuild/protobuf writes", () => {
       : typeof value === "object"
         ? new Map(Object.entries(value).map(([name, one]) => [name, asRead(one)]))
         : value;
-  fc.assert(
+  await fc.assert(
     fc.property(message, (value) => {
       expect(readAs(PROTOBUF, encode(value)).values).toEqual([asRead(value)]);
     }),

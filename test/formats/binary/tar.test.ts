@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, test } from "vitest";
 import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
@@ -66,7 +66,7 @@ test("reads what modern-tar writes", async () => {
     body: fc.uint8Array({ maxLength: 1100, size: "max" }),
   });
   const anyEntries = fc.uniqueArray(anyEntry, { selector: ({ name }) => name, maxLength: 4 });
-  const property = fc.asyncProperty(anyEntries, async (entries) => {
+  const property = fc.property(anyEntries, async (entries) => {
     const file = await packTar(
       entries.map(({ body, seconds, ...header }) => ({
         header: {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Zip, ZipDeflate, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
@@ -69,7 +69,7 @@ test("reads what fflate writes", async () => {
     maxLength: 4,
   });
   const [level, mode] = [fc.constantFrom(0, 1, 9), fc.integer({ min: 0o600, max: 0o677 })];
-  const property = fc.asyncProperty(files, level, mode, async (files, level, mode) => {
+  const property = fc.property(files, level, mode, async (files, level, mode) => {
     const expected = files.map(([name, data]) => ({
       name,
       content: Buffer.from(data),

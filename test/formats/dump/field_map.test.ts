@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
@@ -84,8 +84,8 @@ function expectedFields({ big, cells }: Table): [path: string, value: unknown, s
 }
 
 describe("a field map", () => {
-  test("gives the paths, values and sizes that were encoded, without gaps", () => {
-    fc.assert(
+  test("gives the paths, values and sizes that were encoded, without gaps", async () => {
+    await fc.assert(
       fc.property(table, (value) => {
         const dump = encode(layout, value);
         const fields = fieldsOf(map, dump);
@@ -103,8 +103,8 @@ describe("a field map", () => {
     );
   });
 
-  test("finds the field of any byte", () => {
-    fc.assert(
+  test("finds the field of any byte", async () => {
+    await fc.assert(
       fc.property(table, fc.nat(), (value, any) => {
         const dump = encode(layout, value);
         const offset = any % dump.length;
@@ -149,8 +149,8 @@ describe("a cursor throws an error", () => {
 test.each([
   ["zab", zabWithFaults, 50],
   ["kv", kvScenario, 200],
-] as const)("covers every dump of %s without gaps", (_, scenarios, numRuns) => {
-  fc.assert(
+] as const)("covers every dump of %s without gaps", async (_, scenarios, numRuns) => {
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       const dump = runToEnd(scenario).dump();
       let end = 0;

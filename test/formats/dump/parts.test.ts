@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
@@ -86,7 +86,7 @@ describe("an optional part", () => {
     ]);
   });
 
-  test("is read back from any dump", () => {
+  test("is read back from any dump", async () => {
     const nodes = fc.array(
       fc.record<Node>({
         vote: fc.option(fc.nat()),
@@ -94,7 +94,7 @@ describe("an optional part", () => {
       }),
       { maxLength: 20 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(nodes, (value) => {
         expect(read(layout, value)).toEqual([
           ["count", value.length],
@@ -386,10 +386,10 @@ describe("compares keys:", () => {
     expect(compareKeys(type, a, a)).toBe(0);
   });
 
-  test("integers are compared by value", () => {
+  test("integers are compared by value", async () => {
     const value = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
     const one: Layout<number> = [i32be("key", (of: number) => of)];
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (a, b) => {
         expect(Math.sign(compareKeys("i32be", encode(one, a), encode(one, b)))).toBe(
           Math.sign(a - b),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
@@ -161,8 +161,8 @@ describe("the changes between two states", () => {
     ]);
   });
 
-  test("are the same in reverse, with before and after swapped", () => {
-    fc.assert(
+  test("are the same in reverse, with before and after swapped", async () => {
+    await fc.assert(
       fc.property(anySensors, anySensors, (a, b) => {
         const turned = changes(b, a).map(([field, before, after]) => [field, after, before]);
         expect(turned).toEqual(changes(a, b));
@@ -214,8 +214,8 @@ describe("an alignment", () => {
     ]);
   });
 
-  test("survives any damage to any field", () => {
-    fc.assert(
+  test("survives any damage to any field", async () => {
+    await fc.assert(
       fc.property(
         anySensors,
         anySensors,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { type Layout, repeat, text, u8, u32le } from "../../../src/formats/dump/layout.ts";
@@ -33,9 +33,9 @@ function layoutOf(hasIds: boolean): Layout<readonly Log[]> {
 const at = (entries: readonly number[]) => (index: number) => entries[index];
 const [plain, byIds] = [layoutOf(false), layoutOf(true)];
 
-test("elements with and without ids are written the same", () => {
+test("elements with and without ids are written the same", async () => {
   const log = fc.record({ entries: fc.array(fc.constantFrom(1, 22, 333), { maxLength: 9 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(log, { maxLength: 9 }), (logs) => {
       expect(encode(byIds, logs)).toEqual(encode(plain, logs));
     }),

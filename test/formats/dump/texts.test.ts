@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
@@ -46,13 +46,13 @@ describe("bytes and UTF-8 texts", () => {
     ]);
   });
 
-  test("are read back from any dump", () => {
+  test("are read back from any dump", async () => {
     const notes = fc.record<Note>({
       id: fc.uint8Array({ minLength: 4, maxLength: 4 }),
       title: fc.string({ unit: "binary", maxLength: 40 }),
       body: fc.uint8Array({ maxLength: 300 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(notes, (value) => {
         const fields = fieldsOf(map, encode(layout, value));
         expect(fields.map(([, digits]) => digits).join("")).toBe(hex(encode(layout, value)));
@@ -104,7 +104,7 @@ describe("shows UTF-8 as characters, or as bytes if they would be unclear:", () 
     expect(utf8Text(bytesOf(digits))).toBe(expected);
   });
 
-  test("different bytes never give the same text", () => {
+  test("different bytes never give the same text", async () => {
     const likely = fc.constantFrom(
       0x41,
       0x5c,
@@ -125,7 +125,7 @@ describe("shows UTF-8 as characters, or as bytes if they would be unclear:", () 
         .split(/(\\x[0-9a-f]{2})/)
         .map((part, i) => (i % 2 === 1 ? part.slice(2) : hex(new TextEncoder().encode(part))))
         .join("");
-    fc.assert(
+    await fc.assert(
       fc.property(any, (given) => {
         const shown = utf8Text(Uint8Array.from(given));
         expect(shown).not.toContain("\uFFFD");

@@ -122,7 +122,7 @@ test("exactly the missing, new and changed ships are found", { tags: "deep" }, a
       ...[1, 0],
     ]);
   await fc.assert(
-    fc.asyncProperty(fleet, fleet, fc.boolean(), async (expected, other, isAlike) => {
+    fc.property(fleet, fleet, fc.boolean(), async (expected, other, isAlike) => {
       const actual = isAlike ? { ...expected, ...other } : other;
       const ids = new Set([...Object.keys(expected), ...Object.keys(actual)]);
       const wrong = [...ids].filter((id) => expected[id] !== actual[id]);

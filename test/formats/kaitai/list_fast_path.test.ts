@@ -52,11 +52,11 @@ function rowsOf(layout, dump) {
 
 test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(
   "the fast path reads elements with %s like the general parser",
-  (_, element) => {
+  async (_, element) => {
     const layout = layoutOf(element);
     // A step limit, as on a server, disables the fast path.
     const walked = { ...layout, max_steps: 1e6 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ max: 4, minLength: 60, maxLength: 120 }), (dump) => {
         expect(rowsOf(layout, dump)).toEqual(rowsOf(walked, dump));
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { detectNotations, inOneLine, readPasted } from "../../../src/formats/pasted/read_pasted.ts";
@@ -167,8 +167,8 @@ test.each([
   ["base64", (bytes) => base64(bytes).replaceAll("+", "-").replaceAll("/", "_").replace(/=+/, "")],
   ["numbers", (bytes) => new Int8Array(bytes).join(", ")],
   ["numbers", (bytes) => `b'${[...bytes].map(python).join("")}'`],
-])("any bytes round-trip through %s, and through the rerun command (%#)", (named, print) => {
-  fc.assert(
+])("any bytes round-trip through %s, and through the rerun command (%#)", async (named, print) => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 70, size: "max" }), (bytes) => {
       const text = print(bytes);
       const line = inOneLine(text, detectNotations([text], named)[0], bytes);

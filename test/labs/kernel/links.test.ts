@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Links } from "../../../src/labs/kernel/links.ts";
 
@@ -7,8 +7,8 @@ const outage = fc
   .record({ src: fc.nat(3), dst: fc.nat(3), a: fc.nat(20), b: fc.nat(20) })
   .map(({ src, dst, a, b }) => ({ src, dst, from: Math.min(a, b), until: Math.max(a, b) }));
 
-test("a link loses messages exactly while it is partitioned or has an outage", () => {
-  fc.assert(
+test("a link loses messages exactly while it is partitioned or has an outage", async () => {
+  await fc.assert(
     fc.property(
       fc.array(link, { maxLength: 3 }),
       fc.array(outage, { maxLength: 8 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { moduloU32, type U64 } from "../../../src/base/u64.ts";
 import {
@@ -85,9 +85,9 @@ describe.each([
       ["Vigna's", VIGNA_MULTIPLIER_LOW],
     ])(
       "delivers every message once, complete and in the correct order, with %s multiplier",
-      (_, firstMultiplierLow) => {
+      async (_, firstMultiplierLow) => {
         const rules = { ...changes, firstMultiplierLow };
-        fc.assert(
+        await fc.assert(
           fc.property(plan, ({ nodes, seed, ticks }) => {
             const queue = new MessageQueue(nodes, seed, words, rules);
             const naive = new NaiveQueue(seed, rules);

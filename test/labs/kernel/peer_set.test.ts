@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PeerSet } from "../../../src/labs/kernel/peer_set.ts";
 
@@ -7,8 +7,8 @@ const change = fc.oneof(
   fc.record({ what: fc.constant("clear"), id: fc.constant(0) }),
 );
 
-test("a PeerSet has the same members and size as a Set", () => {
-  fc.assert(
+test("a PeerSet has the same members and size as a Set", async () => {
+  await fc.assert(
     fc.property(fc.array(change), (changes) => {
       const peers = new PeerSet(7);
       const naive = new Set<number>();

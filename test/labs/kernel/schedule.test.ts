@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ProposalSchedule } from "../../../src/labs/kernel/schedule.ts";
 
@@ -21,9 +21,9 @@ test.each([
   expect(dueByTick(rounds, proposals)).toEqual(due);
 });
 
-test("command i falls due at (i + 1) * rounds / (proposals + 1)", () => {
+test("command i falls due at (i + 1) * rounds / (proposals + 1)", async () => {
   const size = fc.nat(60);
-  fc.assert(
+  await fc.assert(
     fc.property(size, size, (rounds, proposals) => {
       const ticks = Array.from({ length: proposals }, (_, i) =>
         Number((BigInt(i + 1) * BigInt(rounds)) / BigInt(proposals + 1)),

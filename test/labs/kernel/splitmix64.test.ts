@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatU64, moduloU32, parseU64 } from "../../../src/base/u64.ts";
 import { HI, LO, SplitMix64, splitmix64 } from "../../../src/labs/kernel/splitmix64.ts";
@@ -37,8 +37,8 @@ describe("splitmix64", () => {
     expect(twin(input)).toBe(expected);
   });
 
-  test("agrees with the BigInt formula for any u64", () => {
-    fc.assert(
+  test("agrees with the BigInt formula for any u64", async () => {
+    await fc.assert(
       fc.property(anyU64, (input) => byAssay(input) === twin(input)),
       { numRuns: 20_000 },
     );
@@ -49,8 +49,8 @@ describe("splitmix64", () => {
     expect(result()).toBe(twin(MASK));
   });
 
-  test("generates splitmix64(seed + i * gamma) as output i", () => {
-    fc.assert(
+  test("generates splitmix64(seed + i * gamma) as output i", async () => {
+    await fc.assert(
       fc.property(anyU64, (seed) => {
         const generator = new SplitMix64(Number(seed >> 32n), Number(seed & 0xffff_ffffn));
         for (let i = 0n; i < 50n; i++) {
@@ -65,8 +65,8 @@ describe("splitmix64", () => {
 });
 
 describe("a u64", () => {
-  test("is read from decimal text and written back", () => {
-    fc.assert(
+  test("is read from decimal text and written back", async () => {
+    await fc.assert(
       fc.property(anyU64, fc.nat(3), (value, zeros) => {
         const parsed = parseU64("0".repeat(zeros) + value);
         return parsed !== null && formatU64(parsed) === value.toString();
@@ -81,8 +81,8 @@ describe("a u64", () => {
     },
   );
 
-  test("has the same remainder as with BigInt", () => {
-    fc.assert(
+  test("has the same remainder as with BigInt", async () => {
+    await fc.assert(
       fc.property(anyU64, fc.integer({ min: 1, max: 0xffff_ffff }), (value, divisor) => {
         const rest = moduloU32(Number(value >> 32n), Number(value & 0xffff_ffffn), divisor);
         return BigInt(rest) === value % BigInt(divisor);

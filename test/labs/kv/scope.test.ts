@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { fieldsOf } from "../../support/fields.ts";
@@ -11,8 +11,8 @@ interface Cuts {
   readonly cut_until: number;
 }
 
-test("the scope of kv agrees with the snapshots and the cut", () => {
-  fc.assert(
+test("the scope of kv agrees with the snapshots and the cut", async () => {
+  await fc.assert(
     fc.property(kvScenario, fc.nat(300), (scenario, steps) => {
       const run = scenario.start();
       while (run.step_index < Math.min(steps, run.steps)) run.step();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { KeySlots, keyText } from "../../../src/labs/kv/key_slots.ts";
 import { OperationLog } from "../../../src/labs/kv/operation_log.ts";
@@ -6,9 +6,9 @@ import { StateMachine } from "../../../src/labs/kv/state_machine.ts";
 
 const keyNumber = fc.oneof(fc.nat(12), fc.nat(2000), fc.integer({ min: 0, max: 2 ** 32 - 1 }));
 
-test("a state machine always has the same live keys and values as a map, in byte order", () => {
+test("a state machine always has the same live keys and values as a map, in byte order", async () => {
   const operation = fc.record({ number: keyNumber, isPut: fc.boolean(), isAsked: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 300 }), (operations) => {
       const [log, keys] = [new OperationLog(), new KeySlots()];
       const state = new StateMachine(log, keys);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   differencesOf,
@@ -7,8 +7,8 @@ import {
   sumsOf,
 } from "../../../src/labs/mutations/mutation_columns.ts";
 
-test("numbers round-trip through delta encoding", () => {
-  fc.assert(
+test("numbers round-trip through delta encoding", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(9999)), (numbers) => {
       expect(sumsOf(differencesOf(numbers))).toEqual(numbers);
     }),

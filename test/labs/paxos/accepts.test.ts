@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Accepts } from "../../../src/labs/paxos/accepts.ts";
 
@@ -14,9 +14,9 @@ const action = fc.record({
 /** A Promise arrives at most this many ticks after its Prepare, so older remembered accepts aren't needed. */
 const ASKED_WITHIN = 6;
 
-test("remembered accepts equal a copy for as long as a Promise may be under way", () => {
+test("remembered accepts equal a copy for as long as a Promise may be under way", async () => {
   let asked = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 150 }), (actions) => {
       const accepts = new Accepts();
       let twin: Twin = new Map();

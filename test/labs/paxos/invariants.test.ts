@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -53,9 +53,9 @@ describe("under faults", () => {
   sampled(
     "the invariants always hold, and all nodes agree 800 ticks after the last fault",
     400,
-    (samples) => {
+    async (samples) => {
       let [recovered, noOps] = [0, 0];
-      fc.assert(
+      await fc.assert(
         fc.property(faults, (parameters) => {
           const cluster = new Cluster(parameters, {
             observer: (event) => {

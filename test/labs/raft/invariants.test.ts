@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
 import { STATE_VALUES_PER_NODE } from "../../../src/labs/cluster/dumped_state.ts";
@@ -46,8 +46,8 @@ describe("under faults", () => {
   sampled(
     "the invariants always hold, and all nodes converge when the faults end",
     800,
-    (samples) => {
-      fc.assert(
+    async (samples) => {
+      await fc.assert(
         fc.property(faults, (parameters) => {
           const cluster = new Cluster(parameters);
           const checker = new InvariantChecker(cluster);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type EntryId, LogTree, ROOT } from "../../../src/labs/raft/log.ts";
 
@@ -37,8 +37,8 @@ const action = fc.record({
   number: fc.nat(20),
 });
 
-test("logs that share entries behave like separate arrays", () => {
-  fc.assert(
+test("logs that share entries behave like separate arrays", async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 120 }), (actions) => {
       const tree = new LogTree();
       const lasts = [ROOT, ROOT, ROOT];

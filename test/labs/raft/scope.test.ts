@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { fieldsOf } from "../../support/fields.ts";
 import { anyScenario } from "../../support/random.ts";
 
-test("the scope of raft agrees with the dump", () => {
-  fc.assert(
+test("the scope of raft agrees with the dump", async () => {
+  await fc.assert(
     fc.property(anyScenario(raft), fc.nat(3000), (scenario, steps) => {
       const run = scenario.start();
       while (run.step_index < Math.min(steps, run.steps)) run.step();
@@ -32,10 +32,10 @@ test("the scope of raft agrees with the dump", () => {
   );
 });
 
-test("a follower has no votes, a candidate at least its own, and a leader those of a quorum", () => {
+test("a follower has no votes, a candidate at least its own, and a leader those of a quorum", async () => {
   const columns = raft.scope.columns.map(({ name }) => name);
   const [role, votes] = [columns.indexOf("role"), columns.indexOf("votes")];
-  fc.assert(
+  await fc.assert(
     fc.property(anyScenario(raft), (scenario) => {
       const run = scenario.start();
       while (run.step_index < run.steps) {

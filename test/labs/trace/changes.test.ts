@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { LABS } from "../../../src/labs/index.ts";
@@ -59,8 +59,8 @@ function statesAt(scenario: Scenario, ...steps: number[]): DigestPart[][] {
 
 testRows(1, LABS)(
   "the changed fields between two states of $id are the same as from a simple comparison",
-  (lab) => {
-    fc.assert(
+  async (lab) => {
+    await fc.assert(
       fc.property(
         anyScenario(lab),
         fc.nat(4000),

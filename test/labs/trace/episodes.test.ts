@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { scenarioById, scenarioOfFlags } from "../../../src/labs/define.ts";
@@ -158,9 +158,9 @@ const EXAMPLES: Record<Cluster, string[]> = {
 describe.each(Object.keys(CLUSTERS) as Cluster[])("the episodes of %s", (id) => {
   const lab = findLab(id);
 
-  sampled("agree with the trace", 50, (samples) => {
+  sampled("agree with the trace", 50, async (samples) => {
     let count = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyScenario(lab), (scenario) => {
         const episodes = episodesOf(scenario);
         const seen = new Witness(scenario);
@@ -193,9 +193,9 @@ describe.each(Object.keys(CLUSTERS) as Cluster[])("the episodes of %s", (id) => 
 sampled(
   "the episodes of kv cover all operations and say whether each was committed",
   50,
-  (samples) => {
+  async (samples) => {
     const lab = findLab("kv");
-    fc.assert(
+    await fc.assert(
       fc.property(anyScenario(lab), (scenario) => {
         const episodes = byKind(episodesOf(scenario), "operations");
         const range = { from: 0, until: scenario.steps, stride: 1 };

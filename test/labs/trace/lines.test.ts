@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -14,40 +14,43 @@ const A = published(zab, "A");
 const NEITHER = { changes: false, events: false };
 
 describe("a trace", () => {
-  test.each(LABS)("of $id has the run's scope, and names the nodes that have changed", (lab) => {
-    fc.assert(
-      fc.property(
-        anyScenario(lab),
-        fc.nat(900),
-        fc.nat(200),
-        fc.integer({ min: 1, max: 9 }),
-        (scenario, any, length, stride) => {
-          const from = Math.min(any, scenario.steps);
-          const until = Math.min(from + length, scenario.steps);
-          const run = scenario.start();
-          const scopes = [run.scope()];
-          while (run.step_index < until) {
-            run.step();
-            scopes.push(run.scope());
-          }
-          const expected: TraceLine[] = [];
-          for (let step = from; step < until; step += stride) {
-            const [before, rows] = [scopes[step] ?? [], scopes[step + 1] ?? []];
-            const changed = rows.flatMap((row, node) =>
-              String(row) === String(before[node]) ? [] : [node],
-            );
-            expected.push({ step, rows, changed, events: null });
-          }
-          expect([...traceOf(scenario, { from, until, stride }, NEITHER)]).toEqual(expected);
-          const changes = [
-            ...traceOf(scenario, { from, until, stride }, { changes: true, events: false }),
-          ];
-          expect(changes).toEqual(expected.filter(({ changed }) => changed.length > 0));
-        },
-      ),
-      { numRuns: 30 },
-    );
-  });
+  test.each(LABS)(
+    "of $id has the run's scope, and names the nodes that have changed",
+    async (lab) => {
+      await fc.assert(
+        fc.property(
+          anyScenario(lab),
+          fc.nat(900),
+          fc.nat(200),
+          fc.integer({ min: 1, max: 9 }),
+          (scenario, any, length, stride) => {
+            const from = Math.min(any, scenario.steps);
+            const until = Math.min(from + length, scenario.steps);
+            const run = scenario.start();
+            const scopes = [run.scope()];
+            while (run.step_index < until) {
+              run.step();
+              scopes.push(run.scope());
+            }
+            const expected: TraceLine[] = [];
+            for (let step = from; step < until; step += stride) {
+              const [before, rows] = [scopes[step] ?? [], scopes[step + 1] ?? []];
+              const changed = rows.flatMap((row, node) =>
+                String(row) === String(before[node]) ? [] : [node],
+              );
+              expected.push({ step, rows, changed, events: null });
+            }
+            expect([...traceOf(scenario, { from, until, stride }, NEITHER)]).toEqual(expected);
+            const changes = [
+              ...traceOf(scenario, { from, until, stride }, { changes: true, events: false }),
+            ];
+            expect(changes).toEqual(expected.filter(({ changed }) => changed.length > 0));
+          },
+        ),
+        { numRuns: 30 },
+      );
+    },
+  );
 
   test("has the events of each step if asked for", () => {
     const events: RunEvent[] = [];
@@ -124,10 +127,10 @@ test("an empty trace is a table without rows", () => {
 describe("a trace of all fields", () => {
   test.each(LABS)(
     "of $id has the scope's fields, then the hidden ones, and fits its schema",
-    (lab) => {
+    async (lab) => {
       const { columns, hidden = [] } = lab.scope;
       const schema = traceLineSchema(lab);
-      fc.assert(
+      await fc.assert(
         fc.property(anyScenario(lab), (scenario) => {
           const range = { from: 0, until: Math.min(scenario.steps, 400), stride: 7 };
           const selection = { changes: false, events: false, fields: "all" } as const;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { HistoryTree, ROOT } from "../../../src/labs/zab/history.ts";
 
@@ -22,8 +22,8 @@ const action = fc.record({
   epoch: fc.nat(2),
 });
 
-test("histories that share transactions behave like separate arrays", () => {
-  fc.assert(
+test("histories that share transactions behave like separate arrays", async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 120 }), (actions) => {
       const tree = new HistoryTree();
       const lasts = [ROOT, ROOT, ROOT];

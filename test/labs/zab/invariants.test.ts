@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../../../src/labs/zab/cluster.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
@@ -12,8 +12,8 @@ describe("under faults", () => {
   sampled(
     "the invariants always hold, and all nodes converge when the faults end",
     1500,
-    (samples) => {
-      fc.assert(
+    async (samples) => {
+      await fc.assert(
         fc.property(zabWithFaults, (scenario) => {
           const run = checkEveryStep(scenario);
           const fields = fieldsOf(zab.field_map, run.dump());
@@ -41,7 +41,7 @@ describe("under faults", () => {
     },
   );
 
-  sampled("the invariants also hold if a partition never ends", 300, (samples) => {
+  sampled("the invariants also hold if a partition never ends", 300, async (samples) => {
     const links = fc
       .uniqueArray(fc.tuple(fc.nat(4), fc.nat(4)), {
         minLength: 1,
@@ -49,7 +49,7 @@ describe("under faults", () => {
         selector: String,
       })
       .map((pairs) => pairs.filter(([src, dst]) => src !== dst).flat());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), links, (seed, partition) => {
         const given = new Map([
           ["seed", String(seed)],

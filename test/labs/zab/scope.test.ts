@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Run } from "../../../src/labs/lab.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { fieldsOf } from "../../support/fields.ts";
 import { zabWithFaults } from "../../support/random.ts";
 
-test("the scope of zab agrees with the dump", () => {
+test("the scope of zab agrees with the dump", async () => {
   const check = (run: Run): void => {
     const values = new Map(
       fieldsOf(zab.field_map, run.dump()).map(([, , path, value]) => [path, value]),
@@ -23,7 +23,7 @@ test("the scope of zab agrees with the dump", () => {
       ]);
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(zabWithFaults, fc.nat(3000), (scenario, steps) => {
       const run = scenario.start();
       while (run.step_index < Math.min(steps, run.steps)) run.step();
