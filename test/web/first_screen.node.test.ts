@@ -83,7 +83,7 @@ describe("the first screen", () => {
     // The HTML names all assets, so the browser can request them at once.
     expect(assets.filter((url) => !html.includes(new URL(url).pathname))).toEqual([]);
     const scripts = assets.filter((url) => url.endsWith(".js"));
-    expect(scripts.length).toBeGreaterThan(1);
+    expect(scripts).toContainEqual(expect.stringContaining("/assets/index-"));
     const sizes = scripts.map(
       (url) => gzipSync(readFileSync(`build/web${new URL(url).pathname}`)).length,
     );
