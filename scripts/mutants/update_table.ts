@@ -104,7 +104,11 @@ export function updateTable(
   // Only run classes with the same outcomes as a new mutation or a known bug: no others can be equivalent.
   const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
   const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
-  const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf));
+  const wanted = [
+    ...seen.map(({ results }) => signatureOf(results)),
+    ...bugs.map(({ signature }) => signature),
+  ];
+  const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf), wanted);
   // Keyed by the class itself: its first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
   for (const { number, results, outcomes } of seen) {
@@ -177,17 +181,25 @@ function bugsIn(
     }));
 }
 
-/** The signatures of these mutations in all listed scenarios, by mutation number. */
+/**
+ * The signatures of these mutations in all listed scenarios, by mutation number. A mutation is dropped as soon as its signature
+ * can't become a `wanted` one.
+ */
 function signaturesIn(
   lab: Lab,
   mutations: Mutations,
   { scenarios }: MutationTable,
   numbers: readonly number[],
+  wanted: readonly string[],
 ): Map<number, string> {
   const found = new Map(numbers.map((number) => [number, [] as MutationResult[]]));
   for (const id of scenarios) {
     const runner = new MutationRunner(scenarioById(lab, id), mutations);
-    for (const [number, results] of found) results.push(runner.runMutation(number));
+    for (const [number, results] of found) {
+      results.push(runner.runMutation(number));
+      const prefix = signatureOf(results);
+      if (!wanted.some((signature) => signature.startsWith(prefix))) found.delete(number);
+    }
   }
   return new Map([...found].map(([number, results]) => [number, signatureOf(results)]));
 }
