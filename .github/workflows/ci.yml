@@ -1,7 +1,12 @@
 # The four stages of .ci/run, side by side. release.yml calls this workflow too.
 name: CI
 
-on: [push, pull_request, workflow_call]
+on:
+  # Other branches are checked by their pull requests.
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
 
 permissions:
   contents: read

@@ -113,9 +113,10 @@ test("the release workflow runs only for a tag of its version, can't write here,
 test("the workflow for changes may only read, and runs no expression", () => {
   const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
   expect(workflow).toMatchObject({
-    on: ["push", "pull_request", "workflow_call"],
+    on: { push: { branches: ["main"] } },
     permissions: { contents: "read" },
   });
+  expect(Object.keys(workflow.on)).toEqual(["push", "pull_request", "workflow_call"]);
   const jobs = Object.values<{ steps: Step[] }>(workflow.jobs);
   for (const { run: line = "" } of jobs.flatMap(({ steps }) => steps)) {
     expect(line).not.toContain("${{");
