@@ -1,3 +1,4 @@
+import { FULL_EFFORT } from "../../src/cli/effort.ts";
 import { inParallel } from "../../src/cli/exam/examine.ts";
 import { examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
@@ -41,7 +42,12 @@ export async function programMismatches(
 
 /** The report of `assay exam` on a program's mistake in a scenario. */
 export async function reportOn(program: string, scenario: Scenario): Promise<string> {
-  const exam = { program, checker: new LocalChecker(), timeoutMilliseconds: TIMEOUT_MILLISECONDS };
+  const exam = {
+    program,
+    checker: new LocalChecker(),
+    effort: FULL_EFFORT,
+    timeoutMilliseconds: TIMEOUT_MILLISECONDS,
+  };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "", scenario });
   return report === null ? `${trouble?.message}\n${trouble?.stderr}` : renderText(report);
 }

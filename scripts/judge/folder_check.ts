@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { run } from "../../src/cli/commands/diff.ts";
+import { FULL_EFFORT } from "../../src/cli/effort.ts";
 import { type FalseStatement, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 
@@ -44,7 +45,11 @@ export async function checkFolders(steps: FolderPair): Promise<FalseStatement[]>
       if (text !== null) writeFileSync(file, text);
     }
   }
-  const code = await run({ assay: "assay", args: [a, b, "--format", "text", "--output", output] });
+  const code = await run({
+    assay: "assay",
+    args: [a, b, "--format", "text", "--output", output],
+    effort: FULL_EFFORT,
+  });
   const text = readFileSync(output, "utf8");
   rmSync(folder, { recursive: true });
 

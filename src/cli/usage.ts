@@ -3,6 +3,7 @@ import { OptionError } from "../front_door/option_error.ts";
 import { suiteOutcome } from "../front_door/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
+import type { Effort } from "./effort.ts";
 
 /** How a command was called. */
 export interface Invocation {
@@ -10,6 +11,7 @@ export interface Invocation {
   readonly assay: string;
   /** The words after the command's name. */
   readonly args: readonly string[];
+  readonly effort: Effort;
 }
 
 /** A wrong command line. Exits with 2, and says what was expected. */

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/labs/expected.ts";
+import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
 import { HASH_OF_A, mutantProgram, published, runCli, temporaryFolder, write } from "./support.ts";
 
@@ -31,7 +32,7 @@ const PATHS = [
   ["diff right.bin wrong.bin", 1, "byte 29"],
   ["random --lab kv --count 2 --program RIGHT", 0, "2 passed"],
   ["contract --lab kv --scenario A --program RIGHT", 0, "0 broken"],
-  ["explain --lab kv --budget 1 --program RIGHT", 0, "MATCH"],
+  ["explain --lab kv --program RIGHT", 0, "MATCH"],
   ["bisect --lab zab --scenario A --program WRONG", 1, "166"],
   ["events --lab zab --scenario A --program WRONG", 1, "166"],
   ["trace --lab zab --scenario D --until 2", 0, "tick"],
@@ -46,7 +47,10 @@ const PATHS = [
 ];
 
 test.each(PATHS)("assay %s ends with %i", async (line, code, printed) => {
-  const result = await runCli(line.split(" ").map((word) => WORDS[word] ?? word));
+  const result = await runCli(
+    line.split(" ").map((word) => WORDS[word] ?? word),
+    { effort: BRIEF },
+  );
   expect(result, result.stderr).toMatchObject({ code, stdout: expect.stringContaining(printed) });
 });
 

@@ -11,9 +11,36 @@ import { main } from "../../src/cli/main.ts";
 
 const [folder] = process.argv.slice(2) as [string];
 
+interface Result {
+  /** The exit code's line, and the standard output. */
+  readonly answer: Buffer;
+  readonly stderr: Buffer;
+}
+
+/** Many tests run the same program in the same scenarios. The cache is emptied when it has this size. */
+const MAX_CACHED_BYTES = 256 * 1024 * 1024;
+const cache = new Map<string, Result>();
+let cachedBytes = 0;
+
+async function answer([complaints, ...args]: readonly string[]): Promise<Buffer> {
+  const key = args.join("\0");
+  const result = cache.get(key) ?? remember(key, await runMutant(args));
+  if (result.stderr.length > 0) writeFileSync(complaints, result.stderr);
+  return result.answer;
+}
+
+function remember(key: string, result: Result): Result {
+  if (cachedBytes > MAX_CACHED_BYTES) {
+    cache.clear();
+    cachedBytes = 0;
+  }
+  cache.set(key, result);
+  cachedBytes += result.answer.length;
+  return result;
+}
+
 /** Runs the command in this process, and captures the process's outputs meanwhile. */
-async function answer(words: readonly string[]): Promise<Buffer> {
-  const [complaints, ...args] = words as [string, ...string[]];
+async function runMutant(args: readonly string[]): Promise<Result> {
   const write = { stdout: process.stdout.write, stderr: process.stderr.write };
   const written: Record<keyof typeof write, Buffer[]> = { stdout: [], stderr: [] };
   for (const name of ["stdout", "stderr"] as const) {
@@ -24,8 +51,10 @@ async function answer(words: readonly string[]): Promise<Buffer> {
   }
   try {
     const code = await main(["mutant", ...args]);
-    if (written.stderr.length > 0) writeFileSync(complaints, Buffer.concat(written.stderr));
-    return Buffer.concat([Buffer.from(`${code}\n`), ...written.stdout]);
+    return {
+      answer: Buffer.concat([Buffer.from(`${code}\n`), ...written.stdout]),
+      stderr: Buffer.concat(written.stderr),
+    };
   } finally {
     for (const name of ["stdout", "stderr"] as const) process[name].write = write[name];
   }

@@ -1,4 +1,4 @@
-import { readFileSync, renameSync } from "node:fs";
+import { cpSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
@@ -9,6 +9,7 @@ import {
   suiteOutcome,
 } from "../../src/front_door/verdict/decide_suite.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
+import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
 import { faultyScript, type LabKind, ROWS } from "./verdict_table.ts";
@@ -34,9 +35,19 @@ function programOf(kind: LabKind, fault: string): string {
   return `bash ${file}${kind === "inputs" ? " {input}" : ""}`;
 }
 
-/** The value of --lab. A folder is new, and has the correct program's dumps. */
-async function labOf(kind: LabKind, config = ""): Promise<string> {
+const recordings = new Map<LabKind, string>();
+
+/** The value of --lab. A folder is a new copy, because `record` may change it. */
+async function labOf(kind: LabKind): Promise<string> {
   if (kind === "built-in") return "kv";
+  if (!recordings.has(kind)) recordings.set(kind, await recordLab(kind));
+  const copy = join(temporaryFolder(), "suite");
+  cpSync(recordings.get(kind), copy, { recursive: true });
+  return copy;
+}
+
+/** A new folder with the correct program's dumps. */
+async function recordLab(kind: LabKind, config = ""): Promise<string> {
   const lab =
     kind === "recorded"
       ? writeLab(config, {
@@ -60,7 +71,7 @@ const COMMANDS = {
     random: ["--count", "6", "--seed", "3"],
     "random --cross": ["--count", "6", "--seed", "3"],
     contract: [],
-    explain: ["--budget", "2"],
+    explain: [],
   },
   recorded: {
     exam: [],
@@ -85,7 +96,7 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
   // The reference shares this timeout, and must not reach it. The other columns expect an error anyway.
   const seconds = command === "random --reference" ? "10" : "1";
   const timeout = fault.includes("sleep") ? ["--timeout", seconds, "--jobs", "6"] : [];
-  return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more]);
+  return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more], { effort: BRIEF });
 }
 
 let oracle: Promise<Oracle> | undefined;
@@ -237,7 +248,7 @@ describe("rejections", () => {
 
   test("may be panics if lab.yaml names their exit code", async () => {
     const program = programOf("inputs", faultOf("panics on an invalid input"));
-    const lab = await labOf("inputs", "rejection-codes: [1, 2]");
+    const lab = await recordLab("inputs", "rejection-codes: [1, 2]");
     expect((await runCli(["exam", "--lab", lab, "--program", program])).code).toBe(0);
   });
 

@@ -35,7 +35,9 @@ export async function crossRandomScenarios(
     interruption,
     async ({ name, scenario }, fails) => ({
       name,
-      scenario: await shrink(scenario, (simpler) => fails({ name, scenario: simpler })),
+      scenario: await shrink(scenario, line.effort.shrinkAttempts, (simpler) =>
+        fails({ name, scenario: simpler }),
+      ),
     }),
   );
   const not_run = scenarios.length - cases.length;

@@ -33,7 +33,7 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
   const comparer = await Comparer.of({ lab: lab.id }, context);
   const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => {
     const usual = { program: command, timeoutMilliseconds: timeoutOf(line) };
-    return is_large ? withLargeRunTimeout(usual) : usual;
+    return is_large ? withLargeRunTimeout(usual, line.effort) : usual;
   };
   return {
     id: lab.id,

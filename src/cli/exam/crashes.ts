@@ -21,7 +21,7 @@ export async function summariseCrashes(
   // The output flag, if the program only crashed with one.
   const output = first.flags.slice(first.scenario.flags.length);
   let smallest = first;
-  await shrink(first.scenario, async (scenario: Scenario) => {
+  await shrink(first.scenario, examination.effort.shrinkAttempts, async (scenario: Scenario) => {
     if (!mayTry()) return false;
     const flags = `${scenario.flags}${output}`;
     const result = await runProgram(examination, flags);

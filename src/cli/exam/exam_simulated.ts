@@ -137,9 +137,9 @@ async function findCommonCause(
 ): Promise<Conclusion | null> {
   let end = Number.POSITIVE_INFINITY;
   const resetDeadline = (seconds: number): void => {
-    end = performance.now() + 1000 * seconds;
+    end = examination.effort.now() + 1000 * seconds;
   };
-  const isOver = (): boolean => interruption.isOver || performance.now() > end;
+  const isOver = (): boolean => interruption.isOver || examination.effort.now() > end;
   let observer = new ProgramObserver(examination, lacks.length > 0, isOver);
   const progress = new ProofProgress(lab);
   const program: RunnableProgram = {

@@ -8,6 +8,7 @@ import { type Versions, versionsOf } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
+import type { Effort } from "../effort.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import type { Collected } from "../program/collect_scenario.ts";
@@ -28,6 +29,7 @@ import { caseOfRun, type Examiner, withDiagnosis } from "./examine.ts";
 /** How a program is run and checked in a simulated lab. */
 export interface Examination extends TimedProgram {
   readonly checker: Checker;
+  readonly effort: Effort;
   /** Compares the digests of a case; missing if only final states are checked. */
   readonly digestChecker?: DigestChecker;
 }
@@ -38,6 +40,7 @@ export function examinationOf(line: CommandLine, program: string, checker: Check
   return {
     ...timed,
     checker,
+    effort: line.effort,
     digestChecker: new DigestChecker(timed, stateOracleOf(line.text("endpoint"))),
   };
 }
@@ -47,7 +50,7 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
     async run(one) {
       const began = performance.now();
       const { outputs, dump } = await collectAndCompare(
-        one.is_large ? withLargeRunTimeout(exam) : exam,
+        one.is_large ? withLargeRunTimeout(exam, exam.effort) : exam,
         one,
       );
       const { report } = decideCase(outputs);

@@ -11,6 +11,7 @@ import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
 import type { ExplainReport, ExplainResponse } from "../../report/explain/explain_schema.ts";
+import type { Effort } from "../effort.ts";
 import type { Interruption } from "../interruption.ts";
 import {
   type ExplainOracle,
@@ -67,6 +68,7 @@ const EXTRA_TIME_DIVISOR = 4;
 /** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
 export class Explainer {
   private readonly input: ExplainInput;
+  private readonly effort: Effort;
   private deadline = Number.POSITIVE_INFINITY;
   private hasTimeForProof = false;
   private smallest: ExplainReport["smallest"] = null;
@@ -84,6 +86,7 @@ export class Explainer {
 
   constructor(input: ExplainInput) {
     this.input = input;
+    this.effort = input.examination.effort;
   }
 
   async run(): Promise<ExplainReport> {
@@ -308,7 +311,7 @@ export class Explainer {
         await this.findDivergences(observer, wrong);
         // A defect in the simulation's foundations may cause all other divergences.
         if (this.finder?.divergences[0]?.is_foundation) break;
-        this.deadline = performance.now() + 1000 * this.input.seconds;
+        this.deadline = this.effort.now() + 1000 * this.input.seconds;
         await this.shrink(observer, wrong);
         // Send the digests of several scenarios: in a single scenario, one bug may hide another.
         const cheapest = wrong.toSorted((a, b) => a.weight - b.weight);
@@ -372,10 +375,12 @@ export class Explainer {
   private queryOptions(): ExplainQueryOptions {
     return {
       timer_fits: this.finder?.timer_fits,
+      several_work: this.effort.combinationWork,
+      fresh_work: this.effort.proofWork,
       isOver: () => this.isOver,
       isEnded: () => this.input.interruption.isOver,
       onSeveral: () => {
-        const seconds = Math.ceil((this.deadline - performance.now()) / 1000);
+        const seconds = Math.ceil((this.deadline - this.effort.now()) / 1000);
         const limitText = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
         logProgress(
           `no single mistake fits: tries two and three at once${limitText}. Press Ctrl-C to see what is known`,
@@ -388,11 +393,11 @@ export class Explainer {
   private giveTimeForProof(): void {
     if (this.hasTimeForProof) return;
     this.hasTimeForProof = true;
-    this.deadline = Math.max(this.deadline, performance.now() + 1000 * this.input.seconds);
+    this.deadline = Math.max(this.deadline, this.effort.now() + 1000 * this.input.seconds);
   }
 
   private get isOver(): boolean {
-    return this.input.interruption.isOver || performance.now() > this.deadline;
+    return this.input.interruption.isOver || this.effort.now() > this.deadline;
   }
 
   /** Runs the program for up to half of the remaining time. The other half is for evaluating the results. */
@@ -401,8 +406,8 @@ export class Explainer {
     scenarios: readonly Scenario[],
   ): Promise<void> {
     const { jobs } = this.input;
-    const end = (performance.now() + this.deadline) / 2;
-    for (let i = 0; i < scenarios.length && performance.now() < end; i += jobs) {
+    const end = (this.effort.now() + this.deadline) / 2;
+    for (let i = 0; i < scenarios.length && this.effort.now() < end; i += jobs) {
       await observer.observe(scenarios.slice(i, i + jobs), jobs);
     }
   }
@@ -420,13 +425,12 @@ export class Explainer {
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = observer.fork();
     const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
-    const { scenarios, wrong } = await runExtraScenarios(
-      lab,
-      other,
+    const { scenarios, wrong } = await runExtraScenarios(lab, other, {
+      count: this.effort.extraScenarios,
       jobs,
       shouldContinue,
-      this.failedLargeRun,
-    );
+      first: this.failedLargeRun,
+    });
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);

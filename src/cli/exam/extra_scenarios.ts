@@ -11,8 +11,7 @@ import { notice } from "../usage.ts";
 import { largeCaseOf } from "./cases.ts";
 import { type Examination, examine } from "./examine_scenario.ts";
 
-/** How many scenarios are drawn, and how many run before the results are checked. */
-const SCENARIO_COUNT = 160;
+/** How many scenarios run before the results are checked. */
 const BATCH_SIZE = 8;
 /** Heavier scenarios are skipped: small ones reveal protocol bugs just as well, and faster. */
 const MAX_WEIGHT = 50_000;
@@ -23,13 +22,19 @@ export interface ExtraScenarioResults {
   readonly wrong: readonly Scenario[];
 }
 
+interface ExtraScenarioOptions {
+  /** How many scenarios are drawn. */
+  readonly count: number;
+  readonly jobs: number;
+  readonly shouldContinue: () => boolean;
+  readonly first?: Scenario | null;
+}
+
 /** Runs a program on `first`, then on random scenarios, until some fail or `shouldContinue` returns false. The seed is fixed. */
 export async function runExtraScenarios(
   lab: Lab,
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
-  jobs: number,
-  shouldContinue: () => boolean,
-  first: Scenario | null = null,
+  { count, jobs, shouldContinue, first = null }: ExtraScenarioOptions,
 ): Promise<ExtraScenarioResults> {
   if (first !== null) {
     await observer.observe([first], jobs);
@@ -38,7 +43,7 @@ export async function runExtraScenarios(
       return { scenarios: 1, wrong: [first] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
-  const drawn = Array.from({ length: SCENARIO_COUNT }, (_, i) => {
+  const drawn = Array.from({ length: count }, (_, i) => {
     const draw = i % 2 === 0 ? (lab.directed ?? lab.random) : lab.random;
     return lab.scenario(draw(draws));
   });

@@ -25,18 +25,16 @@ export interface ExplainOracle {
   ): Promise<ExplainResponse | null>;
 }
 
-/** Stop conditions, a progress callback, and the timer constants to try. */
+/** Stop conditions, work limits, a progress callback, and the timer constants to try. */
 export type ExplainQueryOptions = Pick<
   ExplainOptions,
-  "isOver" | "isEnded" | "onSeveral" | "timer_fits"
+  "isOver" | "isEnded" | "onSeveral" | "timer_fits" | "several_work" | "fresh_work"
 >;
 
 class AbortedError extends Error {}
 
 /** Higher limits than on a server, where other requests wait. */
 export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
-/** The work budget for combinations of mutations. Far higher than on a server, so that --budget is the real limit. */
-const COMBINATION_WORK = 50 * LIMITS.several_work;
 
 class LocalExplainOracle implements ExplainOracle {
   readonly maxDigestLists = 16;
@@ -61,8 +59,7 @@ class LocalExplainOracle implements ExplainOracle {
     };
     const runContext = { counter: new YieldCounter(), pause };
     const { memory } = this;
-    const more = { single: LOCAL_BUDGET, several_work: COMBINATION_WORK, memory };
-    const options = { runContext, ...more, ...queryOptions, onSeveral };
+    const options = { runContext, single: LOCAL_BUDGET, memory, ...queryOptions, onSeveral };
     try {
       return await explain(lab, observations, options);
     } catch (error) {

@@ -9,6 +9,7 @@ import {
 } from "../../front_door/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { Effort } from "../effort.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** Starts a program for each output of a scenario. Decides nothing. */
@@ -80,7 +81,10 @@ export async function collectScenario(
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */
-export function withLargeRunTimeout<Timed extends TimedProgram>(timed: Timed): Timed {
-  const max = 1000 * LIMITS.large_run_seconds;
+export function withLargeRunTimeout<Timed extends TimedProgram>(
+  timed: Timed,
+  effort: Effort,
+): Timed {
+  const max = 1000 * effort.largeRunSeconds;
   return { ...timed, timeoutMilliseconds: Math.min(timed.timeoutMilliseconds, max) };
 }

@@ -9,6 +9,7 @@ import { versionsOf } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { explainReportSchema } from "../../../src/report/explain/explain_schema.ts";
 import { testRows } from "../../support/deep.ts";
+import { BRIEF, UNTIMED } from "../efforts.ts";
 import {
   BIN_COMMAND,
   COMPILE_CACHE_ENV,
@@ -26,11 +27,9 @@ const mutant = (bugs: string): string => mutantProgram(`kv ${bugs}`);
 /** A scenario that no suite has. */
 const OWN = "--seed 77 --ops 12 --keys 4 --workload default";
 
-/** Runs `assay explain`, by default with a small budget, because shrinking takes most of the program's runs. */
-const explaining = (program: string, ...more: string[]) => {
-  const budget = more.includes("--budget") ? [] : ["--budget", "1", "--jobs", "1"];
-  return runCli(["explain", "--lab", "kv", "--program", program, ...budget, ...more]);
-};
+const explainWith = (effort, program: string, ...more: string[]) =>
+  runCli(["explain", "--lab", "kv", "--program", program, ...more], { effort });
+const explaining = (program: string, ...more: string[]) => explainWith(BRIEF, program, ...more);
 
 describe("assay explain", () => {
   test("names both bugs of a program, and prints what it knows on Ctrl-C", {
@@ -41,8 +40,8 @@ describe("assay explain", () => {
     const command = mutant("commit-late+kind-two-deletes");
     const outputs = `--format text --format json --output ${json} --format markdown --output ${markdown}`;
     // The search must not be cut short, however slow the machine is.
-    const line = `${BIN_COMMAND} explain --lab kv --program "${command}" --budget 900 --details ${outputs}`;
-    // Interrupt at the 200 new scenarios, which would use up the rest of the budget.
+    const line = `${BIN_COMMAND} explain --lab kv --program "${command}" --budget 86400 --details ${outputs}`;
+    // Interrupt at the 200 new scenarios of the proof.
     const wait = `until grep -q "new scenarios" err; do kill -0 $pid || break; sleep 0.05; done`;
     const bash = `set -m; ${line} 2>err & pid=$!; ${wait}; kill -INT $pid; wait $pid; code=$?; cat err >&2; exit $code`;
     const { code, stdout, stderr } = await run("bash", ["-c", bash], {
@@ -92,7 +91,7 @@ describe("assay explain", () => {
         `exec ${mutant("kind-two-deletes")} "$@"`,
       ].join("\n"),
     );
-    const { code, stdout } = await explaining(command, "--details", "--budget", "4");
+    const { code, stdout } = await explaining(command, "--details");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}one cause explains everything /);
     expect(stdout).toContain("(kind-two-deletes)\n");
@@ -146,6 +145,14 @@ describe("assay explain", () => {
     expect(found).toBeLessThan(then as number);
   });
 
+  test("still fails a wrong program when its budget is spent", { tags: "deep" }, async () => {
+    let hours = 0;
+    const hurried = { ...UNTIMED, now: () => 3_600_000 * hours++ };
+    const options = ["--budget", "7", "--format", "json"];
+    const { code, stdout } = await explainWith(hurried, mutant("kind-two-deletes"), ...options);
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { is_ended: true, spent_budget: 7 }]);
+  });
+
   test("reports a program that prints no hash", async () => {
     const command = script(temporaryFolder(), "talks.sh", "echo hello");
     const { code, stdout } = await explaining(command);
@@ -174,8 +181,7 @@ describe("assay explain", () => {
     const command = script(temporaryFolder(), "gap.sh", body);
     const file = join(temporaryFolder(), "report.json");
     const outputs = ["--format", "text", "--format", "json", "--output", file];
-    // Enough time to shrink the scenario on a slow machine.
-    const { code, stdout } = await explaining(command, "--budget", "40", ...outputs);
+    const { code, stdout } = await explainWith(UNTIMED, command, ...outputs);
     expect(code).toBe(2);
     expect(stdout).toMatch(
       /^TROUBLE {2}the program crashes in 7 of 21 scenarios: assertion failed: a gap\n/,
@@ -222,7 +228,7 @@ describe("assay explain", () => {
         `exec ${mutant("kind-two-deletes")} "$@"`,
       ].join("\n"),
     );
-    const { code, stdout } = await explaining(command, "--format", "json", "--budget", "4");
+    const { code, stdout } = await explaining(command, "--format", "json");
     const report = explainReportSchema.parse(JSON.parse(stdout));
     expect(code).toBe(1);
     expect(report.trouble.length).toBeGreaterThan(0);
@@ -260,7 +266,8 @@ describe("assay explain", () => {
     const ask = async (answer: object) => {
       answered.push(answer);
       const { port } = server.address() as AddressInfo;
-      const { code, stdout, stderr } = await explaining(
+      const { code, stdout, stderr } = await explainWith(
+        UNTIMED,
         right,
         "--endpoint",
         `http://127.0.0.1:${port}/`,
@@ -296,14 +303,16 @@ describe("assay explain", () => {
   });
 });
 
-test.each([
-  ["events", "--scenario", "A"],
-  ["exam", "--scenario", "A"],
-  ["explain", "--budget", "10"],
-])("assay %s names a wrong timer constant as the cause", { tags: "deep" }, async (...words) => {
-  const program = mutantProgram("raft timers-40-150-150");
-  const { code, stdout } = await runCli([...words, "--lab", "raft", "--program", program]);
-  expect(code).toBe(1);
-  expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
-  expect(stdout).not.toContain("reset it");
-});
+test.each([["events", "--scenario", "A"], ["exam", "--scenario", "A"], ["explain"]])(
+  "assay %s names a wrong timer constant as the cause",
+  { tags: "deep" },
+  async (...words) => {
+    const program = mutantProgram("raft timers-40-150-150");
+    const { code, stdout } = await runCli([...words, "--lab", "raft", "--program", program], {
+      effort: BRIEF,
+    });
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
+    expect(stdout).not.toContain("reset it");
+  },
+);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { testRows } from "../../support/deep.ts";
+import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
 const RIGHT = mutantProgram("kv none");
@@ -10,7 +11,7 @@ function shell(body: string): string {
 }
 
 function assay(command: string, program: string, ...more: string[]) {
-  return runCli([command, "--lab", "kv", "--program", program, ...more]);
+  return runCli([command, "--lab", "kv", "--program", program, ...more], { effort: BRIEF });
 }
 
 testRows(1, ["text", "markdown", "github", "tap"])(
@@ -70,8 +71,7 @@ testRows(0, ["exam", "explain"])(
   async (command: string) => {
     const wrong = mutantProgram("kv commit-late");
     const body = `case "$*" in *--dump) exec ${wrong} "$@" ;; *--d*|*--events*) exit 2 ;; esac; printf %064d 1`;
-    const budget = command === "explain" ? ["--budget", "2"] : [];
-    const { code, stdout } = await assay(command, shell(body), ...budget);
+    const { code, stdout } = await assay(command, shell(body));
     expect(code).toBe(1);
     expect(stdout).toMatch(/cause.*commit-late/);
   },

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { WorkLimitError } from "../../../src/base/errors.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
+import { FULL_EFFORT } from "../../../src/cli/effort.ts";
 import { examineAll, inParallel } from "../../../src/cli/exam/examine.ts";
 import { commandOf, examine, examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
 import { shrink } from "../../../src/cli/exam/shrink.ts";
@@ -270,12 +271,14 @@ describe("shrink", () => {
     ],
     ["that fails only as it is", zab(BIG), () => false, `zabctl ${BIG}`],
   ])("finds the simplest scenario %s", async (_, failing, stillFails, command) => {
-    expect((await shrink(failing, async (one) => stillFails(one))).command).toBe(command);
+    expect(
+      (await shrink(failing, FULL_EFFORT.shrinkAttempts, async (one) => stillFails(one))).command,
+    ).toBe(command);
   });
 
   test("tries at most 300 scenarios, all of them valid", async () => {
     const tried: string[] = [];
-    await shrink(zab(BIG), async (one) => {
+    await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (one) => {
       tried.push(one.command);
       return tried.length % 7 === 0;
     });
@@ -285,7 +288,7 @@ describe("shrink", () => {
 
   test("returns the last scenario that failed", async () => {
     let last = "";
-    const shrunk = await shrink(zab(BIG), async (one) => {
+    const shrunk = await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (one) => {
       const fails = Number(value(one, "proposals")) % 2 === 1;
       if (fails) last = one.command;
       return fails;

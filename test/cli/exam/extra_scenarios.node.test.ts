@@ -34,13 +34,21 @@ test("a correct program is run in random scenarios until the time is up", {
   tags: "deep",
 }, async () => {
   let asked = 0;
-  const found = await runExtraScenarios(kv, new Observer({}), 1, () => asked++ < 2);
+  const found = await runExtraScenarios(kv, new Observer({}), {
+    count: 160,
+    jobs: 1,
+    shouldContinue: () => asked++ < 2,
+  });
   expect(found).toEqual({ scenarios: 16, wrong: [] });
 });
 
 test("the search ends with the first random scenarios in which a program is wrong", async () => {
   const observer = new Observer({ bugs: [{ bug: "commit-late", variant: 0 }] });
-  const { scenarios, wrong } = await runExtraScenarios(kv, observer, 1, () => true);
+  const { scenarios, wrong } = await runExtraScenarios(kv, observer, {
+    count: 160,
+    jobs: 1,
+    shouldContinue: () => true,
+  });
   expect(scenarios).toBe(8);
   expect(wrong.length).toBeGreaterThan(0);
 });

@@ -7,21 +7,36 @@ import { LocalChecker } from "../../../src/front_door/local_checker.ts";
 import { EMPTY_TALLY } from "../../../src/front_door/verdict/decide_suite.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
+import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;
+/** For a program that hangs, so that any timeout gives the same result. */
+const IMPATIENT = { ...BRIEF, largeRunSeconds: 0.01 };
+
+let hashing: Promise<string> | undefined;
+
+function largeHash(): Promise<string> {
+  hashing ??= sha256Hex(simulate(large.scenario));
+  return hashing;
+}
 
 /** The outcome of the large run, or why it has none. */
-async function outcomeOf(program: string, timeoutMilliseconds = 9000, before = "passed") {
-  const examiner = examinerOf({ program, checker: new LocalChecker(), timeoutMilliseconds });
+async function outcomeOf(program: string, effort = BRIEF, before = "passed") {
+  const examiner = examinerOf({
+    program,
+    checker: new LocalChecker(),
+    timeoutMilliseconds: 600_000,
+    effort,
+  });
   const suite = { rows: [[{ outcome: before }]], tallies: [EMPTY_TALLY] };
   const { rows, tallies } = await examineLargeRun([examiner], suite, large);
   return rows[1][0]?.outcome ?? tallies[0].compared.large_run;
 }
 
 test("the large run is compared by its final hash", { tags: "deep" }, async () => {
-  const right = await sha256Hex(simulate(large.scenario));
+  const right = await largeHash();
   expect(await outcomeOf(`printf ${right} #`)).toBe("passed");
   const wrong = await sha256Hex(new TextEncoder().encode("DSERAFT1"));
   const dumps = 'case "$*" in *--dump) printf DSERAFT1;; *) printf $0;; esac';
@@ -30,22 +45,22 @@ test("the large run is compared by its final hash", { tags: "deep" }, async () =
 
 test("only a timeout skips the large run", async () => {
   expect(await outcomeOf("false")).toBe("trouble");
-  expect(await outcomeOf("sleep 600 #", 10)).toBe("timed-out");
+  expect(await outcomeOf("sleep 600 #", IMPATIENT)).toBe("timed-out");
 });
 
 test("the large run needs a program that passes everything else", async () => {
-  expect(await outcomeOf("false", 9000, "failed")).toBe("not-run");
+  expect(await outcomeOf("false", BRIEF, "failed")).toBe("not-run");
 });
 
 test.each([
-  ["hangs", "exec sleep 600", 0],
-  ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2],
-  ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, 2],
+  ["hangs", "exec sleep 600", 0, IMPATIENT],
+  ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2, BRIEF],
+  ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, 2, BRIEF],
 ])(
   "explain has an exam's verdict if the large run %s",
   { tags: "deep" },
-  async (_, fault, expected) => {
-    const sha256 = await sha256Hex(simulate(large.scenario));
+  async (_, fault, expected, effort) => {
+    const sha256 = await largeHash();
     const program = script(
       temporaryFolder(),
       "large.sh",
@@ -55,15 +70,9 @@ test.each([
       *) exec ${mutantProgram("raft none")} "$@" ;;
     esac`,
     );
-    const { code, stdout } = await runCli([
-      "explain",
-      "--lab",
-      "raft",
-      "--budget",
-      "1",
-      "--program",
-      program,
-    ]);
+    const { code, stdout } = await runCli(["explain", "--lab", "raft", "--program", program], {
+      effort,
+    });
     expect(code, stdout).toBe(expected);
   },
 );

@@ -7,7 +7,16 @@ import { diagnosisBlocks } from "../../../src/report/blocks.ts";
 import { summarizeWithNextStep } from "../../../src/report/text.ts";
 import { linesOf } from "../../../src/report/words/block.ts";
 import { HANDLERS } from "../../../src/web/engine/engine.ts";
-import { type CommandResult, ROOT, run, runCli, temporaryFolder, write } from "../support.ts";
+import { BRIEF } from "../efforts.ts";
+import {
+  type CommandResult,
+  mutantProgram,
+  ROOT,
+  run,
+  runCli,
+  temporaryFolder,
+  write,
+} from "../support.ts";
 import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
 
 /** Checks that every way of using Assay names every published bug. */
@@ -40,6 +49,9 @@ async function outputOfFailure(command: Promise<CommandResult>): Promise<string>
   return stdout;
 }
 
+/** The name needs neither a smaller scenario nor a proof. The last test has both. */
+const ONLY_NAMING = { ...BRIEF, shrinkAttempts: 0 };
+
 /** The ways of using Assay. Each returns the text that the user sees. */
 const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<string>> = {
   async "a posted dump"(bug, program) {
@@ -60,9 +72,9 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
     outputOfFailure(
       runCli(["exam", "--lab", bug.lab, "--suite", suiteOf(bug), "--program", program]),
     ),
-  explain: ({ lab, budget = 120 }, program) =>
+  explain: ({ lab }, program) =>
     outputOfFailure(
-      runCli(["explain", "--lab", lab, "--budget", `${budget}`, "--program", program]),
+      runCli(["explain", "--lab", lab, "--program", program], { effort: ONLY_NAMING }),
     ),
   async "the web UI's engine"(bug, program) {
     const subject = { lab: bug.lab, scenario: bug.scenario, parameters: {}, after: null };
@@ -84,3 +96,12 @@ for (const [row, bug] of PUBLISHED_BUGS.entries()) {
     }
   });
 }
+
+test.each([
+  ["zab", "counter-from-zero"],
+  ["kv", "nothing-proposed"],
+])("explain proves a bug of %s: %s", { tags: "deep" }, async (lab, bug) => {
+  const program = mutantProgram(`${lab} ${bug}`);
+  const report = await outputOfFailure(runCli(["explain", "--lab", lab, "--program", program]));
+  expect(report).toMatch(new RegExp(`^ +cause +proven: .*\\(${bug}\\)`, "m"));
+});

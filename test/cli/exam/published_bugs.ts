@@ -14,8 +14,6 @@ export interface PublishedBug {
   readonly build: () => Promise<string>;
   /** The line of a report that names the bug. */
   readonly expected: RegExp;
-  /** Time limit for `explain`, in seconds. Set it if no simulated bug matches, because the search then uses its whole budget. */
-  readonly budget?: number;
 }
 
 /** Where bugs give the same bytes, the report lists the others below the cause. */
@@ -61,7 +59,6 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
       `exec ${mutantProgram("zab none")} $(echo "$*" | sed 's/--nodes [0-9]*/--nodes 3/')`,
     ),
     expected: namesCause("misreads --nodes"),
-    budget: 2,
   },
   knownBug("zab", "role-leading-first", "A"),
   knownBug("zab", "role-from-one", "A"),

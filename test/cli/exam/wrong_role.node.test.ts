@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
 import { explainReportSchema } from "../../../src/report/explain/explain_schema.ts";
+import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli } from "../support.ts";
 
 test("a wrong role comes before the messages that follow from it in the same tick", {
   tags: "deep",
 }, async () => {
   const program = mutantProgram("zab ahead-follows");
-  const words = ["--lab", "zab", "--program", program, "--budget", "1", "--format", "json"];
-  const { stdout } = await runCli(["explain", ...words]);
+  const words = ["--lab", "zab", "--program", program, "--format", "json"];
+  const { stdout } = await runCli(["explain", ...words], { effort: BRIEF });
   const [divergence] = explainReportSchema.parse(JSON.parse(stdout)).faults;
   expect(divergence?.sentence).toMatch(/ role of node \d+ is Following \(1\), expected Looking /);
   expect(divergence?.rule?.place).toContain('"NewEpoch{');

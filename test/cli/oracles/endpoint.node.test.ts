@@ -19,6 +19,7 @@ import { versionsOf } from "../../../src/labs/version.ts";
 import { reportOf } from "../../../src/report/build.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import type { Report } from "../../../src/report/schema.ts";
+import { BRIEF } from "../efforts.ts";
 import {
   flip,
   HASH_OF_A,
@@ -431,8 +432,10 @@ describe("--endpoint", () => {
 
   test("explains a wrong program although the oracle is down", { tags: "deep" }, async () => {
     const { url } = await serve(answer(503, "down"));
-    const line = words(`explain --lab zab --budget 1 --endpoint ${url} --program`);
-    const { code, stderr } = await runCli([...line, mutantProgram("zab counter-from-zero")]);
+    const line = words(`explain --lab zab --endpoint ${url} --program`);
+    const { code, stderr } = await runCli([...line, mutantProgram("zab counter-from-zero")], {
+      effort: BRIEF,
+    });
     expect([code, stderr]).toEqual([
       1,
       expect.stringContaining("goes on with the built-in engine"),

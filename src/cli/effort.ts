@@ -1,0 +1,27 @@
+import { LIMITS } from "../base/limits.ts";
+
+/** The bounds of a command's searches. Tests pass their own, so that no result depends on the machine's speed. */
+export interface Effort {
+  /** The clock of the time budgets in a built-in lab, in milliseconds. A program's timeout doesn't use it. */
+  readonly now: () => number;
+  /** The timeout of the large run, unless --timeout is shorter. */
+  readonly largeRunSeconds: number;
+  /** How many random scenarios `explain` draws for a program that passes all suites. */
+  readonly extraScenarios: number;
+  /** How many simpler scenarios are tried for a failure. Each takes up to four runs of the program. */
+  readonly shrinkAttempts: number;
+  /** The work that `explain` spends on combinations of mutations. */
+  readonly combinationWork: number;
+  /** The steps that `explain` simulates to choose scenarios for a proof. With 0, it proves nothing. */
+  readonly proofWork: number;
+}
+
+export const FULL_EFFORT: Effort = {
+  now: () => performance.now(),
+  largeRunSeconds: LIMITS.large_run_seconds,
+  extraScenarios: 160,
+  shrinkAttempts: 100,
+  // Far more than on a server, so that --budget is the real limit.
+  combinationWork: 50 * LIMITS.several_work,
+  proofWork: Number.POSITIVE_INFINITY,
+};
