@@ -1,5 +1,6 @@
 import { cloudflareTest } from "@cloudflare/vitest-plugin";
 import { defineConfig } from "vitest/config";
+import { SlowestFirst } from "./test/support/slowest_first.ts";
 
 /** Generates the instrumented simulations; building the page does it too. */
 const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
@@ -11,6 +12,9 @@ const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/commands/serve.node.
 
 /** Replaces a module, so it has a process of its own. */
 const ISOLATED = "test/cli/ring.node.test.ts";
+
+/** These install the packed tarball. */
+const INSTALLING = "test/cli/packaged/{package,git_install}.node.test.ts";
 
 /** Needs a browser. */
 const PAGES = "test/web/**/*.node.test.ts";
@@ -45,14 +49,19 @@ const COMMAND_LINE = {
 
 /**
  * The projects. `core` runs the pure core under Node. `commands` and `shells` run the command line, `page` the page in Chromium.
- * `worker` runs the HTTP API in workerd, the runtime that is deployed.
+ * `package` installs the tarball. `worker` runs the HTTP API in workerd, the runtime that is deployed.
  */
 export default defineConfig({
   test: {
+    sequence: { sequencer: SlowestFirst },
     tags: [
       {
         name: "deep",
         description: "Slow and worth it: .ci/run runs it, verify.sh and npm test do not.",
+      },
+      {
+        name: "exhaustive",
+        description: "Checks a sample of generated data. npm run nightly checks all of it.",
       },
     ],
     projects: [
@@ -73,11 +82,20 @@ export default defineConfig({
         test: {
           ...COMMAND_LINE,
           name: "shells",
-          exclude: [ISOLATED, ...MAIN_PATHS],
+          exclude: [ISOLATED, INSTALLING, ...MAIN_PATHS],
           isolate: false,
         },
       },
       { test: { ...COMMAND_LINE, name: "alone", include: [ISOLATED] } },
+      {
+        test: {
+          ...COMMAND_LINE,
+          name: "package",
+          include: [INSTALLING],
+          globalSetup: [COMMAND_LINE.globalSetup, "./test/cli/packaged/global_setup.ts"],
+          isolate: false,
+        },
+      },
       {
         test: {
           name: "page",

@@ -16,6 +16,6 @@ fi
 
 # Once, before two groups of tests need it.
 step "build" node scripts/build.ts
-tests all shells,alone page
+tests all shells,alone,package page
 finish integration
 echo "=== OK ==="

@@ -6,10 +6,14 @@ cd "$(dirname "$0")/.."
 . scripts/setup.sh
 . scripts/ci/steps.sh
 
+# Where .ci/run takes a sample, check everything.
+export TEST_EXHAUSTIVE=1
+
 step "the Worker starts within its budget" node scripts/bench/main.ts startup
 counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
 counted laws node scripts/laws.ts 100000 --seed "$(date +%s)"
-counted deep_exam node scripts/exam/deep_exam.ts mistakes
+tests exhaustive core,package
+counted deep_exam node scripts/exam/deep_exam.ts sanitizers mistakes
 step "the cause index is current" node scripts/causes.ts --check
 step "planted bugs: nothing else is called proven" node scripts/planted/main.ts
 finish nightly

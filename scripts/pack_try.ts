@@ -18,7 +18,7 @@ const OLDER_NODE_VERSION = 22;
 let failures = 0;
 const base = mkdtempSync(join(tmpdir(), "assay-try-"));
 try {
-  const [tarball, packing] = timed(() => pack(base));
+  const [tarball, packing] = timed(pack);
   console.log(`packed: ${Math.ceil(statSync(tarball).size / 1024)} KiB in ${packing}`);
   for (const node of [process.execPath, installOlderNode()])
     if (node !== null) tryWith(node, tarball);

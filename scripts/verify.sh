@@ -6,8 +6,6 @@ cd "$(dirname "$0")/.."
 . scripts/setup.sh
 . scripts/ci/steps.sh
 
-# Node processes share what they have compiled.
-export NODE_COMPILE_CACHE="$PWD/build/compile-cache"
 # Tests start these. If a build fails here, it fails again in the tests, which say why.
 node scripts/build.ts >/dev/null 2>&1 &
 build=$!

@@ -35,7 +35,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/screenshots.ts docs/images verify", isWriting: true },
   { command: "node scripts/support/build_commands.js", isWriting: true },
   { command: "npm run golden", prints: /: mismatch/, isWriting: true },
-  { command: "npm run format", prints: /Checked [1-9]/, isWriting: true },
+  { command: "npm run format -- --linter-enabled=false", prints: /Checked [1-9]/, isWriting: true },
   { command: "node scripts/causes.ts kv --check", prints: /^kv: 0 of/ },
   // These change data/, which would make later commands rebuild everything.
   { command: "npm run suites -- keep src/labs/kv", isWriting: true },

@@ -1,5 +1,8 @@
 # Runs the steps of a check and counts them. Other scripts source this file.
 
+# Node processes share what they have compiled.
+export NODE_COMPILE_CACHE="$PWD/build/compile-cache"
+
 passed=0
 failed=0
 failures=()
@@ -19,23 +22,25 @@ step() {
   fi
 }
 
-# tests quick|deep|all GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
+# tests quick|all|TAG GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
+# Name the longest group first.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
   local folder="build/tests/$kind" options=(--hideSkippedTests --reporter=default --reporter=json)
   shift
   case $kind in
     quick) options+=(--tags-filter='!deep') ;;
-    deep) options+=(--tags-filter=deep) ;;
+    all) ;;
+    *) options+=(--tags-filter="$kind") ;;
   esac
   echo "--- $kind tests: $*"
   rm -rf "$folder"
   mkdir -p "$folder"
-  # The groups run side by side, each in one process: a second would load and optimize the same code again. Only core gets two,
-  # because it takes longer than the others together.
+  # The groups run side by side. The first gets a process for each core. The others get fewer, because each process loads and
+  # optimizes the same code again.
   for group; do
-    local projects=() workers=1
-    if [ "$group" = core ]; then workers=2; fi
+    local projects=() workers=25%
+    if [ "$group" = "$1" ]; then workers=100%; fi
     for project in ${group//,/ }; do projects+=(--project "$project"); done
     reports+=("$folder/$group.json")
     # workerd warns whenever a test reads NDJSON as text.
@@ -68,6 +73,21 @@ counted() {
   passed=$((passed + own_passed))
   failed=$((failed + own_failed))
   echo "    $((SECONDS - start)) s"
+}
+
+# side_by_side FIRST SECOND: runs two functions that consist of steps at the same time. The output of the second comes last.
+side_by_side() {
+  local output="build/$2.out"
+  mkdir -p build
+  (
+    passed=0 failed=0 failures=()
+    "$2"
+    finish "$2"
+  ) >"$output" 2>&1 &
+  local pid=$!
+  "$1"
+  wait "$pid" || true
+  counted "$2" cat "$output"
 }
 
 # finish NAME: names the checks that failed, prints the totals, and fails if there are any.

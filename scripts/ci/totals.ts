@@ -1,6 +1,6 @@
 /**
- * `totals.ts quick|deep|all REPORT...` prints `<passed> <failed>` for JSON reports of vitest, then a line for each failure. The tag
- * `deep` tells the kinds of tests apart. A skipped test of the kind, a file that couldn't run and a missing report count as failures,
+ * `totals.ts quick|all|TAG REPORT...` prints `<passed> <failed>` for JSON reports of vitest, then a line for each failure. Quick tests
+ * are those without the tag `deep`. A skipped test of the kind, a file that couldn't run and a missing report count as failures,
  * so that nothing looks green that didn't run.
  */
 import { existsSync } from "node:fs";
@@ -8,12 +8,17 @@ import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { readReport } from "./test_reports.ts";
 
-const [kind, ...reports] = process.argv.slice(2);
+const [kind = "all", ...reports] = process.argv.slice(2);
 const failures: string[] = [];
 let passed = 0;
 
 const firstLine = (text: string): string =>
   stripVTControlCharacters(text).replace(/\n.*/s, "").slice(0, 200);
+
+function isOfKind(tags: readonly string[]): boolean {
+  if (kind === "quick") return !tags.includes("deep");
+  return kind === "all" || tags.includes(kind);
+}
 
 function count(report: string): void {
   const { success, testResults } = readReport(report);
@@ -23,7 +28,7 @@ function count(report: string): void {
     if (message !== "") failures.push(`${file}: ${firstLine(message)}`);
     for (const { fullName, status, failureMessages, tags } of assertionResults) {
       const why = failureMessages?.[0] ?? status;
-      if (kind !== "all" && tags.includes("deep") !== (kind === "deep")) continue;
+      if (!isOfKind(tags)) continue;
       if (status === "passed") passed++;
       else failures.push(`${file} > ${firstLine(fullName)}: ${firstLine(why)}`);
     }

@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { inParallel } from "../../src/cli/exam/examine.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { sampleOf } from "../support/sample.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { build, lint, type Port, programOf } from "./ports.ts";
 import { recordedGroups } from "./recorded.ts";
@@ -9,7 +10,10 @@ import { runBatch } from "./run_batch.ts";
 import { programMismatches, reportOn } from "./run_checks.ts";
 import { formatScore, printRow } from "./table.ts";
 
-/** Lints the ports, checks that they reject invalid command lines, and repeats all recorded runs with debug or sanitizer builds. */
+/** How many recorded runs of each lab a checked build repeats. */
+const SAMPLE_SIZE = 20;
+
+/** Lints the ports, and checks that they reject invalid command lines. */
 export async function examineCheckedPorts(run: DeepRun): Promise<void> {
   const ports = await run.ports();
   for (const port of ports) {
@@ -20,8 +24,12 @@ export async function examineCheckedPorts(run: DeepRun): Promise<void> {
     if (port.linters.length > 0)
       printRow(`${port.name} linters`, [formatScore(clean.length, complaints.length)]);
     await examineRefusals(run, port);
-    await examineCheckedBuild(run, port);
   }
+}
+
+/** Repeats a sample of the recorded runs with debug or sanitizer builds. */
+export async function examineCheckedBuilds(run: DeepRun): Promise<void> {
+  for (const port of await run.ports()) await examineCheckedBuild(run, port);
 }
 
 async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
@@ -50,7 +58,8 @@ async function examineCheckedBuild({ tally }: DeepRun, port: Port): Promise<void
   const problem = await build(port, checked);
   if (!tally.check(problem === null, `${port.name}: ${problem}`)) return;
   await inParallel(LABS, availableParallelism(), async (lab) => {
-    const runs = recordedGroups(lab).flatMap((group) => group.runs);
+    const recorded = recordedGroups(lab).flatMap((group) => group.runs);
+    const runs = sampleOf(recorded, SAMPLE_SIZE);
     const program = programOf(port, lab.program, checked);
     const missed = await programMismatches(program, runs);
     const [first] = missed;

@@ -1,12 +1,12 @@
 /**
  * `node scripts/exam/deep_exam.ts [PART...]` runs the checks that are too slow for cross_test.ts, by default all of them, and prints
- * how long each took. `npm run nightly` runs the part `mistakes`, `npm run deep` the others.
+ * how long each took. `npm run deep` runs all parts but `mistakes`. `npm run nightly` runs that, and `sanitizers` on all recorded runs.
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { examineBrokenPorts } from "./broken_ports.ts";
 import { examineChanges } from "./changed_specification.ts";
-import { examineCheckedPorts } from "./checked_ports.ts";
+import { examineCheckedBuilds, examineCheckedPorts } from "./checked_ports.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { examineExamples } from "./examples.ts";
 import { sendFuzzRequests } from "./fuzz_requests.ts";
@@ -30,7 +30,8 @@ const PARTS: Readonly<Record<string, Part>> = {
   examples: { title: "the documents' examples print what they show", examine: examineExamples },
   bugs: { title: "each known bug is diagnosed over HTTP", examine: examineKnownBugs },
   bodies: { title: "random, damaged and broken bodies", examine: examineBodies },
-  ports: { title: "the ports: linters, bad flags, sanitizers", examine: examineCheckedPorts },
+  ports: { title: "the ports: linters, bad flags", examine: examineCheckedPorts },
+  sanitizers: { title: "the ports: debug and sanitizer builds", examine: examineCheckedBuilds },
   random: { title: "the ports: random runs, digests, events", examine: examineRandomRuns },
   mistakes: { title: "common mistakes are explained", examine: examineMistakes },
   bisect: { title: "broken Go ports are bisected", examine: examineBrokenPorts },

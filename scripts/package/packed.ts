@@ -1,6 +1,15 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
+import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 const QUIET = ["--silent", "--no-audit", "--no-fund"];
@@ -10,9 +19,21 @@ function environment(node: string): NodeJS.ProcessEnv {
   return { ...process.env, PATH: `${dirname(node)}:${process.env["PATH"] ?? ""}` };
 }
 
-/** Packs the package for publishing, into a new folder in `base`. Returns the tarball's path. */
-export function pack(base: string): string {
-  const folder = mkdtempSync(join(base, "packed-"));
+/** The files of this checkout that git doesn't ignore, including uncommitted ones. */
+export function checkoutFiles(): string[] {
+  const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate"];
+  const paths = execFileSync("git", list, { cwd: ROOT, encoding: "utf8" }).split("\0");
+  return paths.filter((path) => path !== "" && existsSync(join(ROOT, path)));
+}
+
+/** Packs the package for publishing, unless no file has changed since the last time. Returns the tarball's path. */
+export function pack(): string {
+  const folder = join(ROOT, "build/tarball");
+  const tarball = join(folder, "assay.tgz");
+  const stamp = new BuildStamp(tarball, checkoutFiles());
+  if (stamp.isCurrent) return tarball;
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
   execFileSync("npm", ["pack", "--silent", "--pack-destination", folder], {
     cwd: ROOT,
     env: environment(process.execPath),
@@ -21,7 +42,9 @@ export function pack(base: string): string {
   const [file, ...others] = readdirSync(folder);
   if (file === undefined || others.length > 0)
     throw new Error("npm pack didn't write exactly one file");
-  return join(folder, file);
+  renameSync(join(folder, file), tarball);
+  stamp.write();
+  return tarball;
 }
 
 /** Installs a tarball without a network, in a new folder in `base`. Returns the folder. */

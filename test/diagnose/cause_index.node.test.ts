@@ -21,6 +21,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
 import { renderText } from "../../src/report/text.ts";
+import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 const REMEDY = "run node scripts/causes.ts";
 
@@ -100,8 +101,13 @@ describe.each(LABS)("the cause index of $id", (lab) => {
   test("spares a brief report the alignment, and keeps its text", () =>
     expectSameBriefText(lab, "T04", 6));
 
-  test.each(["A", "T05", "B05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
+  const ids = ["A", "T05", "B05"];
+
+  test.each(ids)("is current in %s", { tags: "deep" }, async (id) => {
     expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));
+  });
+
+  test.each(sampleOf(ids, 1))("is what the search finds in %s", EXHAUSTIVE, async (id) => {
     await expectSameAsSearch(lab, id, 70);
     await expectSameBriefText(lab, id, 30);
   });

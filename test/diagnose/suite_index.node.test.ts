@@ -17,6 +17,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
+import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 const assets = mkdtempSync(join(tmpdir(), "assay-index-"));
 afterAll(() => rmSync(assets, { recursive: true }));
@@ -61,7 +62,8 @@ describe.each([
   ["zab", "thorough"],
 ])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
   const lab = findLab(id);
-  test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
+  const observable = lab.bugs.filter((bug) => bug.is_observable);
+  test.each(sampleOf(observable, 3))("$id", EXHAUSTIVE, async (bug) => {
     const evidence = await evidenceOf(lab, suite, bug);
     const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));
     if (suite === "thorough") expect(expected).toContain(bug.id);

@@ -19,6 +19,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { isBasic } from "../../src/labs/parts/suite.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 function basicOf(lab: Lab): Scenario[] {
   return basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
@@ -54,8 +55,10 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
     expect(score?.by_dump).toBeGreaterThan(by_dump);
   });
 
-  test("catches what 100 other random scenarios catch", { tags: "deep" }, async () => {
-    const { missed } = await compareWithRandom(lab, scenarios, { count: 100, seed: 1 });
+  test("catches what 100 other random scenarios catch", EXHAUSTIVE, async () => {
+    const options = { count: 100, seed: 1, select: (all) => sampleOf(all, 100) };
+    const { caught, missed } = await compareWithRandom(lab, scenarios, options);
+    expect(caught.length).toBeGreaterThan(0);
     expect([...missed.keys()].map(({ id }) => id)).toEqual([]);
   });
 });

@@ -1,4 +1,7 @@
 import { test } from "vitest";
+import { DEEP_SEED } from "../../scripts/support/sample.ts";
+
+export { DEEP_SEED, sampleOf } from "../../scripts/support/sample.ts";
 
 /** Like `test.each(table)`, but only `npm run deep` tests more than the first `quick` rows. */
 export function testRows<T>(quick: number, table: readonly T[]) {
@@ -14,9 +17,6 @@ export interface Samples {
   readonly seed: number;
 }
 
-/** Fixed, so that a commit always gets the same verdict. */
-export const DEEP_SEED = Number(globalThis.process?.env["TEST_SEED"] ?? 2);
-
 /** A property that needs many samples. The quick tests try a tenth; `npm run deep` tries all, with another seed. */
 export function sampled(
   name: string,
@@ -28,3 +28,6 @@ export function sampled(
     check({ numRuns, seed: DEEP_SEED }),
   );
 }
+
+/** The options of a test of generated data that uses `sampleOf`. `npm run nightly` runs these tests again, on all data. */
+export const EXHAUSTIVE = { tags: ["deep", "exhaustive"] };

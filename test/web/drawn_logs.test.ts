@@ -84,6 +84,7 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
     const scenario = lab.scenario(lab.random(draws));
     const story = storyOf(scenario, 0);
     const run = scenario.start();
+    const max = columnCountFor(story.logs.map((one) => one.log));
     for (const [at, { step }] of story.events.entries()) {
       if (story.events[at + 1]?.step === step) continue;
       // Long runs are checked in 60 places.
@@ -91,7 +92,6 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
       while (run.step_index <= step) run.step();
       for (const log of drawnLogs(story, step, at, hasMessages)) {
         const own = [...(run.log?.(log.node, null) ?? [])].reverse();
-        const max = columnCountFor(story.logs.map((one) => one.log));
         expect(log.places.length).toBe(max);
         const drawn = own.filter(({ place }) => place >= log.known && log.places.includes(place));
         expect(log.entries.map(({ change: _, ...entry }) => entry)).toEqual(drawn);

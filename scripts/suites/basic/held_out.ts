@@ -11,6 +11,8 @@ export interface HeldOutOptions {
   readonly seed: number;
   /** With 1, every mutation runs alone: exact, but slow. */
   readonly groupSize?: number;
+  /** Chooses the targets to try. Default: all. */
+  readonly select?: (all: readonly Target[]) => readonly Target[];
 }
 
 export interface HeldOutResult {
@@ -23,12 +25,12 @@ export interface HeldOutResult {
 export async function compareWithRandom(
   lab: Lab,
   suite: readonly Scenario[],
-  { count, seed, groupSize }: HeldOutOptions,
+  { count, seed, groupSize, select = (all) => all }: HeldOutOptions,
 ): Promise<HeldOutResult> {
   const runs = await ChangedRuns.of(lab);
   // Short runs come first: a target that they catch needs no long run.
   const trials = suite.map((scenario) => new Trial(runs, scenario));
-  const { caught = [], left = [] } = Object.groupBy(await targetsOf(runs), (target) =>
+  const { caught = [], left = [] } = Object.groupBy(select(await targetsOf(runs)), (target) =>
     trials.some((trial) => trial.catches(target)) ? "caught" : "left",
   );
   const open = new OpenTargets(runs, left, groupSize);

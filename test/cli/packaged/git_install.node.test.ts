@@ -1,8 +1,9 @@
 import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { installNode, pack } from "../../../scripts/package/packed.ts";
+import { checkoutFiles, installNode } from "../../../scripts/package/packed.ts";
+import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
 import { HASH_OF_A, ROOT, run, temporaryFolder, write } from "../support.ts";
 
 /** Tests a fresh clone: `npm install` from a git repository, which npm clones and builds, and bin/assay. */
@@ -66,12 +67,19 @@ test("npm builds the package when it installs it from git, but not at npm instal
   });
 });
 
-test.each([10, 11, 12])(
+const NPM_VERSIONS = [10, 11, 12];
+/** Every npm installs the build's tools and starts the build. The build itself is the same with all, so only one runs it in full. */
+const BUILDING_VERSIONS = sampleOf(NPM_VERSIONS, 1);
+
+/** Replaces the build: it loads the bundler, and takes dist/ from the tarball. */
+const UNPACKING_BUILD = `import { execFileSync } from "node:child_process";
+import "vite";
+execFileSync("tar", ["-xzf", ${JSON.stringify(inject("tarball"))}, "--strip-components=1", "package/dist"]);
+`;
+
+test.each(NPM_VERSIONS)(
   "npm %i installs a working assay from git and from the tarball",
-  {
-    tags: "deep",
-    timeout: 15 * 60_000,
-  },
+  { ...EXHAUSTIVE, timeout: 15 * 60_000 },
   async (version) => {
     const base = temporaryFolder();
     const args = ["install", "--no-audit", "--no-fund", "--prefix", base, `npm@${version}`];
@@ -80,14 +88,18 @@ test.each([10, 11, 12])(
     const PATH = [bin, dirname(process.execPath), process.env["PATH"]].join(delimiter);
 
     const folder = temporaryFolder();
-    const ofTarball = ["install", "--offline", "--no-audit", "--no-fund", pack(base)];
+    const ofTarball = ["install", "--offline", "--no-audit", "--no-fund", inject("tarball")];
     const { code, stderr } = await run("npm", ofTarball, { cwd: folder, env: { PATH } });
     expect(code, stderr).toBe(0);
     // npm warns about scripts that it didn't run.
     expect(stderr).not.toContain("install-scripts");
+    const repository = copyOfCheckout();
+    if (!BUILDING_VERSIONS.includes(version))
+      write(repository, "scripts/package/main.ts", UNPACKING_BUILD);
+    await commitAll(repository);
     for (const assay of [
       join(folder, "node_modules/.bin/assay"),
-      await installed(await copyOfCheckout(), PATH),
+      await installed(repository, PATH),
     ]) {
       const asked = ["expected", "--lab", "zab", "--scenario", "A"];
       const answered = await run(assay, asked, { cwd: temporaryFolder(), env: { PATH } });
@@ -106,7 +118,7 @@ test("a fresh clone finds a bug on Node 20, with few packages", {
   tags: "deep",
   timeout: 15 * 60_000,
 }, async () => {
-  const checkout = await copyOfCheckout();
+  const checkout = copyOfCheckout();
   const PATH = [dirname(installNode(20, temporaryFolder())), process.env["PATH"]].join(delimiter);
   const assay = join(checkout, "bin/assay");
   const line = ["exam", "--lab", "zab", "--program", `'${assay}' mutant zab no-vote-reply`];
@@ -116,13 +128,9 @@ test("a fresh clone finds a bug on Node 20, with few packages", {
   rmSync(checkout, { recursive: true });
 });
 
-/** A repository with all files of this checkout, including uncommitted changes. */
-async function copyOfCheckout(): Promise<string> {
+/** A folder with all files of this checkout, including uncommitted changes. */
+function copyOfCheckout(): string {
   const repository = temporaryFolder();
-  const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate"];
-  const { stdout } = await run("git", list, { cwd: ROOT });
-  const paths = stdout.split("\0").filter((one) => one !== "" && existsSync(join(ROOT, one)));
-  for (const path of paths) cpSync(join(ROOT, path), join(repository, path));
-  await commitAll(repository);
+  for (const path of checkoutFiles()) cpSync(join(ROOT, path), join(repository, path));
   return repository;
 }

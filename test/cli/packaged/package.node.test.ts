@@ -11,9 +11,9 @@ import {
   symlinkSync,
 } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { exampleOf, LIBRARY_PAGE } from "../../../scripts/docs/library_example.ts";
-import { install, pack } from "../../../scripts/package/packed.ts";
+import { install } from "../../../scripts/package/packed.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 import { testRows } from "../../support/deep.ts";
@@ -31,7 +31,7 @@ let folder = "";
 let elsewhere = "";
 
 beforeAll(() => {
-  tarball = pack(temporaryFolder());
+  tarball = inject("tarball");
   folder = install(tarball, temporaryFolder());
   elsewhere = temporaryFolder();
 });

@@ -265,8 +265,9 @@ test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {
   const files = Object.fromEntries(
     Array.from({ length: 5000 }, (_, i) => [`f${i}`, `${i}`.repeat(20)]),
   );
+  const expected = zip(files);
   for (const options of [{ level: 0 }, { mtime: new Date(2021, 1, 1) }]) {
-    const { differences } = (await reportOn(zip(files), zip(files, options))).files;
+    const { differences } = (await reportOn(expected, zip(files, options))).files;
     expect(differences).toMatchObject([{ count: 5000 }]);
   }
 });

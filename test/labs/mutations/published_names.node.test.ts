@@ -12,6 +12,7 @@ import {
   sharedNames,
   withLocals,
 } from "../../../src/build/published_names.ts";
+import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
 
 test.each([
   ["nothing changed", "a b c", "a b c", {}],
@@ -72,7 +73,7 @@ describe.each(Object.entries(EDITS))(
     }
 
     test("in kv", () => check("kv"));
-    test.each(["zab", "raft", "paxos"])("in %s", { tags: "deep" }, check);
+    test.each(sampleOf(["zab", "raft", "paxos"], 1))("in %s", EXHAUSTIVE, check);
   },
 );
 

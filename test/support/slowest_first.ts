@@ -1,0 +1,21 @@
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+
+/** Files that take a minute or more. If one began last, all cores but one would wait for it. */
+const SLOW_FILES = [
+  "test/cli/verdict_table.node.test.ts",
+  "test/cli/exam/published_bugs.node.test.ts",
+  "test/cli/packaged/git_install.node.test.ts",
+];
+
+const isSlow = ({ moduleId }: TestSpecification) =>
+  SLOW_FILES.some((file) => moduleId.endsWith(file));
+
+/** In a fresh clone vitest knows no durations, and would begin each project with its largest files. */
+export class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const byProject = Map.groupBy(await super.sort(files), ({ project }) => project);
+    return [...byProject.values()].flatMap((own) =>
+      own.toSorted((a, b) => Number(isSlow(b)) - Number(isSlow(a))),
+    );
+  }
+}
