@@ -77,7 +77,8 @@ test("reads the keys that Node writes", () => {
     kty: "OKP",
     crv: "Ed25519",
     d: d.toString("base64url"),
-    x: d.toString("base64url"),
+    // Node checks that this public key belongs to d.
+    x: "7TI0snbUztpX1ZutFPuvWnc8DzGMmZ3jpg1TxaWzTAU",
   };
   const ed25519 = createPrivateKey({ key, format: "jwk" }).export({ type: "pkcs8", format: "der" });
   expect(readAs(DER, ed25519).values).toEqual([
