@@ -23,6 +23,9 @@ inputs:
   scenario:
     description: "Only the scenarios whose name matches this glob. Empty for all."
     default: ""
+  require:
+    description: "Outputs and optional flags that the program must have, such as dump,digests,outage. Empty for none."
+    default: ""
   known-failing:
     description: "A file of known failures, one GLOB [FIELD] a line. Empty for none."
     default: ""
@@ -75,6 +78,7 @@ runs:
         ASSAY_CROSS: ${{ inputs.cross }}
         ASSAY_SUITE: ${{ inputs.suite }}
         ASSAY_SCENARIO: ${{ inputs.scenario }}
+        ASSAY_REQUIRE: ${{ inputs.require }}
         ASSAY_KNOWN_FAILING: ${{ inputs.known-failing }}
         ASSAY_PACKAGE: ${{ inputs.package }}
         ASSAY_INTEGRITY: ${{ inputs.integrity }}

@@ -31,6 +31,33 @@ ask() {
   return 1
 }
 
+# The lines that announce each kind of crash, as patterns for grep.
+SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
+^==[0-9]+==ABORTING
+[.](c|cc|cpp|cxx|h|hh|hpp):[0-9]+:[0-9]+: runtime error: 
+^WARNING: DATA RACE"
+PANIC_LINES="^panic: 
+^goroutine [0-9]+ (gp=.*)?[[]
+^thread '.*' ([(][0-9]+[)] )?panicked at "
+EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
+^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
+^(terminate called |libc[+][+]abi.*: terminating)
+^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
+^[^ ]+:[0-9]+:in .*Error[)]
+^signal: "
+
+# excerpt FILE: prints both ends of long error output, after the first report of each kind of crash that they leave out.
+excerpt() {
+  local LC_ALL=C ends patterns report
+  if [ "$(wc -c <"$1")" -le 4096 ]; then tr -d '\0' <"$1"; return; fi
+  ends=$({ head -c 2048 "$1"; printf '\n(more is left out here)\n'; tail -c 2048 "$1"; } | LC_ALL=C tr -d '\0')
+  for patterns in "$SANITIZER_LINES" "$PANIC_LINES" "$EXCEPTION_LINES"; do
+    report=$(LC_ALL=C grep -a -m 1 -A 1 -E "$patterns" "$1" | head -c 1000) || true
+    [[ $ends == *"$report"* ]] || printf '%s\n' "$report"
+  done
+  printf '%s\n' "$ends"
+}
+
 # run NAME PERTURBATION OUTPUT :ARGUMENT...: prints the name, the exit code, the start of the output, and the error output.
 run() {
   local command=($PROGRAM) stdin=$input code=0 text= word in='{input}' out='{dump}'
@@ -42,7 +69,7 @@ run() {
   [ ! -e "$work/dump.bin" ] || rm -r "$work/dump.bin"
   [ ! -f "$work/$1" ] || { new+=("$1"); LC_ALL=C IFS= read -r -d '' -n 80 text <"$work/$1" || true; }
   printf '%s\0' "$1" "$code" "$text"
-  [ ! -s "$work/stderr" ] || { head -c 2048 "$work/stderr"; tail -c +2049 "$work/stderr" | tail -c 2048; } | LC_ALL=C tr -d '\0'
+  [ ! -s "$work/stderr" ] || excerpt "$work/stderr"
   printf '\0'
 }
 
@@ -50,7 +77,7 @@ run() {
 exam() {
   local form name previous=
   while form=(); for name in program starts sums notes $wanted; do [ ! -f "$work/$name" ] || form+=(-F ":$name=@\"$work/$name\""); done
-    ask "/v1/labs/$LAB/suites/$SUITE/verify?$1" "$work/answer" '[Aa]ssay-[Vv]erdict: ([a-z]+)' "${form[@]}"; do
+    ask "/v1/labs/$LAB/suites/$SUITE/verify?$1${REQUIRE:+&require=$REQUIRE}" "$work/answer" '[Aa]ssay-[Vv]erdict: ([a-z]+)' "${form[@]}"; do
     verdict=${BASH_REMATCH[1]}
     [ "$verdict" = pending ] || return 0
     [ "$(<"$work/answer")" != "$previous" ] || fail 'the oracle repeats its instructions'

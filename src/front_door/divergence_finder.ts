@@ -27,6 +27,7 @@ import {
   intervalBeforeEvent,
   reportOnField,
 } from "./divergence_context.ts";
+import { lacks, type Offers, withAnswer } from "./verdict/offers.ts";
 
 /** Gets more output of a program, by starting it or from a CI job. */
 export interface ProgramProbe {
@@ -71,16 +72,15 @@ interface DivergenceGroup extends DivergenceDescription {
 /** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
 export class DivergenceFinder {
   private readonly probe: ProgramProbe;
-  /** The optional flags that the program refuses, so it isn't asked for them. */
-  private readonly lacks: Set<string>;
+  /** The program isn't asked for what it lacks. */
+  private offers: Offers;
   private readonly found = new Map<string, DivergenceGroup>();
   /** The timer constants that fit, once for each event log. */
   private readonly fits: string[] = [];
 
-  /** `lacks` are the flags that the program is known to refuse. */
-  constructor(probe: ProgramProbe, lacks: readonly string[]) {
+  constructor(probe: ProgramProbe, offers: Offers) {
     this.probe = probe;
-    this.lacks = new Set(lacks);
+    this.offers = offers;
   }
 
   /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
@@ -153,8 +153,8 @@ export class DivergenceFinder {
   private async divergencesIn(run: WrongRun): Promise<ReproducibleDivergence[]> {
     const { scenario, firstWrongStep, hasDigests = false, report } = run;
     const { program } = this.probe;
-    const found = this.lacks.has("--events") ? "none" : await this.probe.firstEvent(scenario);
-    if (found === "none") this.lacks.add("--events");
+    const found = lacks(this.offers, "events") ? "none" : await this.probe.firstEvent(scenario);
+    if (found === "none") this.offers = withAnswer(this.offers, "events", true);
     const event = found === "none" ? null : found;
     const shown: ReproducibleDivergence[] = [];
     const step = await firstWrongStep();
@@ -186,14 +186,14 @@ export class DivergenceFinder {
     event: EventDifferenceDocument,
   ): Promise<ReproducibleDivergence | null> {
     const field = causeFieldFilter(scenario, event);
-    if (field === null || this.lacks.has("--dump-after")) return null;
+    if (field === null || lacks(this.offers, "dump-after")) return null;
     const step = String(event.tick);
     return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
 
   /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
   private stateContext(scenario: Scenario, report: Report): StateContext {
-    return findStateContext(scenario, report, this.lacks.has("--events"));
+    return findStateContext(scenario, report, lacks(this.offers, "events"));
   }
 
   private finalState(scenario: Scenario, report: Report): ReproducibleDivergence | null {
@@ -211,7 +211,7 @@ export class DivergenceFinder {
     scenario: Scenario,
     step: number | null,
   ): Promise<ReproducibleDivergence | null> {
-    if (this.lacks.has(step === null ? "--dump" : "--dump-after")) return null;
+    if (lacks(this.offers, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
     for (const one of dumpsOfDigest(scenario, step)) {

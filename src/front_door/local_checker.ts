@@ -1,15 +1,19 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { Stage } from "../diagnose/check/check_submission.ts";
+import { bugsUndetectedBy } from "../diagnose/check/undetected_bugs.ts";
 import { annotate } from "../formats/dump/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
 import { digestsOf } from "../labs/digests/digests.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
+import type { SuiteScenario } from "../labs/parts/suite.ts";
 import { REGISTRY } from "../labs/registry.ts";
+import { versionsOf } from "../labs/version.ts";
 import type { Report } from "../report/schema.ts";
+import { localReproduceCommands, programLines } from "../report/words/local_commands.ts";
 import { expected } from "./expected.ts";
-import { verify } from "./verify.ts";
+import { hashReport, subjectOfListed } from "./suite/hash_report.ts";
 
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalChecker {
@@ -30,7 +34,11 @@ export class LocalChecker {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    return this.report(scenario, sha256, until, onPlace);
+    const { listed, after } = scenario;
+    const isKnown = until === "place" && after === null && sha256 === listed?.sha256;
+    return isKnown
+      ? this.reportOnListed(scenario, listed)
+      : this.report(scenario, sha256, until, onPlace);
   }
 
   async onDump(
@@ -49,6 +57,21 @@ export class LocalChecker {
     return known;
   }
 
+  /** A suite has its hashes, so a correct one needs no simulation. */
+  private async reportOnListed(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
+    const own = programLines(scenario.command, null);
+    const subject = {
+      ...subjectOfListed(scenario, listed),
+      versions: await versionsOf(scenario.lab),
+      reproduce: localReproduceCommands(this.assay ?? "assay", scenario, own),
+    };
+    const unseen = bugsUndetectedBy(scenario);
+    return {
+      ...hashReport(subject, listed, listed.sha256),
+      unseen: unseen && { ...unseen, bugs: [...unseen.bugs] },
+    };
+  }
+
   private async report(
     scenario: Scenario,
     given: Uint8Array | string,
@@ -57,6 +80,7 @@ export class LocalChecker {
   ): Promise<Report> {
     const { assay, runContext } = this;
     const context = { registry: REGISTRY, until, runContext, assay, onPlace };
+    const { verify } = await import("./verify.ts");
     return verify(await this.expected(scenario), given, context);
   }
 }

@@ -22,7 +22,7 @@ export interface UnparsedDigests {
 }
 
 /** Counts lines, and how many are numbered consecutively from 0 or 1, in any format. */
-export class StepLineCounter {
+class StepLineCounter {
   lines = 0;
   private numbered = 0;
 

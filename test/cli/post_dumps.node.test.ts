@@ -292,7 +292,11 @@ test("the program gets the same arguments as when it was recorded", async () => 
 });
 
 test("refused flags are named once", async () => {
-  const PROGRAM = script(folder, "refuses.sh", "echo usage >&2; exit 2");
+  const PROGRAM = script(
+    folder,
+    "refuses.sh",
+    `case "$*" in *--cut* | *--replica*) echo usage >&2; exit 1 ;; esac; ${mutantProgram("kv none")} "$@"`,
+  );
   const { code, stdout } = await job({ LAB: "kv", SUITE: "catalogue", PROGRAM });
   expect([code, stdout.match(/usage|SUITE=basic/g)]).toEqual([1, ["usage", "SUITE=basic"]]);
 });

@@ -63,13 +63,20 @@ export const ROWS: readonly Row[] = [
     name: "refuses --dump in some cases",
     labs: BUILT_IN,
     fault: `[ $out = dump ] && some && ${REFUSE}`,
+    outcome: "trouble",
+  },
+  {
+    name: "ignores --dump, like any unknown flag",
+    labs: BUILT_IN,
+    fault: `case $out in dump|unknown) set -- "\${@:1:$#-1}" ;; esac`,
     outcome: "passed",
   },
   {
-    name: "prints its hash for --dump",
+    name: "forgets to flush its dump",
     labs: BUILT_IN,
-    fault: `[ $out != dump ] || set -- "\${@:1:$#-1}"`,
-    outcome: "passed",
+    fault: "[ $out != dump ] || exit 0",
+    outcome: "trouble",
+    except: BREAKS_CONTRACT,
   },
   {
     name: "panics on --digests, as on any unknown flag",

@@ -25,6 +25,8 @@ test.each<[string, Record<string, string>, string]>([
   ["an empty part", { B: "" }, "trouble"],
   ["only digests", { "B:digests": B.digests_sha256 }, "trouble"],
   ["a newline after the printed hash", { "B:hash": `${B.sha256}\n` }, "trouble"],
+  ["empty digests", { B: B.sha256, "B:digests": "" }, "trouble"],
+  ["an empty dump beside its hash", { B: "", "B:hash": B.sha256 }, "trouble"],
   ["an error exit", { B: B.sha256, "B:exit": "1" }, "trouble"],
   ["a sanitizer's report", { B: B.sha256, "B:stderr": "ERROR: AddressSanitizer" }, "trouble"],
 ])("the outcome of a case with %s", async (_, parts, outcome) => {

@@ -33,6 +33,18 @@ export const SWITCH: ParameterType<boolean> = {
   shrink: (value) => (value ? [false] : []),
 };
 
+const NAMES = /^[a-z-]+(,[a-z-]+)*$/;
+
+export const NAME_LIST: ParameterType<string[]> = {
+  name: "names",
+  expected: "names separated by commas",
+  pattern: NAMES.source,
+  parse: (text) => (NAMES.test(text) ? text.split(",") : null),
+  format: (names) => names.join(),
+  toJson: (names) => names,
+  shrink: () => [],
+};
+
 /** The parameters of a query string. */
 export interface Query<D> {
   readonly values: QueryValues<D>;

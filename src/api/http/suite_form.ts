@@ -1,5 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
@@ -101,7 +102,10 @@ async function outputOf(
   part: FormPart,
   { printsHash }: FormSuite,
 ): Promise<PostedOutput> {
-  const { bytes, filename } = part;
+  const { filename } = part;
+  // PowerShell saves a program's text as UTF-16.
+  const isWide = field === "digests" && encodingOf(part.bytes) !== "utf-8";
+  const bytes = isWide ? utf8Bytes(new InputText(part.bytes).text) : part.bytes;
   const mayBeHash = field !== "hash" && (filename === null || (printsHash && field === "dump"));
   const sha256 = mayBeHash ? hashInFile(bytes) : null;
   return sha256 === null

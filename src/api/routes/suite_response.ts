@@ -1,8 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import { PostedSuite } from "../../front_door/suite/posted_suite.ts";
-import { verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
+import { casesToRun, verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
 import type { SuiteContext } from "../../front_door/suite/suite_exam.ts";
 import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
+import { readRequirements } from "../../front_door/verdict/requirements.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { renderBriefExam } from "../../report/exam/brief_text.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -10,20 +11,16 @@ import { expectedOf } from "../http/expected_store.ts";
 import { isJobForm, readJobForm } from "../http/job_form.ts";
 import { readParts } from "../http/multipart.ts";
 import { originOf } from "../http/origin.ts";
-import type { SWITCH } from "../http/query.ts";
 import { textResponse, verdictStatus } from "../http/respond.ts";
 import { readSuiteForm } from "../http/suite_form.ts";
 import { readWholeBody } from "../http/whole_body.ts";
 import { findSuite } from "./documents.ts";
 import type { Call } from "./endpoint.ts";
-import { examResponse, type REPORT_QUERY } from "./report_response.ts";
+import { examResponse } from "./report_response.ts";
 import { renderInstructions } from "./suite_job.ts";
+import type { SUITE_QUERY } from "./verify_suite.ts";
 
-type SuiteCall = Call<
-  "lab",
-  typeof REPORT_QUERY & { diagnosis: { type: typeof SWITCH; description: string } },
-  true
->;
+type SuiteCall = Call<"lab", typeof SUITE_QUERY, true>;
 
 /** A suite of either kind of lab. */
 interface OfferedSuite {
@@ -39,8 +36,9 @@ const PARTS_PER_CASE = 6;
 export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const { c, lab, query, runContext } = call;
   const id = c.req.param("suite") ?? "";
+  const required = readRequirements(query.require ?? [], lab.simulation);
   const { names, verify } = lab.simulation
-    ? simulatedSuite(call, lab.simulation, id)
+    ? await simulatedSuite(call, lab.simulation, id, required)
     : await recordedSuite(call, id);
   const remedy = "send hashes instead of dumps, and less error output";
   const body = await readWholeBody(c.req.raw, LIMITS.suite_body_bytes, runContext, remedy);
@@ -62,6 +60,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const showsMore = query.details === true || (query.format !== "text" && !hasSmallBudget);
   const exam = await verify({
     posted,
+    required,
     located: showsMore ? LIMITS.located_cases : 1,
     diagnoses: query.diagnosis !== false,
     origin: originOf(c.req.url),
@@ -84,17 +83,19 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     : examResponse(exam, query.format, status, headers);
 }
 
-function simulatedSuite(
+async function simulatedSuite(
   { c, registry, runContext }: SuiteCall,
   lab: Lab,
   id: string,
-): OfferedSuite {
+  required: readonly string[],
+): Promise<OfferedSuite> {
   const suite = findSuite(lab, id);
+  const cases = await casesToRun(lab, suite, required);
   const cached = async (scenario: Scenario) => (await expectedOf(c, scenario, runContext)).expected;
   return {
-    names: suite.scenarios.map((one) => one.id),
+    names: cases.map(({ listed }) => listed.id),
     verify: (context) =>
-      verifySimulatedSuite(lab, suite, { ...context, registry, expectedOf: cached }),
+      verifySimulatedSuite(lab, suite, cases, { ...context, registry, expectedOf: cached }),
   };
 }
 

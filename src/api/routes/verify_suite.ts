@@ -1,10 +1,20 @@
 import { LIMITS } from "../../base/limits.ts";
 import { examSchema } from "../../report/exam/exam.ts";
 import { builtDocument } from "../http/page.ts";
-import { SWITCH } from "../http/query.ts";
+import { NAME_LIST, SWITCH } from "../http/query.ts";
 import { BODY_HEADERS, json, plain, verdictResponses } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY } from "./report_response.ts";
+
+export const SUITE_QUERY = {
+  ...REPORT_QUERY,
+  diagnosis: { type: SWITCH, description: "With 0, the cause isn't looked for" },
+  require: {
+    type: NAME_LIST,
+    description:
+      "The outputs and optional flags that the program must have, such as dump,digests,outage",
+  },
+};
 
 export const verifySuite = defineEndpoint({
   method: "POST",
@@ -14,10 +24,7 @@ export const verifySuite = defineEndpoint({
   description:
     "Answers with an exam's report: the outcome of each case, a first divergence, and the cause that fits all results. " +
     "A missing case never passes.",
-  query: {
-    ...REPORT_QUERY,
-    diagnosis: { type: SWITCH, description: "With 0, the cause isn't looked for" },
-  },
+  query: SUITE_QUERY,
   takes: "lab",
   isForAnyLab: true,
   requestBody: {

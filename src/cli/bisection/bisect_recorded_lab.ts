@@ -145,7 +145,7 @@ class ReferenceSteps implements SteppedCase {
     const failure = context.expectedDumps.digestsFailure(one);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
     const { output, list: actual = null } = (await collectDigests(program, one)) ?? {};
-    if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isDeclined) {
+    if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isUnrelated) {
       throw new ProgramFailure(output.failure);
     }
     const run = this.stepsOf(expected ?? actual);

@@ -16,6 +16,7 @@ import type { DiagnosisDocument, Report } from "../../report/schema.ts";
 import { commandOf, withProgramCommand } from "../exam/examine_scenario.ts";
 import type { Checker } from "../oracles/oracles.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
+import { lacksFlag } from "../program/collect_scenario.ts";
 import { COMPARED_RUNS, findDifferingDigests } from "../program/differing_runs.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { failureWithFlag, ProgramFailure, streamOutput } from "../program/program_feed.ts";
@@ -155,7 +156,7 @@ export class SimulatedSteps implements SteppedCase {
       );
     } catch (error) {
       if (error instanceof ProgramFailure) {
-        if (error.trouble.kind === "refused") return null;
+        if (await lacksFlag(target, flags, "--digests", error.start)) return null;
         throw failureWithFlag("--digests", error.trouble);
       }
       // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes an OracleError.

@@ -21,7 +21,7 @@ export async function runCrossExam<One extends NamedCase>(
   interruption: Interruption,
 ): Promise<number> {
   const { line, suite, large } = lab;
-  const examiner = new CrossExaminer(await lab.crossLab(), line);
+  const examiner = new CrossExaminer(await lab.crossLab(), line, lab.required);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...lab.cases, ...(large ? [large] : [])];
   const known = readKnownFailing(line.text("known-failing"), all, names);

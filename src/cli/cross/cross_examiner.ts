@@ -1,15 +1,15 @@
 import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { groupOutputs, type PairDifference } from "../../front_door/group_outputs.ts";
-import { decideCase, givenOutput } from "../../front_door/verdict/decide_case.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
 import { EMPTY_TALLY, findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import { missingFlags } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
-import { unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
-import type { MissingFlags } from "../../report/exam/advice.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
-import type { Case, Compared, Cross } from "../../report/exam/exam.ts";
+import type { Case, Compared, Cross, Exam } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import { type ExamSchedule, inParallel, joinedNotes } from "../exam/examine.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
@@ -27,7 +27,7 @@ interface Participant extends NamedProgram {
   tally: SuiteTally;
   /** Missing until it was looked for. */
   uninitialised?: DifferingRuns | null;
-  missingFlags?: MissingFlags | undefined;
+  ignored?: Pick<Exam, "ignored_flags"> | undefined;
 }
 
 /** Each program's outputs in one case. */
@@ -40,15 +40,17 @@ interface CollectedRow {
 export class CrossExaminer<One extends NamedCase> {
   readonly lab: CrossLab<One>;
   readonly programs: readonly Participant[];
+  private readonly required: readonly string[];
   /** The cases in which two programs computed their digests differently. */
   private readonly withOtherDigests = new Set<One>();
 
   /** Throws a UsageError unless the command line has several programs and no reference. */
-  constructor(lab: CrossLab<One>, line: CommandLine) {
+  constructor(lab: CrossLab<One>, line: CommandLine, required: readonly string[] = []) {
     if (line.text("reference") !== undefined) {
       throw new UsageError("--cross takes no program as correct; give --reference as a --program");
     }
     this.lab = lab;
+    this.required = required;
     this.programs = programsOf(line).map((named) => {
       const program = new UserProgram(named.command, timeoutOf(line));
       return { ...named, program, tally: EMPTY_TALLY };
@@ -78,11 +80,10 @@ export class CrossExaminer<One extends NamedCase> {
     for (const [i, participant] of this.programs.entries()) {
       const own = new Map(ran.map(({ one, outputs }) => [one, outputs[i] as CaseOutputs]));
       const before = participant.tally;
-      const { verdicts, tally } = await this.lab.decideAll(
-        participant.program,
-        [...own.values()],
-        before,
-      );
+      const { verdicts, tally } = await this.lab.decideAll(participant.program, [...own.values()], {
+        ...before,
+        required: this.required,
+      });
       participant.tally = tally;
       for (const [at, run] of ran.entries()) {
         if (verdicts[at]?.outcome !== decideCase(run.outputs[i] as CaseOutputs, before).outcome)
@@ -109,12 +110,12 @@ export class CrossExaminer<One extends NamedCase> {
   /** The notes on each program, and how much of every program was compared. */
   findings(suite: string): { notes: string[]; compared: Compared } {
     const { programs } = this;
-    const notes = programs.flatMap(({ name, tally, uninitialised, missingFlags }) => [
+    const notes = programs.flatMap(({ name, tally, uninitialised, ignored }) => [
       ...[
         ...(findingsOf(tally).notes ?? []),
         ...(uninitialised ? [uninitialised.message] : []),
       ].map((note) => `${name}: ${note}`),
-      ...describeMissingFlags({ ...missingFlags, suite }, name),
+      ...describeMissingFlags({ ...missingFlags(tally.offers), ...ignored, suite }, name),
     ]);
     const min = (key: Exclude<keyof Compared, "large_run">) =>
       Math.min(...programs.map(({ tally }) => tally.compared[key]));
@@ -134,7 +135,7 @@ export class CrossExaminer<One extends NamedCase> {
     runs: ReadonlyMap<One, CaseOutputs>,
     suspect: One | undefined,
   ): Promise<void> {
-    participant.missingFlags = await this.lab.findMissingFlags?.(runs);
+    participant.ignored = await this.lab.findIgnoredFlags?.(runs);
     if (suspect === undefined || participant.uninitialised !== undefined) return;
     participant.uninitialised = await this.lab.findUninitialisedMemory(
       participant.program,
@@ -161,7 +162,7 @@ export class CrossExaminer<One extends NamedCase> {
     if (isInterrupted()) return null;
     const hasSteps = runs.some(({ digests }) => digests !== null);
     return {
-      runs: hasSteps ? runs.map(withMissingDigests) : runs,
+      runs: hasSteps ? runs.map(withEmptyDigests) : runs,
       seconds: (performance.now() - start) / 1000,
     };
   }
@@ -232,10 +233,8 @@ export class CrossExaminer<One extends NamedCase> {
   }
 }
 
-/** Once another program shows that a case has steps, an empty answer to --digests is a missing output. */
-function withMissingDigests(run: Collected): Collected {
-  const {
-    digests = unreadableDigests({ parseError: "it has no lines", looksLikeDigests: false }),
-  } = run.outputs;
+/** Once another program shows that a case has steps, an empty answer to --digests counts. */
+function withEmptyDigests(run: Collected): Collected {
+  const { digests = run.emptyDigests } = run.outputs;
   return { ...run, outputs: { ...run.outputs, digests } };
 }

@@ -6,8 +6,7 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
 import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { MissingFlags } from "../../report/exam/advice.ts";
-import type { Cross } from "../../report/exam/exam.ts";
+import type { Cross, Exam } from "../../report/exam/exam.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
 import type { UserProgram } from "../program/user_program.ts";
@@ -31,8 +30,8 @@ export interface CrossLab<One> {
     before: SuiteTally,
   ): Promise<SuiteVerdict>;
   findUninitialisedMemory(program: UserProgram, one: One): Promise<DifferingRuns | null>;
-  /** The flags of the lab that a program seems to lack. */
-  findMissingFlags?(runs: ReadonlyMap<One, CaseOutputs>): Promise<MissingFlags>;
+  /** The flags of the lab that a program seems to ignore. */
+  findIgnoredFlags?(runs: ReadonlyMap<One, CaseOutputs>): Promise<Pick<Exam, "ignored_flags">>;
   /** Compares the final states; null if no difference counts. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
@@ -49,12 +48,7 @@ export interface ProgramOutput extends Collected {
 
 /** The first step whose digests differ, or that only one list has; null if the lists are equal. */
 export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecified: boolean) {
-  // The contract's digests are hex, in either case.
-  const normal = ({ first, words }: DigestList) => ({
-    first,
-    words: isSpecified ? words.map((word) => word.toLowerCase()) : words,
-  });
-  const check = await compareDigests(normal(a), normal(b));
+  const check = await compareDigests(a, b);
   if (check.verdict === "match") return null;
   if (!isSpecified && !areComparable(a, b, check) && describeStepMismatch(a, b) === null) {
     return "incomparable";

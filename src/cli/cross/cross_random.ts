@@ -1,5 +1,5 @@
+import { errorSummary } from "../../base/text/error_output.ts";
 import { plural } from "../../base/text/plural.ts";
-import { errorSummary } from "../../front_door/verdict/ending.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";

@@ -1,21 +1,22 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { Comparer } from "../../front_door/compare.ts";
 import { comparePeers } from "../../front_door/compare_peers.ts";
 import { expectedHash } from "../../front_door/expected.ts";
-import { givenOutput } from "../../front_door/verdict/decide_case.ts";
+import { commandForVerdict } from "../../front_door/verdict/decide_case.ts";
 import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
-import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
-import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
+import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
+import { findIgnoredFlags } from "../../front_door/verdict/ignored_flags.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { digestText } from "../../recorded/digest_list.ts";
-import type { MissingFlags } from "../../report/exam/advice.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
-import { commandForVerdict, commandOf } from "../exam/examine_scenario.ts";
+import { commandOf } from "../exam/examine_scenario.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
@@ -42,12 +43,16 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
     hasSpecifiedDigests: true,
     caseOf,
     commandOf: ({ command }, { scenario }, verdict) =>
-      commandForVerdict(commandOf(command, scenario))(verdict),
-    collect: (program, one) => collectScenario(timed(program, one), one.scenario, !one.is_large),
+      commandForVerdict(commandOf(command, scenario), verdict),
+    collect: (program, one) =>
+      collectScenario(timed(program, one), one.scenario, {
+        isLarge: one.is_large,
+        collector: program.collector,
+      }),
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
     findUninitialisedMemory: (program, one) =>
       findUninitialisedMemoryIn(timed(program, one), one.scenario),
-    findMissingFlags: (runs) => findMissingFlags(lab, runs),
+    findIgnoredFlags: (runs) => findIgnoredFlags(lab, listedHashes(runs)),
 
     async compare(one, a, b) {
       const [first, second] = [dumpOf(a), dumpOf(b)];
@@ -72,7 +77,7 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
         (output) => output.sha256 === sha256 && output.verdict.outcome === "passed",
       );
       for (const { name, digests } of withState) {
-        const text = digests && digestText(digests).toLowerCase();
+        const text = digests && digestText(digests);
         if (text !== null && !verdicts.has(text))
           verdicts.set(text, await areBuiltInDigests(scenario, text));
         if (text === null || verdicts.get(text)) agreeing.push(name);
@@ -87,24 +92,12 @@ function caseOf({ name, scenario }: SuiteCase) {
 }
 
 /** Only the scenarios of suites show an ignored flag here: others would each need a simulation. */
-async function findMissingFlags(
-  lab: Lab,
-  runs: ReadonlyMap<SuiteCase, CaseOutputs>,
-): Promise<MissingFlags> {
-  const refused: Scenario[] = [];
-  const accepted: Scenario[] = [];
-  const hashes: HashedScenario[] = [];
-  for (const [{ scenario }, { hash }] of runs) {
-    const isRefused = hash?.kind === "failed" && hash.failure.kind === "refused";
-    (isRefused ? refused : accepted).push(scenario);
-    if (hash?.kind !== "given" || scenario.listed === null) continue;
-    hashes.push({
-      scenario,
-      sha256: hash.sha256,
-      isExpected: hash.sha256 === scenario.listed.sha256,
-    });
-  }
-  return { ...findRefusedFlags(lab, refused, accepted), ...(await findIgnoredFlags(lab, hashes)) };
+function listedHashes(runs: ReadonlyMap<SuiteCase, CaseOutputs>): HashedScenario[] {
+  return [...runs].flatMap(([{ scenario }, { hash }]) =>
+    hash?.kind !== "given" || scenario.listed === null
+      ? []
+      : caseEvidence(scenario, hash.sha256, hash.sha256 === scenario.listed.sha256),
+  );
 }
 
 async function areBuiltInDigests(scenario: Scenario, text: string): Promise<boolean> {

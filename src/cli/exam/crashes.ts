@@ -1,4 +1,5 @@
-import { errorSummary } from "../../front_door/verdict/ending.ts";
+import { errorSummary } from "../../base/text/error_output.ts";
+import { readFailedStart } from "../../front_door/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { runProgram } from "../program/program.ts";
@@ -25,9 +26,11 @@ export async function summariseCrashes(
     if (!mayTry()) return false;
     const flags = `${scenario.flags}${output}`;
     const result = await runProgram(examination, flags);
+    if (result.kind === "output") return false;
+    const { failure } = readFailedStart(result, output.trim() || undefined);
     // A different exit code or signal may come from a different bug.
-    if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
-    smallest = { scenario, flags, trouble: result.trouble };
+    if (failure.message !== first.trouble.message) return false;
+    smallest = { scenario, flags, trouble: failure };
     return true;
   });
   const { message, stderr } = smallest.trouble;

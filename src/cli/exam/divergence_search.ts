@@ -4,6 +4,7 @@ import {
   type ProgramProbe,
   type WrongRun,
 } from "../../front_door/divergence_finder.ts";
+import type { Offers } from "../../front_door/verdict/offers.ts";
 import { runProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";
@@ -19,8 +20,8 @@ interface DivergenceSearchOptions {
 
 /** Finds first divergences by starting the program again. */
 export class DivergenceSearch extends DivergenceFinder {
-  constructor(examination: Examination, lacks: readonly string[]) {
-    super(probeOf(examination), lacks);
+  constructor(examination: Examination, offers: Offers) {
+    super(probeOf(examination), offers);
   }
 
   /** Searches failing scenarios, the shortest first. */

@@ -41,7 +41,7 @@ export async function findEarlyDivergence(
     if (!wrong) continue;
     if ((await findDifferingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
       return [];
-    const finder = new DivergenceSearch(examination, []);
+    const finder = new DivergenceSearch(examination, observer.offers);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
       shouldContinue: () => !interruption.isOver,

@@ -3,11 +3,12 @@ import { changedBetween } from "../../front_door/compare_runs.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
-import type { SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
+import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { checkDigestList } from "../../front_door/verdict/read_outputs.ts";
+import { readRequirements } from "../../front_door/verdict/requirements.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -63,6 +64,7 @@ export async function examRecordedLab(
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
     leftOut: lab.leftOut,
+    required: readRequirements(line.texts("require"), null),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async examinersOf(programs) {
@@ -171,8 +173,8 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     return { ...(await collectAndCompare(this.context, this.program, one, expected)), commandFor };
   }
 
-  decideAll(outputs: readonly CaseOutputs[]): Promise<SuiteVerdict> {
-    return decideWithValidInput(this.program, this.context.lab.cases, outputs);
+  decideAll(outputs: readonly CaseOutputs[], before: SuiteTally): Promise<SuiteVerdict> {
+    return decideWithValidInput(this.program, this.context.lab.cases, outputs, before);
   }
 
   /** Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count the steps. */

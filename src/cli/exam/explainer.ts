@@ -2,9 +2,11 @@ import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { wrongRunOf } from "../../front_door/divergence_finder.ts";
-import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
-import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
+import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
+import { findIgnoredFlags } from "../../front_door/verdict/ignored_flags.ts";
+import { lacks, missingFlags, withAnswer } from "../../front_door/verdict/offers.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
@@ -93,7 +95,7 @@ export class Explainer {
     const { lab, examination, interruption } = this.input;
     const { program } = examination;
     const newObserver = (): ProgramObserver =>
-      new ProgramObserver(examination, false, () => this.isOver);
+      new ProgramObserver(examination, {}, () => this.isOver);
     const first = newObserver();
     logProgress("looks for the first wrong scenario");
     const lines = await findEarlyDivergence(this.input, first);
@@ -103,12 +105,14 @@ export class Explainer {
     logProgress(`checks the contract of ${lab.program}`);
     const checks = await runContractChecks(examination, contractScenario(lab));
     const hash = checks.find(({ id }) => id === "hash");
-    const lacks = checks.flatMap(({ id, outcome }) => (outcome === "absent" ? [`--${id}`] : []));
+    for (const { id, outcome } of checks) {
+      if (outcome === "absent") observer.offers = withAnswer(observer.offers, id, true);
+    }
     const facts = {
       schema_version: SCHEMA_VERSION,
       program,
       contract: summariseContract(checks),
-      lacks,
+      lacks: missingFlags(observer.offers).lacks,
     } as const;
     if (hash?.outcome !== "kept") {
       const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
@@ -118,9 +122,9 @@ export class Explainer {
     const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
     if (random !== undefined) {
       const differing_runs = { message: random.message ?? "", command: random.command };
-      return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
+      return { ...facts, ...(await this.reportNondeterminism(observer)), differing_runs };
     }
-    this.finder = new DivergenceSearch(examination, lacks);
+    this.finder = new DivergenceSearch(examination, observer.offers);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
     // long list of outages.
     const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
@@ -131,7 +135,7 @@ export class Explainer {
     const bad = isPassSoFar ? await findBadScenario(examination, scenarios, this.input) : null;
     const differing_runs = bad?.uninitialised ?? this.differing_runs;
     if (differing_runs !== null) {
-      return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
+      return { ...facts, ...(await this.reportNondeterminism(observer)), differing_runs };
     }
     // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
@@ -152,19 +156,11 @@ export class Explainer {
     const contract = summariseContract(withBadScenario(checks, bad));
     const hasOtherHash = contract.broken.some(({ id }) => id === "dump");
     const isUnexplained = answer.explanations.length === 0 && !faults[0]?.is_foundation;
-    const dumpFindings = isUnexplained
-      ? await this.diagnoseDump(observer, lacks, bad?.scenario)
-      : {};
-    const refused = observer.trouble
-      .filter((one) => one.trouble.kind === "refused")
-      .map((one) => one.scenario);
-    const accepted = observer.observations
-      .map((one) => one.scenario)
-      .filter((one) => !refused.includes(one));
+    const dumpFindings = isUnexplained ? await this.diagnoseDump(observer, bad?.scenario) : {};
     return {
       ...facts,
       contract,
-      ...findRefusedFlags(lab, refused, accepted),
+      ...missingFlags(observer.offers),
       ...(await findIgnoredFlags(lab, listedHashes(observer))),
       ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
       is_ended,
@@ -213,16 +209,16 @@ export class Explainer {
   }
 
   /** Reports on a nondeterministic program. The divergences and the dump of single runs hint at what varies. */
-  private async reportNondeterminism(observer: ProgramObserver, lacks: readonly string[]) {
+  private async reportNondeterminism(observer: ProgramObserver) {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
     const wrong = wrongObservations(observer)
       .slice(0, RERUN_SCENARIOS)
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
-    const finder = new DivergenceSearch(examination, lacks);
+    const finder = new DivergenceSearch(examination, observer.offers);
     const shouldContinue = (): boolean => !interruption.isOver;
     await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue });
-    const dump = await this.diagnoseDump(observer, lacks);
+    const dump = await this.diagnoseDump(observer);
     return {
       is_ended: false,
       trouble: [],
@@ -235,17 +231,15 @@ export class Explainer {
   /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
   private async diagnoseDump(
     observer: ProgramObserver,
-    lacks: readonly string[],
     // A short dump may look like that of another bug by chance.
     scenario = wrongObservations(observer).at(-1)?.scenario,
-  ): Promise<Partial<Pick<ExplainReport, "dump" | "lacks">>> {
+  ): Promise<Partial<Pick<ExplainReport, "dump">>> {
     const { lab, examination, interruption } = this.input;
-    if (scenario === undefined || interruption.isOver) return {};
-    const { report, dump_fault } = await examineAndDiagnose(examination, {
+    if (scenario === undefined || interruption.isOver || lacks(observer.offers, "dump")) return {};
+    const { report } = await examineAndDiagnose(examination, {
       name: lab.id,
       scenario,
     });
-    if (dump_fault === "unsupported") return { lacks: [...new Set([...lacks, "--dump"])] };
     return report?.first_divergence ? { dump: report } : {};
   }
 
@@ -489,7 +483,7 @@ function listedHashes({ observations }: ProgramObserver): HashedScenario[] {
   return observations.flatMap(({ scenario, sha256 }) =>
     sha256 === null || scenario.listed === null
       ? []
-      : { scenario, sha256, isExpected: sha256 === scenario.listed.sha256 },
+      : caseEvidence(scenario, sha256, sha256 === scenario.listed.sha256),
   );
 }
 

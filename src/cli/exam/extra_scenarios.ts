@@ -70,7 +70,8 @@ export async function failedLargeRun(lab: Lab, examination: Examination): Promis
   if (large === null) return null;
   const result = await examine(examination, large);
   if (largeRunOf(result) === "compared") return result.outcome === "passed" ? null : large.scenario;
-  notice("assay explain: skips the large run, which took too long");
+  const why = largeRunOf(result) === "refused" ? "the program refused" : "took too long";
+  notice(`assay explain: skips the large run, which ${why}`);
   return null;
 }
 

@@ -2,8 +2,8 @@ import { Problem } from "../../base/errors.ts";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import { verifyEvents } from "../../front_door/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
 import type { EventDifferenceDocument, EventsReport } from "../../report/runs/events_report.ts";
+import { lacksFlag } from "../program/collect_scenario.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
 import { ProgramFailure, streamOutput } from "../program/program_feed.ts";
@@ -14,7 +14,7 @@ export async function checkProgramEvents(
   scenario: Scenario,
   range: EventRange,
   diagnoses = true,
-): Promise<EventsReport | { readonly trouble: RunFailure }> {
+): Promise<EventsReport | ProgramFailure> {
   const flags = `${scenario.flags} ${eventFlags(scenario, range)}`;
   const feed = streamOutput(timed, flags);
   const limits = { maxLines: Number.POSITIVE_INFINITY, maxInStep: Number.POSITIVE_INFINITY };
@@ -40,7 +40,7 @@ export async function firstEventIn(
   try {
     const found = await checkProgramEvents(timed, scenario, range, false);
     if (!("trouble" in found)) return found.first_difference;
-    return found.trouble.kind === "refused" ? "none" : null;
+    return (await lacksFlag(timed, scenario.flags, "--events", found.start)) ? "none" : null;
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return "none";

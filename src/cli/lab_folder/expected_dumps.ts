@@ -1,5 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import { errorSummary } from "../../front_door/verdict/ending.ts";
+import { errorSummary } from "../../base/text/error_output.ts";
 import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
@@ -57,8 +57,8 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
       this.hasDigests = true;
       return read.list;
     }
-    const { failure, isDeclined } = read.output;
-    this.hasDigests ??= !isDeclined || failure.kind === "crashed";
+    const { failure, isDeclined, isUnrelated } = read.output;
+    this.hasDigests ??= !(isDeclined || isUnrelated) || failure.kind === "crashed";
     if (!this.hasDigests) return null;
     if (failure.kind === "bad-output") throw new UsageError(describeReferenceFailure(failure));
     this.digestsFailures.set(one, failure);

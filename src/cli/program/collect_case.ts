@@ -1,3 +1,4 @@
+import { type CaseStarts, plannedCaseOf } from "../../front_door/verdict/case_starts.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import {
   decideSuite,
@@ -5,19 +6,20 @@ import {
   needsValidInput,
   type SuiteVerdict,
 } from "../../front_door/verdict/decide_suite.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { CaseOutputs, Start } from "../../front_door/verdict/outputs.ts";
 import {
   type ReadDigests,
   readDigestList,
   readDump,
   readHash,
 } from "../../front_door/verdict/read_outputs.ts";
+import type { Starter } from "../../front_door/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { type Collected, withUnknownFlag } from "./collect_scenario.ts";
+import type { Collected } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
 
-/** Starts a program for each output of a case in a user's own lab. Decides nothing. */
+/** Runs the planned starts of a case in a user's own lab. Decides nothing. */
 
 interface CollectOptions {
   readonly wantsDigests: boolean;
@@ -25,9 +27,12 @@ interface CollectOptions {
   readonly steps?: number | undefined;
   /** False for a dump that is stored, because its ignored bytes may be uninitialised. */
   readonly isPerturbed?: boolean;
+  /** The starts that the case already had. */
+  readonly known?: CaseStarts;
 }
 
 export interface CollectedCase extends Collected {
+  readonly starts: CaseStarts;
   /** The time of the start that gave the dump. */
   readonly seconds: number;
 }
@@ -35,50 +40,55 @@ export interface CollectedCase extends Collected {
 export async function collectCase(
   program: UserProgram,
   one: RecordedCase,
-  { wantsDigests, steps, isPerturbed = true }: CollectOptions,
+  { wantsDigests, steps, isPerturbed = true, known }: CollectOptions,
 ): Promise<CollectedCase> {
-  const began = performance.now();
-  const start = await program.startForDump(one, { isPerturbed });
-  const seconds = (performance.now() - began) / 1000;
-  const dump = start.kind === "output" ? start.stdout : null;
-  const input = one.input && (one.isRejected ? "invalid" : "valid");
-  const outputs: CaseOutputs = one.printsHash
-    ? { required: "hash", hash: await readHash(start, null) }
-    : { required: "dump", input, dump: await readDump(start) };
-  const collected = { outputs, dump, digests: null };
+  let seconds = 0;
+  let digests: DigestList | null = null;
+  const run: Starter = async ({ flags, output }, before) => {
+    if (output === null) return { start: await program.startWith({ ...one, flags }) };
+    if (output === "digests") {
+      const start = await program.startWith(one, "--digests");
+      const read = await readDigestList(start, dumpIn(before), steps);
+      digests = read.list;
+      return { start, output: read.output };
+    }
+    const began = performance.now();
+    const start = await program.startForDump(one, { isPerturbed });
+    seconds = (performance.now() - began) / 1000;
+    return { start, output: await (output === "hash" ? readHash(start, null) : readDump(start)) };
+  };
+  const { outputs, starts } = await program.collector.collect(
+    plannedCaseOf(one, wantsDigests),
+    run,
+    known,
+  );
+  const collected = { outputs, starts, dump: dumpIn(starts), digests, seconds };
+  if (steps !== undefined || !isEmpty(starts.digests?.start)) return collected;
   return {
-    ...(wantsDigests ? await withDigests(program, one, collected, steps) : collected),
-    seconds,
+    ...collected,
+    outputs: { ...outputs, digests: undefined },
+    emptyDigests: outputs.digests,
   };
 }
 
-/** Adds the digests to a case that gave a dump. */
-export async function withDigests(
-  program: UserProgram,
-  one: RecordedCase,
-  { outputs, dump }: Collected,
-  steps?: number,
-): Promise<Collected> {
-  const read = dump && (await collectDigests(program, one, dump, steps));
-  const startWith = (flag: string) => program.startWith(one, flag);
-  return {
-    outputs: await withUnknownFlag({ ...outputs, digests: read?.output }, startWith),
-    dump,
-    digests: read?.list ?? null,
-  };
+function dumpIn({ dump, hash }: CaseStarts): Uint8Array | null {
+  const start = (dump ?? hash)?.start;
+  return start?.kind === "output" ? start.stdout : null;
 }
 
-/** null if the case has no digests: it is an input file, for which a program gets no flags, or it seems to have no steps. */
+function isEmpty(start: Start | undefined): boolean {
+  return start?.kind === "output" && start.stdout.length === 0;
+}
+
+/** Reads digests that decide no verdict, such as those of a reference. null for an input file, or a case that seems to have no steps. */
 export async function collectDigests(
   program: UserProgram,
   one: RecordedCase,
   dump: Uint8Array | null = null,
-  steps: number | null = null,
 ): Promise<ReadDigests | null> {
   if (one.input !== undefined) return null;
   const start = await program.startWith(one, "--digests");
-  const isEmpty = start.kind === "output" && start.stdout.length === 0;
-  return isEmpty && steps === null ? null : readDigestList(start, dump, steps);
+  return isEmpty(start) ? null : readDigestList(start, dump);
 }
 
 /** The digests that a program prints; null if it prints none, or none that can be read. */

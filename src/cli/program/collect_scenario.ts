@@ -1,83 +1,94 @@
 import { LIMITS } from "../../base/limits.ts";
-import { needsUnknownFlag } from "../../front_door/verdict/decide_case.ts";
-import { type CaseOutputs, type Start, UNKNOWN_FLAG } from "../../front_door/verdict/outputs.ts";
+import { isPlainRefusal, isSameAnswer, UNKNOWN_FLAG } from "../../front_door/verdict/answers.ts";
+import type { PlannedCase, StartResult } from "../../front_door/verdict/case_starts.ts";
 import {
-  readDigestList,
-  readDump,
-  readHash,
-  readOptionalDump,
-} from "../../front_door/verdict/read_outputs.ts";
+  type CaseOutputs,
+  OUTPUT_NAMES,
+  type Output,
+  type Start,
+} from "../../front_door/verdict/outputs.ts";
+import { readPrintedDigests } from "../../front_door/verdict/printed_digests.ts";
+import { readHash, readOptionalDump } from "../../front_door/verdict/read_outputs.ts";
+import { OutputCollector, type Starter } from "../../front_door/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";
+import type { DigestChecker } from "./digest_checker.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
-/** Starts a program for each output of a scenario. Decides nothing. */
+/** Runs the planned starts of a scenario. Decides nothing. */
 
 /** A case's outputs, with the bytes that they stand for; null where the program gave none. */
 export interface Collected {
   readonly outputs: CaseOutputs;
   readonly dump: Uint8Array | null;
   readonly digests: DigestList | null;
+  /** An empty answer to --digests in a user's own lab. It only counts if the case is known to have steps. */
+  readonly emptyDigests?: Output | undefined;
 }
 
 /** A line of digests is shorter than this. All lines of a run must fit into memory. */
 const MAX_DIGEST_LINE_BYTES = 80;
 
-/** Every program has a hash, so this is the start whose memory is perturbed. */
-export async function collectHash(
-  timed: TimedProgram,
-  scenario: Scenario,
-  isCorrect?: (sha256: string) => Promise<boolean>,
-) {
-  return readHash(
-    await runProgram({ ...timed, isPerturbed: true }, scenario.flags),
-    scenario,
-    isCorrect,
-  );
+interface CollectOptions extends Partial<Pick<PlannedCase, "outputs" | "isLarge">> {
+  /** Share it between a program's cases, to save starts. */
+  readonly collector?: OutputCollector;
+  /** Checks the hash of a final state. Without it, outputs can only be compared with each other, or with another program's. */
+  readonly isCorrect?: (sha256: string) => Promise<boolean>;
+  /** Compares the digests, which then aren't kept. */
+  readonly digestChecker?: DigestChecker | undefined;
 }
 
-export async function collectDump(timed: TimedProgram, { flags }: Scenario) {
-  const start = await runProgram(timed, `${flags} --dump`);
-  const output = await readOptionalDump(start);
-  return {
-    output,
-    bytes: output.kind === "given" && start.kind === "output" ? start.stdout : null,
-  };
-}
-
-/** Adds the program's answer to an unknown flag, if the verdict depends on it. */
-export async function withUnknownFlag(
-  outputs: CaseOutputs,
-  startWith: (flag: string) => Promise<Start>,
-): Promise<CaseOutputs> {
-  if (!needsUnknownFlag(outputs)) return outputs;
-  return { ...outputs, unknownFlag: await readDump(await startWith(UNKNOWN_FLAG)) };
-}
-
-/** Collects all outputs without expected ones, so they can only be compared with each other, or with another program's. */
 export async function collectScenario(
   timed: TimedProgram,
   scenario: Scenario,
-  wantsDigests = true,
+  options: CollectOptions = {},
 ): Promise<Collected> {
+  const { collector = new OutputCollector(), isLarge, isCorrect, digestChecker } = options;
   const { flags, steps } = scenario;
-  const startWith = (flag: string) => runProgram(timed, `${flags} ${flag}`, LIMITS.file_bytes);
-  const hash = await collectHash(timed, scenario);
-  if (hash.kind === "failed")
-    return { outputs: { required: "hash", hash }, dump: null, digests: null };
-  const dump = await collectDump(timed, scenario);
-  const hasDigests =
-    wantsDigests && steps > 0 && steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes;
-  const digests = hasDigests
-    ? await readDigestList(await startWith("--digests"), dump.bytes, steps)
-    : null;
-  const outputs = { required: "hash", hash, dump: dump.output, digests: digests?.output } as const;
-  return {
-    outputs: await withUnknownFlag(outputs, startWith),
-    dump: dump.bytes,
-    digests: digests?.list ?? null,
+  const fits = digestChecker !== undefined || steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes;
+  const hasDigests = steps > 0 && fits && !isLarge;
+  const wanted = (options.outputs ?? OUTPUT_NAMES).filter(
+    (name) => name !== "digests" || hasDigests,
+  );
+  let digests: DigestList | null = null;
+
+  const startForDigests = async (): Promise<StartResult> => {
+    const start = await runProgram(timed, `${flags} --digests`, LIMITS.file_bytes);
+    const { output, list } = await readPrintedDigests(start);
+    digests = list;
+    return { start, output };
   };
+  const run: Starter = async ({ flags, output: name, isPerturbed }) => {
+    if (name === "digests") return digestChecker?.compare(scenario) ?? startForDigests();
+    const start = await runProgram(
+      { ...timed, isPerturbed },
+      name === "dump" ? `${flags} --dump` : flags,
+    );
+    if (name === null) return { start };
+    const output = await (name === "dump"
+      ? readOptionalDump(start)
+      : readHash(start, scenario, isCorrect));
+    if (output.kind !== "given" || isCorrect === undefined) return { start, output };
+    return { start, output: { ...output, isExpected: await isCorrect(output.sha256) } };
+  };
+  const one = { flags, scenario, isLarge, required: "hash", outputs: wanted } as const;
+  const { outputs, starts } = await collector.collect(one, run);
+  const dump = outputs.dump?.kind === "given" ? starts.dump?.start.stdout : null;
+  return { outputs, dump: dump ?? null, digests };
+}
+
+/** Whether a start with `flag` after the scenario's `flags`, which gave nothing usable, shows that the program doesn't have it. */
+export async function lacksFlag(
+  timed: TimedProgram,
+  flags: string,
+  flag: string,
+  start: Start,
+): Promise<boolean> {
+  if (isPlainRefusal(start)) return true;
+  const [name = "", ...value] = flag.split(" ");
+  const unknown = await runProgram(timed, [flags, UNKNOWN_FLAG, ...value].join(" "));
+  return isSameAnswer(start, name, unknown);
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */

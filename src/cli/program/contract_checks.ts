@@ -1,17 +1,15 @@
 import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
-import { isDeclined } from "../../front_door/verdict/decide_case.ts";
-import { describeEnd } from "../../front_door/verdict/ending.ts";
-import type { Output } from "../../front_door/verdict/outputs.ts";
+import { crashIn, errorSummary } from "../../base/text/error_output.ts";
+import { describeEnd, GO_RUN_REFUSAL } from "../../front_door/verdict/ending.ts";
 import type { PrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
-import { readFailedStart, readOptionalDump } from "../../front_door/verdict/read_outputs.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import { simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ContractCheck } from "../../report/contract.ts";
-import { withUnknownFlag } from "./collect_scenario.ts";
+import { lacksFlag } from "./collect_scenario.ts";
 import { findDifferingRuns } from "./differing_runs.ts";
 import { eventFlags } from "./event_range.ts";
 import { DigestsValidator, EventsValidator, lengthError } from "./output_validators.ts";
@@ -64,10 +62,12 @@ class ContractRunner {
     return runProgram(this.timed, args, sink);
   }
 
-  /** Whether the program doesn't have an optional output, by the rule of an exam. */
-  async lacks(name: "dump" | "digests", output: Output): Promise<boolean> {
-    const startWith = (flag: string) => this.run(`${this.scenario.flags} ${flag}`);
-    return isDeclined(await withUnknownFlag({ required: "hash", [name]: output }, startWith), name);
+  /** The finding on an optional flag. It is only a fault if the program has the flag, by the rule of an exam. */
+  async unlessAbsent(flag: string, start: ProgramResult, finding: Finding): Promise<Finding> {
+    const isAbsent =
+      finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, start));
+    const message = `the program doesn't have ${flag.split(" ")[0]}, which is optional`;
+    return isAbsent ? { outcome: "absent", message } : finding;
   }
 
   addCheck(id: string, promise: string, args: string, finding: Finding): void {
@@ -137,24 +137,24 @@ async function checkDumps(
   const dumpFlags = `${flags} --dump`;
   const dumpPromise = "the hash is the SHA-256 of what --dump prints";
   const dump = await runner.run(dumpFlags);
-  const lacksDump = await runner.lacks("dump", await readOptionalDump(dump));
   runner.addCheck(
     "dump",
     dumpPromise,
     dumpFlags,
-    lacksDump ? absent("--dump") : await agreesWithHash(dump),
+    await runner.unlessAbsent("--dump", dump, await agreesWithHash(dump)),
   );
 
-  const last = `${flags} --dump-after ${steps - 1}`;
+  const lastFlag = `--dump-after ${steps - 1}`;
+  const last = `${flags} ${lastFlag}`;
   const lastDump = await runner.run(last);
-  const hasDumpAfter = !isRefusal(lastDump);
+  const finding = await runner.unlessAbsent(lastFlag, lastDump, await agreesWithHash(lastDump));
   runner.addCheck(
     "dump-after",
     `--dump-after T prints the state after ${lab.step_name} T; after the last, that is the final dump`,
     last,
-    hasDumpAfter ? await agreesWithHash(lastDump) : absent("--dump-after"),
+    finding,
   );
-  if (!hasDumpAfter) return false;
+  if (finding.outcome === "absent") return false;
   const beyond = `${flags} --dump-after ${steps}`;
   const promise = `--dump-after ${steps} is refused: the ${lab.step_name}s are 0 .. ${steps - 1}`;
   runner.addCheck("dump-after-range", promise, beyond, checkRefusal(await runner.run(beyond)));
@@ -170,20 +170,14 @@ async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Prom
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
   const validator = new DigestsValidator([middle, last]);
   const digests = await runner.run(digestFlags, (chunk) => validator.push(chunk));
-  if (digests.kind === "trouble") {
-    const isAbsent = await runner.lacks("digests", readFailedStart(digests));
-    const finding = isAbsent ? absent("--digests") : failureFinding(digests);
-    runner.addCheck("digests", formPromise, digestFlags, finding);
-    return;
-  }
-  const parseError = validator.parseError ?? lengthError(validator, steps);
+  const form = formFinding(digests, validator.parseError ?? lengthError(validator, steps));
   runner.addCheck(
     "digests",
     formPromise,
     digestFlags,
-    parseError === null ? PASSED : broken(parseError),
+    await runner.unlessAbsent("--digests", digests, form),
   );
-  if (parseError !== null || !hasDumpAfter) return;
+  if (form !== PASSED || !hasDumpAfter) return;
   for (const [step, digest] of validator.digests) {
     const parts = dumpsOfDigest(scenario, step);
     if (!(await isOrdered(parts, step))) continue;
@@ -207,14 +201,9 @@ async function checkEvents(runner: ContractRunner): Promise<void> {
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
   const validator = new EventsValidator(scenario, range);
   const printed = await runner.run(args, (chunk) => validator.push(chunk));
-  if (printed.kind === "trouble") {
-    const finding = isRefusal(printed) ? absent("--events") : failureFinding(printed);
-    runner.addCheck("events", promise, args, finding);
-    return;
-  }
-  const { parseError } = validator;
-  runner.addCheck("events", promise, args, parseError === null ? PASSED : broken(parseError));
-  if (parseError !== null) return;
+  const form = formFinding(printed, validator.parseError);
+  runner.addCheck("events", promise, args, await runner.unlessAbsent("--events", printed, form));
+  if (form !== PASSED) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
   const part = await runner.run(partArgs, (chunk) => void hash.update(chunk));
@@ -237,30 +226,35 @@ function digitsOf(printed: PrintedHash): string | null {
   return printed.intended.sha256;
 }
 
-function isRefusal(result: ProgramResult): boolean {
-  return result.kind === "trouble" && result.trouble.kind === "refused";
+function formFinding(result: ProgramResult, parseError: string | null): Finding {
+  if (result.kind === "trouble") return failureFinding(result);
+  return parseError === null ? PASSED : broken(parseError);
 }
 
 function failureFinding(result: ProgramResult): Finding {
   if (result.kind !== "trouble") return { outcome: "trouble", message: "" };
   const { message, stderr } = result.trouble;
-  // Adds the last line that the program or the shell printed.
-  const said = stderr.trimEnd().split("\n").at(-1) ?? "";
+  const said = errorSummary(stderr);
   return { outcome: "trouble", message: said === "" ? message : `${message}; it said: ${said}` };
-}
-
-function absent(flag: string): Finding {
-  return { outcome: "absent", message: `the program doesn't have ${flag}, which is optional` };
 }
 
 /** Checks for a refusal: exit code 2, and a message on standard error. */
 function checkRefusal(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
   const { kind, stderr } = result.trouble;
+  const crash = crashIn(stderr);
+  if (crash !== null) {
+    const what = crash === "panic" ? "panicked" : "crashed";
+    return broken(
+      `the program ${what} (${errorSummary(stderr)}); expected only a message and exit code 2`,
+    );
+  }
   if (kind === "crashed" && result.ending)
     return broken(`the program ${describeEnd(result.ending)}; expected exit code 2`);
   if (kind !== "refused") return failureFinding(result);
-  return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : PASSED;
+  return stderr.replace(GO_RUN_REFUSAL, "").trim() === ""
+    ? broken("exit code 2, and no message on standard error")
+    : PASSED;
 }
 
 /** Whether a correct run's digest covers these dumps in this order. If not, there is nothing to compare. */

@@ -1,6 +1,8 @@
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { ContractCheck } from "../../report/contract.ts";
@@ -34,17 +36,16 @@ export async function findBadScenario(
   { jobs, interruption }: ExamSchedule,
 ): Promise<BadScenario | null> {
   let hasFailed = false;
+  const collector = new OutputCollector();
   const collected = await inParallel(scenarios, jobs, async (scenario) => {
     if (hasFailed || interruption?.isOver) return [];
-    const { outputs } = await collectScenario(timed, scenario);
-    const { outcome, trouble } = decideCase(outputs);
-    if (trouble?.kind === "refused" && hasOptionalFlag(scenario)) return [];
-    hasFailed ||= outcome !== "passed";
+    const { outputs } = await collectScenario(timed, scenario, { collector });
+    hasFailed ||= isFault(decideCase(outputs), outputs);
     return { scenario, outputs };
   });
   const ran = collected.flat();
   const { verdicts } = decideSuite(ran.map(({ outputs }) => outputs));
-  const at = verdicts.findIndex(({ outcome }) => outcome !== "passed");
+  const at = verdicts.findIndex((verdict, i) => isFault(verdict, ran[i]?.outputs));
   const [scenario, verdict] = [ran[at]?.scenario, verdicts[at]];
   if (scenario === undefined || verdict === undefined || interruption?.isOver) return null;
   const uninitialised = await findUninitialisedMemoryIn(timed, scenario);
@@ -62,8 +63,10 @@ export async function findBadScenario(
   };
 }
 
-function hasOptionalFlag({ lab, query }: Scenario): boolean {
-  return query.some(([name]) => !lab.parameters[name]?.required);
+function isFault({ outcome, trouble, shownBy }: CaseVerdict, outputs?: CaseOutputs): boolean {
+  const isRefused =
+    shownBy === "hash" && trouble?.kind === "refused" && outputs?.flags?.length !== 0;
+  return outcome !== "passed" && !isRefused;
 }
 
 function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): BadScenario["check"] {

@@ -2,115 +2,93 @@ import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
+import type { StartResult } from "../../front_door/verdict/case_starts.ts";
 import type { Output } from "../../front_door/verdict/outputs.ts";
-import { checkedDigests, uncheckedOutput } from "../../front_door/verdict/outputs.ts";
-import { readFailedStart, unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
-import { parseHashLine } from "../../labs/digests/digest_line.ts";
+import { checkedDigests, type Start, uncheckedOutput } from "../../front_door/verdict/outputs.ts";
+import { PrintedDigests } from "../../front_door/verdict/printed_digests.ts";
+import {
+  digestsByHash,
+  readFailedStart,
+  unreadableDigests,
+} from "../../front_door/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { StepLineCounter } from "../../recorded/digest_list.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
 import { NoResponseError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
-import { LineSplitter, ProgramFailure, streamOutput } from "./program_feed.ts";
-
-export interface DigestCheckResult {
-  /** Missing for a run without steps. */
-  readonly output?: Output;
-  /** null if the digests weren't compared. */
-  readonly check: DigestsCheck | null;
-  /** The full report; null if the digests match or weren't compared. */
-  readonly report: DigestsReport | null;
-}
-
-/** The UTF-8 bytes, read as Latin-1. */
-const BYTE_ORDER_MARK = "\xef\xbb\xbf";
+import { runProgram, type Sink } from "./program.ts";
+import { ProgramFailure } from "./program_feed.ts";
 
 /** No line in the contract's format is longer. */
 const MAX_LINE_BYTES = 80;
 
-const NO_DIGESTS: DigestCheckResult = { check: null, report: null };
-
-/**
- * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
- * lines; `assay contract` reports those.
- */
+/** Compares a program's digests with the expected ones while it prints them, so a run may have any length. */
 export class DigestChecker {
-  /** Whether the program has refused --digests in any scenario. */
-  wasRefused = false;
   private readonly timed: TimedProgram;
   private readonly oracle: StateOracle;
+  private readonly reports = new WeakMap<DigestsCheck, DigestsReport>();
 
   constructor(timed: TimedProgram, oracle: StateOracle) {
     this.timed = timed;
     this.oracle = oracle;
   }
 
-  async compare(scenario: Scenario): Promise<DigestCheckResult> {
-    const { steps, flags, listed } = scenario;
-    if (steps === 0) return NO_DIGESTS;
+  async compare(scenario: Scenario): Promise<StartResult> {
+    const { steps, listed } = scenario;
     const expected_sha256 = listed?.digests_sha256 || null;
-    const print = streamOutput(this.timed, `${flags} --digests`);
-    const digests = new PrintedDigests(print, steps);
+    const stream = new DigestStream(this.timed, scenario);
     try {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
-      const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer(expected_sha256);
-      const isKnown = expected_sha256 !== null && digests.sha256 === expected_sha256;
-      const report = isKnown ? null : await this.oracle.onDigests(scenario, feed, false);
-      // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
-      const verdict = report === null || report.verdict === "match" ? "match" : "mismatch";
-      const first = report?.first_divergence ?? null;
+      const feed = steps > LIMITS.kept_lines ? stream.feed : await stream.buffer(expected_sha256);
+      if (expected_sha256 !== null && stream.sha256 === expected_sha256)
+        return { start: stream.start, output: digestsByHash(expected_sha256, expected_sha256) };
+      const report = await this.oracle.onDigests(scenario, feed, false);
       const check = {
-        verdict,
+        // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
+        verdict: report.verdict === "match" ? "match" : "mismatch",
         expected_sha256,
-        actual_sha256: digests.sha256 as string,
-        first_step: first?.step ?? null,
-        agrees_again: first?.agrees_again ?? null,
-        extra_lines: digests.lines - steps,
+        actual_sha256: stream.sha256 as string,
+        first_step: report.first_divergence?.step ?? null,
+        agrees_again: report.first_divergence?.agrees_again ?? null,
+        extra_lines: stream.digests.lines - steps,
       } as const;
-      return { output: checkedDigests(check), check, report: verdict === "match" ? null : report };
+      if (check.verdict === "mismatch") this.reports.set(check, report);
+      return { start: stream.start, output: checkedDigests(check) };
     } catch (error) {
-      this.wasRefused ||= error instanceof ProgramFailure && error.trouble.kind === "refused";
-      return { ...NO_DIGESTS, output: uncomparedOutput(error, digests) };
+      return { start: stream.start, output: uncomparedOutput(error, stream) };
     }
+  }
+
+  /** The full report behind a mismatch that {@link compare} has found. */
+  reportOn(check: DigestsCheck): DigestsReport | undefined {
+    return this.reports.get(check);
   }
 }
 
-function uncomparedOutput(
-  error: unknown,
-  { parseError, looksLikeDigests }: PrintedDigests,
-): Output {
-  if (error instanceof ProgramFailure) return readFailedStart(error, "--digests");
+function uncomparedOutput(error: unknown, { start, digests }: DigestStream): Output {
+  if (start.kind === "trouble") return readFailedStart(start, "--digests");
   if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-  if (parseError !== null) return unreadableDigests({ parseError, looksLikeDigests });
+  if (digests.parseError !== null) return unreadableDigests(digests.parseError, start.stderr);
   const why = `the oracle gave no report on the digests: ${error.message}`;
   // An oracle that answers may be too old for digests, or the run beyond its limits.
   return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
 }
 
-/** Streams the output of --digests, normalising it to the contract's format and hashing it. */
-class PrintedDigests {
-  lines = 0;
-  /** The first line that can't be read, and what was expected; null if there is none. */
-  parseError: string | null = null;
+/** Starts a program with --digests, and passes on its lines in the contract's format. */
+class DigestStream {
+  readonly digests = new PrintedDigests();
+  /** An empty output until the program has ended. */
+  start: Start = { kind: "output", stdout: new Uint8Array(), stderr: "" };
   /** null until everything was printed. */
   sha256: string | null = null;
-  private readonly print: Feed;
-  private readonly printed = new LineSplitter((line, index) => this.take(line, index));
-  private readonly steps: number;
-  private readonly count = new StepLineCounter();
+  private readonly timed: TimedProgram;
+  private readonly scenario: Scenario;
   private readonly hash = createHash("sha256");
-  private read: string[] = [];
 
-  constructor(print: Feed, steps: number) {
-    this.print = print;
-    this.steps = steps;
-  }
-
-  /** Whether the output is an attempt at digests, rather than something unrelated. */
-  get looksLikeDigests(): boolean {
-    return this.lines > 0 || this.count.looksLikeDigests(this.steps);
+  constructor(timed: TimedProgram, scenario: Scenario) {
+    this.timed = timed;
+    this.scenario = scenario;
   }
 
   /** Throws a Problem if a line can't be read. */
@@ -118,65 +96,52 @@ class PrintedDigests {
     const pass = async (text: Uint8Array): Promise<void> => {
       if (text.length > 0) await push(text);
     };
-    await this.print((chunk) => pass(this.normalise(chunk)));
+    await this.run((chunk) => pass(this.hashed(this.digests.push(chunk))));
     await pass(this.finish());
   };
-
-  /** The lines that this chunk completes, in the contract's format. */
-  private normalise(chunk: Uint8Array): Uint8Array {
-    this.printed.push(chunk as Buffer);
-    const text = Buffer.from(this.read.join(""), "latin1");
-    this.read = [];
-    this.hash.update(text);
-    return text;
-  }
-
-  /** Returns the last line if it has no LF. Throws a Problem if any line couldn't be read. */
-  private finish(): Uint8Array {
-    const text = this.normalise(Buffer.from("\n"));
-    if (this.lines === 0) this.parseError ??= "it has no lines";
-    if (this.parseError !== null) throw new Problem("invalid-body", [{ detail: this.parseError }]);
-    this.sha256 = this.hash.digest("hex");
-    return text;
-  }
-
-  private take(whole: string, index: number): void {
-    const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
-    if (text.trim() === "") return;
-    this.count.take(text);
-    const line = parseHashLine(text);
-    if (line !== null) this.lines++;
-    if (this.parseError !== null) return;
-    const next = line === null ? this.lines : this.lines - 1;
-    if (line?.step === next) this.read.push(`${line.step} ${line.sha256}\n`);
-    else {
-      const shown = JSON.stringify(text.trim().slice(0, 80));
-      this.parseError = `line ${index + 1} is ${shown}; expected "${next} <64 hex digits>"`;
-    }
-  }
 
   /** Buffers the whole output, and returns a feed that replays it. Output with the expected hash needn't be parsed. */
   async buffer(expected_sha256: string | null): Promise<Feed> {
     const unparsed: Uint8Array[] = [];
     const chunks: Uint8Array[] = [];
     const parse = (): void => {
-      for (const chunk of unparsed.splice(0)) chunks.push(this.normalise(chunk));
+      for (const chunk of unparsed.splice(0)) chunks.push(this.hashed(this.digests.push(chunk)));
     };
     const asPrinted = createHash("sha256");
     let size = 0;
-    await this.print(async (chunk) => {
+    await this.run(async (chunk) => {
       asPrinted.update(chunk);
       unparsed.push(chunk);
       size += chunk.length;
       // Parsing drops what isn't a digest, so endless output doesn't fill the memory.
-      if (size > this.steps * MAX_LINE_BYTES) parse();
+      if (size > this.scenario.steps * MAX_LINE_BYTES) parse();
     });
     if (asPrinted.digest("hex") === expected_sha256) {
-      [this.sha256, this.lines] = [expected_sha256, this.steps];
+      this.sha256 = expected_sha256;
       return (push) => push(Buffer.concat(unparsed));
     }
     parse();
     chunks.push(this.finish());
     return (push) => push(Buffer.concat(chunks));
+  }
+
+  private async run(sink: Sink): Promise<void> {
+    this.start = await runProgram(this.timed, `${this.scenario.flags} --digests`, sink);
+    if (this.start.kind === "trouble") throw new ProgramFailure(this.start.trouble);
+  }
+
+  private hashed(lines: string): Uint8Array {
+    const bytes = Buffer.from(lines, "latin1");
+    this.hash.update(bytes);
+    return bytes;
+  }
+
+  /** Returns the last line if it has no LF. Throws a Problem if any line couldn't be read. */
+  private finish(): Uint8Array {
+    const last = this.hashed(this.digests.finish());
+    const detail = this.digests.parseError;
+    if (detail !== null) throw new Problem("invalid-body", [{ detail }]);
+    this.sha256 = this.hash.digest("hex");
+    return last;
   }
 }

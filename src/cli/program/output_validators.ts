@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
+import { LineSplitter } from "../../base/text/line_splitter.ts";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LineSplitter } from "./program_feed.ts";
 
 /**
  * Validates the format of --digests output, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space, and

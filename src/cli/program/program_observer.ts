@@ -3,16 +3,18 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import { isDeclined } from "../../front_door/verdict/decide_case.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
-import { readDigestList, readHash } from "../../front_door/verdict/read_outputs.ts";
-import type { DigestList } from "../../labs/any_lab.ts";
+import {
+  commandForVerdict,
+  decideCase,
+  UNKNOWN_TRAITS,
+} from "../../front_door/verdict/decide_case.ts";
+import { lacks, type Offers, offersAfter, withAnswer } from "../../front_door/verdict/offers.ts";
+import { badOutput, givenOutput } from "../../front_door/verdict/outputs.ts";
+import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { digestText } from "../../recorded/digest_list.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
-import { withUnknownFlag } from "./collect_scenario.ts";
-import { digestsParseError } from "./output_validators.ts";
+import { collectScenario, lacksFlag } from "./collect_scenario.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A run without usable output. */
@@ -36,21 +38,20 @@ export class ProgramObserver {
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
   private readonly seen = new Map<string, StoredObservation>();
-  /** Whether the program refuses --digests. If so, it isn't asked again. */
-  private lacksDigests: boolean;
-  /** Whether the program refuses --events, or prints something other than events. */
-  private lacksEvents = false;
+  private readonly collector = new OutputCollector();
+  /** The program isn't asked again for what it lacks. */
+  offers: Offers;
 
   constructor(
     timed: TimedProgram,
-    lacksDigests: boolean,
+    offers: Offers,
     isOver: () => boolean,
     { trouble, run }: Pick<ProgramObserver, "trouble" | "run"> = { trouble: [], run: new Set() },
   ) {
     this.trouble = trouble;
     this.run = run;
     this.timed = timed;
-    this.lacksDigests = lacksDigests;
+    this.offers = offers;
     this.isOver = isOver;
   }
 
@@ -58,15 +59,9 @@ export class ProgramObserver {
     return [...this.seen.values()].map(({ printed: _, ...seen }) => seen);
   }
 
-  /** The optional flags that the program is known to refuse. */
-  get lacks(): readonly string[] {
-    const refused = [this.lacksDigests && "--digests", this.lacksEvents && "--events"];
-    return refused.filter((flag) => flag !== false);
-  }
-
   /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
   fork(): ProgramObserver {
-    return new ProgramObserver(this.timed, this.lacksDigests, this.isOver, this);
+    return new ProgramObserver(this.timed, this.offers, this.isOver, this);
   }
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
@@ -99,75 +94,38 @@ export class ProgramObserver {
   private async runScenario(scenario: Scenario): Promise<StoredObservation> {
     const { flags, steps } = scenario;
     this.run.add(flags);
-    const nothing = { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
-    const hash = await readHash(await runProgram(this.timed, flags), scenario);
-    if (hash.kind === "failed") return this.addFailure(nothing, flags, hash.failure);
-    const final = { ...nothing, sha256: hash.sha256 };
-    if (steps === 0 || steps > LIMITS.kept_lines) return final;
-    const seen = await this.addDigests(final);
+    const isShort = steps > 0 && steps <= LIMITS.kept_lines;
+    const { outputs, digests } = await collectScenario(this.timed, scenario, {
+      collector: this.collector,
+      outputs: isShort && !lacks(this.offers, "digests") ? ["hash", "digests"] : ["hash"],
+    });
+    this.offers = offersAfter(this.offers, outputs);
+    const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, offers: this.offers });
+    if (verdict.trouble)
+      this.addFailure(scenario, commandForVerdict(flags, verdict), verdict.trouble);
+    // A diagnosis needs a digest for each step.
+    const printed = digests?.words.length === steps ? digests.words : null;
+    if (digests !== null && printed === null) {
+      const message = `--digests prints invalid output: it has ${digests.words.length} lines; expected ${steps}`;
+      this.addFailure(scenario, `${flags} --digests`, badOutput(message));
+    }
+    const sha256 = givenOutput(outputs, "hash")?.sha256 ?? null;
+    const digests_sha256 = printed && (givenOutput(outputs, "digests")?.sha256 ?? null);
+    const seen = { scenario, sha256, digests_sha256, digests: null, printed };
+    if (sha256 === null || !isShort) return seen;
     return { ...seen, events_sha256: await this.eventsOf(scenario) };
   }
 
-  /** Adds the output of --digests, if the program supports that flag. */
-  private async addDigests(final: StoredObservation): Promise<StoredObservation> {
-    const { flags, steps } = final.scenario;
-    if (this.lacksDigests) return final;
-
-    const args = `${flags} --digests`;
-    const result = await runProgram(this.timed, args);
-    if (result.kind === "output" && digestsParseError(result.stdout, steps) === null)
-      return withDigests(final, result.stdout);
-
-    // As in an exam, other line ends and separators are read too.
-    const { output, list } = await readDigestList(result, null, steps);
-    if (output.kind === "failed") {
-      const startWith = (flag: string) => runProgram(this.timed, `${flags} ${flag}`);
-      const outputs = await withUnknownFlag({ required: "hash", digests: output }, startWith);
-      if (!isDeclined(outputs, "digests"))
-        return this.addFailure(
-          final,
-          args,
-          result.kind === "trouble" ? result.trouble : output.failure,
-        );
-      this.lacksDigests = true;
-      return final;
-    }
-    const normal = Buffer.from(digestText(list as DigestList).toLowerCase());
-    const parseError = digestsParseError(normal, steps);
-    if (parseError === null) return withDigests(final, normal);
-    return this.addFailure(
-      final,
-      args,
-      badOutput(`--digests prints invalid output: ${parseError}`),
-    );
-  }
-
   private async eventsOf(scenario: Scenario): Promise<string | null> {
-    if (this.lacksEvents) return null;
+    if (lacks(this.offers, "events")) return null;
     const found = await hashProgramEvents(this.timed, scenario);
-    if (found !== "none") return found;
-    this.lacksEvents = true;
-    return null;
+    this.offers = withAnswer(this.offers, "events", found === "none");
+    return found === "none" ? null : found;
   }
 
-  private addFailure(
-    seen: StoredObservation,
-    flags: string,
-    trouble: RunFailure,
-  ): StoredObservation {
-    if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
-    return seen;
+  private addFailure(scenario: Scenario, flags: string, trouble: RunFailure): void {
+    if (!this.isOver()) this.trouble.push({ scenario, flags, trouble });
   }
-}
-
-/** `digests` has the contract's format. */
-async function withDigests(final: StoredObservation, digests: Buffer): Promise<StoredObservation> {
-  const lines = digests.toString("latin1").trimEnd().split("\n");
-  return {
-    ...final,
-    digests_sha256: await sha256Hex(digests),
-    printed: lines.map((line) => line.slice(line.indexOf(" ") + 1)),
-  };
 }
 
 /**
@@ -179,7 +137,8 @@ async function hashProgramEvents(
   { lab, flags }: Scenario,
 ): Promise<string | "none" | null> {
   const printed = await runProgram(timed, `${flags} --events`);
-  if (printed.kind === "trouble") return printed.trouble.kind === "refused" ? "none" : null;
+  if (printed.kind === "trouble")
+    return (await lacksFlag(timed, flags, "--events", printed)) ? "none" : null;
   const log = printed.stdout.toString("latin1");
   try {
     const text = normaliseEvents(lab, log);

@@ -14,6 +14,7 @@ import type { CaseKind } from "../../front_door/verdict/ending.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { requireDump } from "../../front_door/verdict/read_outputs.ts";
+import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { copyName } from "../../recorded/input_cases.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
@@ -39,6 +40,7 @@ export class UserProgram {
   readonly command: string;
   /** Whether the program writes its dump to a file, not to standard output. */
   readonly writesFile: boolean;
+  readonly collector = new OutputCollector();
   private readonly timeoutMilliseconds: number;
   private readonly environment = { ...programEnvironment() };
 
@@ -69,8 +71,8 @@ export class UserProgram {
     return requireDump(start, one, this.writesFile ? null : outputFlag(after));
   }
 
-  /** Runs a case with one more flag. */
-  startWith(one: CaseArguments, flag: string): Promise<ProgramResult> {
+  /** Runs a case, perhaps with one more flag. */
+  startWith(one: CaseArguments, flag = ""): Promise<ProgramResult> {
     return this.run(one, joinWords(one.flags, flag));
   }
 
@@ -124,7 +126,7 @@ export class UserProgram {
       if (ended.kind === "trouble" || !this.writesFile || !read || one.isRejected) return ended;
       const written = read(path);
       return Buffer.isBuffer(written)
-        ? { ...ended, stdout: written }
+        ? { ...ended, stdout: written, size: written.length }
         : { kind: "trouble", trouble: written };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OracleError)) throw error;

@@ -1,8 +1,8 @@
+import { errorSummary } from "../../base/text/error_output.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
 import { decideSuite, EMPTY_TALLY } from "../../front_door/verdict/decide_suite.ts";
-import { errorSummary } from "../../front_door/verdict/ending.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";

@@ -44,6 +44,16 @@ export interface ObservedState extends ObservedHash {
   readonly of: StateKind;
 }
 
+/** A case of which only hashes are known: that of the final dump, and perhaps that of the digests. */
+export function caseEvidence(
+  scenario: Scenario,
+  sha256: string,
+  agrees: boolean,
+  digestsHash: ObservedDigests | null = null,
+): CaseEvidence {
+  return { scenario, final: { sha256, agrees }, digestsHash, states: [] };
+}
+
 /** Whether any hash of the case is wrong. */
 export function isWrong({ final, digestsHash, states }: CaseEvidence): boolean {
   return (

@@ -1,7 +1,5 @@
-import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
-import { type Finding, isKnownBug, isReproducing } from "../../diagnose/findings.ts";
-import type { CaseEvidence } from "../../diagnose/program/evidence.ts";
+import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
@@ -11,9 +9,10 @@ import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { givenOutput } from "../verdict/decide_case.ts";
-import { findIgnoredFlags } from "../verdict/missing_flags.ts";
+import { type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
+import type { Offers } from "../verdict/offers.ts";
 import type { CaseOutputs } from "../verdict/outputs.ts";
+import { givenOutput } from "../verdict/outputs.ts";
 import { verifyWithFindings } from "../verify.ts";
 import { dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
 import { byLength, decidingDump, hashRequest, type ScenarioCase } from "./scenario_outputs.ts";
@@ -35,6 +34,7 @@ const UNEXPLAINED = "unexplained";
 export async function explainSuite(
   lab: Lab,
   results: readonly ScenarioResult[],
+  offers: Offers,
   context: SimulatedContext,
 ): Promise<Explanation> {
   const { posted, located, diagnoses } = context;
@@ -44,13 +44,18 @@ export async function explainSuite(
   const shown = wrong[0] ?? failed[0];
   // Ask for everything at once, and before any work that the next request would repeat.
   for (const one of wrong) dumpOf(one, context);
-  const differing = diagnoses ? repeatSuspect(sorted, context) : {};
-  if (posted.isPending || shown === undefined) return differing;
-
-  const found =
-    diagnoses && !differing.differing_runs ? await findCause(lab, results, shown, context) : null;
+  if (shown === undefined) return diagnoses ? repeatSuspect(sorted, context) : {};
+  const others = results.filter((one) => one !== shown);
+  const inquiry = inquiryOf(shown, sorted, offers, context);
+  const { diagnosis, divergence, ...found }: Cause = diagnoses
+    ? await chooseCause(lab, [shown, ...others], inquiry)
+    : {};
+  if (diagnoses && isDigestsFailure(shown.result)) {
+    const { addFirstWrongStep } = await import("./posted_divergence.ts");
+    await addFirstWrongStep(shown, shown.result, context);
+  }
   if (posted.isPending) return {};
-  const cause = found?.diagnosis?.findings.find(isReproducing);
+  const cause = diagnosis?.findings.find(isReproducing);
   const isOfProtocol = cause?.bugs[0]?.kind === "protocol";
   for (const one of wrong) {
     // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
@@ -58,58 +63,32 @@ export async function explainSuite(
     const stage = isOfProtocol || !diagnoses ? "place" : "alignment";
     await locate(one, needsOwnCause ? "bugs" : stage, results, context);
   }
-  if (found === null) return differing;
+  if (diagnosis === undefined) return found;
   const cases = results.map(({ result }) => result);
   // The further observations that it suggests are those of a proof, which only `assay exam` makes.
-  const diagnosis = found.diagnosis && { ...found.diagnosis, next: null };
-  return {
-    ...found.ignored,
-    conclusion: conclusionOf(lab, cases, diagnosis, found.divergence),
-  };
+  const unproven = diagnosis && { ...diagnosis, next: null };
+  return { ...found, conclusion: conclusionOf(lab, cases, unproven, divergence) };
 }
 
-/** The cause that fits all results. Unless that is a known bug, also the first wrong event or state of the case `shown`. */
-async function findCause(
-  lab: Lab,
-  results: readonly ScenarioResult[],
+/** A job repeats one start, and looks for the first divergence in the case `shown` alone. */
+function inquiryOf(
   shown: ScenarioResult,
+  sorted: readonly ScenarioResult[],
+  offers: Offers,
   context: SimulatedContext,
-) {
+): Inquiry {
   const { posted, runContext } = context;
-  const cases = [shown, ...results.filter((one) => one !== shown)].flatMap(evidenceOf);
-  const isNew = posted.note(UNEXPLAINED) === undefined;
-  const first = isNew ? await diagnoseSuite({ lab, cases }, { runContext }) : null;
-  if (isNew && !isKnownBug(first)) {
-    const hashes = cases.map(({ scenario, final }) => ({
-      scenario,
-      sha256: final.sha256,
-      isExpected: final.agrees,
-    }));
-    const ignored = await findIgnoredFlags(lab, hashes);
-    // A first wrong event, or a mutation with the same effect, would only lead away from the flag.
-    if (ignored.ignored_flags) return { ignored, diagnosis: first && { ...first, findings: [] } };
-  }
-  const isKnown = first?.findings.some((one) => isReproducing(one) && one.bugs.length > 0);
-  if (isKnown && !isDigestsFailure(shown.result)) return { diagnosis: first };
-
-  posted.keepNote(UNEXPLAINED, "1");
-  const { findDivergence } = await import("./posted_divergence.ts");
-  const { divergences, timer_fits } = await findDivergence(shown, shown.result, context);
-  if (posted.isPending) return null;
-  const isSettled = isNew && timer_fits.length === 0;
-  const diagnosis = isSettled
-    ? first
-    : await diagnoseSuite({ lab, cases, timer_fits }, { runContext });
-  return { diagnosis, divergence: isKnownBug(diagnosis) ? null : divergences[0] };
-}
-
-function evidenceOf({ scenario, result: { report, listing } }: ScenarioResult) {
-  if (report === null) return [];
-  const final = { sha256: report.actual.sha256, agrees: report.verdict === "match" };
-  const digestsHash = listing
-    ? { sha256: listing.actual_sha256, agrees: listing.verdict === "match" }
-    : null;
-  return [{ scenario, final, digestsHash, states: [] } satisfies CaseEvidence];
+  return {
+    runContext,
+    isUnexplained: posted.note(UNEXPLAINED) !== undefined,
+    isOver: () => posted.isPending,
+    findDifferingRuns: async () => repeatSuspect(sorted, context).differing_runs,
+    async findDivergences() {
+      posted.keepNote(UNEXPLAINED, "1");
+      const { findDivergence } = await import("./posted_divergence.ts");
+      return findDivergence(shown, shown.result, offers, context);
+    },
+  };
 }
 
 function dumpOf(one: ScenarioResult, { posted }: SimulatedContext): Uint8Array | null {

@@ -1,3 +1,5 @@
+import type { Scenario } from "../../labs/lab.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { Report } from "../../report/schema.ts";
 
@@ -9,9 +11,17 @@ type Subject = Pick<
   "lab" | "scenario" | "parameters" | "step_name" | "provenance" | "versions" | "reproduce"
 >;
 
+export function subjectOfListed(
+  { lab, parameters, published }: Scenario,
+  { id }: SuiteScenario,
+): Omit<Subject, "versions" | "reproduce"> {
+  const provenance = published === null ? "computed" : "published";
+  return { lab: lab.id, scenario: id, parameters, step_name: lab.step_name, provenance };
+}
+
 /** The report on a hash. It needs neither a simulation nor the expected dump. */
 export function hashReport(
-  subject: Subject,
+  { lab, scenario, parameters, step_name, provenance, versions, reproduce }: Subject,
   expected: KnownDump,
   sha256: string,
   isMatch = sha256 === expected.sha256,
@@ -19,8 +29,12 @@ export function hashReport(
   return {
     schema_version: SCHEMA_VERSION,
     verdict: isMatch ? "match" : "mismatch",
-    ...subject,
+    lab,
+    scenario,
+    parameters,
     after: null,
+    ...(step_name && { step_name }),
+    provenance,
     expected: { sha256: expected.sha256, size_bytes: expected.size_bytes },
     actual: { sha256, size_bytes: null },
     first_divergence: null,
@@ -30,5 +44,7 @@ export function hashReport(
     alignment_skipped: null,
     diagnosis: null,
     unseen: null,
+    versions,
+    reproduce,
   };
 }

@@ -14,7 +14,7 @@ function fieldsOf(output: Output | undefined): unknown[] {
   if (output === undefined) return ["none"];
   if (output.kind === "skipped") return ["skipped", output.why];
   if (output.kind === "failed")
-    return [output.failure.kind, output.failure.message, output.isDeclined];
+    return [output.failure.kind, output.failure.message, output.isDeclined, output.isUnrelated];
   const { sha256, isExpected, check } = output;
   if (check === undefined) return ["dump", sha256, isExpected];
   const { expected_sha256, first_step, agrees_again, extra_lines } = check;
@@ -27,7 +27,10 @@ export function parseNote(word: string): Output | undefined {
   if (kind === "none") return undefined;
   if (kind === "skipped") return { kind, why: text };
   if (kind === "bad-output" || kind === "oracle")
-    return failedOutput({ kind, message: text, stderr: "" }, isSet);
+    return {
+      ...failedOutput({ kind, message: text, stderr: "" }, isSet),
+      isUnrelated: expected === "true",
+    };
   if (!SHA256_DIGITS.test(text)) throw damagedNote();
   if (kind === "dump") return { kind: "given", sha256: text, isExpected: isSet };
   if (kind !== "digests" || !SHA256_DIGITS.test(expected)) throw damagedNote();

@@ -1,9 +1,9 @@
 import { copyName } from "../../recorded/input_cases.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, failureOf } from "../verdict/ending.ts";
-import { badOutput, type Output, type Start, UNKNOWN_FLAG } from "../verdict/outputs.ts";
+import { badOutput, type CaseOutputs, OUTPUT_NAMES, type Start } from "../verdict/outputs.ts";
 import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
-import { readDump } from "../verdict/read_outputs.ts";
+import type { PlannedStart } from "../verdict/start_plan.ts";
 import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
 
 /** The starts that exams in all kinds of lab ask for, and how to read them. */
@@ -45,23 +45,37 @@ export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, 
 export function asStart({ code, stderr, output }: PostedStart, one: CaseKind = {}): Start {
   const ending = { code, signal: null };
   const trouble = failureOf(ending, stderr, one);
-  if (trouble !== null) return { kind: "trouble", trouble, ending };
+  const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
+  if (trouble !== null) return { kind: "trouble", trouble, ending, ...printed };
   if (output === null && !one.isRejected) {
     const message = `the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there. Only assay exam reads a folder`;
     return { kind: "trouble", trouble: badOutput(message, stderr) };
   }
-  const stdout = output?.head ?? new Uint8Array();
-  const isWhole = output === null || output.size === stdout.length;
-  return { kind: "output", stdout, stderr, sha256: output?.sha256, isCut: !isWhole };
+  return { kind: "output", stderr, sha256: output?.sha256, ...printed };
 }
 
-/** The answer to an unknown flag. One start stands for all cases. */
-export async function readUnknownFlag(
+/** The instruction for a start of the plan. */
+export function plannedRequest(
   posted: PostedSuite,
-  one: NumberedCase | undefined,
-): Promise<Output | undefined> {
-  const start = one && posted.start(requestFor(one, "unknown", UNKNOWN_FLAG));
-  return start && readDump(asStart(start));
+  { index, input }: NumberedCase,
+  { name, flags, output, isPerturbed }: PlannedStart,
+): StartRequest {
+  const one = { index, input, flags };
+  const request =
+    output === "dump"
+      ? dumpRequest(posted, one)
+      : requestFor(one, name, output === "digests" ? "--digests" : "");
+  return { ...request, name: startName(index, name), isPerturbed };
+}
+
+/** A client that isn't a job chooses its parts itself, so it offers each that it posts. */
+export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): CaseOutputs {
+  if (posted.isJob) return outputs;
+  const [hash, dump, digests] = OUTPUT_NAMES.map((name) => {
+    const output = outputs[name];
+    return output?.kind === "failed" ? { ...output, isDeclined: false } : output;
+  });
+  return { ...outputs, hash, dump, digests };
 }
 
 /** Has a job repeat a start with and without perturbed memory. The result is a part of a report, and empty if all runs agree. */

@@ -76,10 +76,6 @@ export class PostedSuite {
     return this.results.starts.has(name);
   }
 
-  isAsked(request: StartRequest): boolean {
-    return this.has(request) || this.instructions.runs.has(request.name);
-  }
-
   /** The result of a start. If it is missing, a job is asked for it. */
   start(request: StartRequest): PostedStart | undefined {
     const start = this.results.starts.get(request.name);

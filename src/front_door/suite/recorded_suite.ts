@@ -14,8 +14,10 @@ import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
+import { type CaseStarts, plannedCaseOf, type StartResult } from "../verdict/case_starts.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
-import { decideSuite, findingsOf } from "../verdict/decide_suite.ts";
+import { caseOf } from "../verdict/decide_case.ts";
+import { decideSuite, EMPTY_TALLY, findingsOf } from "../verdict/decide_suite.ts";
 import type { CaseOutputs, Output } from "../verdict/outputs.ts";
 import {
   checkDigestList,
@@ -26,6 +28,7 @@ import {
   readHash,
   requireDump,
 } from "../verdict/read_outputs.ts";
+import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import { hashReport, type KnownDump } from "./hash_report.ts";
 import {
   asStart,
@@ -33,11 +36,12 @@ import {
   dumpRequest,
   findDifferingRuns,
   type NumberedCase,
-  readUnknownFlag,
+  plannedRequest,
   requestFor,
+  withPostedParts,
 } from "./posted_starts.ts";
 import type { StartRequest } from "./posted_suite.ts";
-import { caseOf, isWorthRepeating, requireSameSuite, type SuiteContext } from "./suite_exam.ts";
+import { isWorthRepeating, requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 
 type SuiteCase = RecordedCase & NumberedCase;
 
@@ -48,14 +52,14 @@ export async function verifyRecordedSuite(
   known: ReadonlyMap<string, KnownDump>,
   context: SuiteContext,
 ): Promise<Exam | null> {
-  const { posted, located, diagnoses, runContext } = context;
+  const { posted, required, located, diagnoses, runContext } = context;
   requireSameSuite(posted, lab.sha256);
   const reader = new CaseReader(lab, known, await labSettings(lab, runContext), context);
   const all = lab.cases.map((one, index) => ({ ...one, index }));
   const outputs = await reader.readAll(all);
   if (posted.isPending) return null;
 
-  const { verdicts, tally } = decideSuite(outputs);
+  const { verdicts, tally } = decideSuite(outputs, { ...EMPTY_TALLY, required });
   const results = all.map((one) => ({
     one,
     result: reader.caseOf(one, verdicts[one.index] as CaseVerdict),
@@ -105,17 +109,34 @@ class CaseReader {
   async readAll(all: readonly SuiteCase[]): Promise<CaseOutputs[]> {
     const { posted } = this.context;
     const mayHaveDigests = !this.lab.hasInputs && ignoresNothing(this.settings);
-    const outputs: CaseOutputs[] = [];
+    const collector = new OutputCollector({ isAtOnce: true });
+    const read: CaseOutputs[] = [];
     for (const one of all) {
-      const input = one.input && (one.isRejected ? "invalid" : "valid");
-      const dump = await this.readState(one);
-      const digests = mayHaveDigests ? await this.readDigests(one, dump) : undefined;
-      const required = this.readsHash(one) ? "hash" : "dump";
-      outputs.push({ required, input, [required]: dump, digests });
+      const wantsDigests =
+        mayHaveDigests && this.lab.manifest?.cases.get(one.name)?.digests_sha256 !== null;
+      const { outputs } = await collector.collect(
+        plannedCaseOf({ ...one, printsHash: this.readsHash(one) }, wantsDigests),
+        (planned, before) => this.read(one, planned, before),
+      );
+      read.push(withPostedParts(posted, outputs));
     }
-    const withDigests = all.find((one) => posted.isAsked(requestFor(one, "digests")));
-    const unknownFlag = await readUnknownFlag(posted, withDigests);
-    return outputs.map((one) => ({ ...one, unknownFlag }));
+    return read;
+  }
+
+  private async read(
+    one: SuiteCase,
+    planned: PlannedStart,
+    before: CaseStarts,
+  ): Promise<StartResult | null> {
+    const { posted } = this.context;
+    const request = plannedRequest(posted, one, planned);
+    let output: Output | undefined;
+    if (planned.output === "digests") {
+      output = await this.readDigests(one, (before.dump ?? before.hash)?.output);
+      if (output === undefined || !posted.has(request)) return null;
+    } else if (planned.output !== null) output = await this.readState(one);
+    const given = posted.start(request);
+    return given === undefined ? null : { start: asStart(given, one), output };
   }
 
   /** The start that gives the final state. */
@@ -204,7 +225,6 @@ class CaseReader {
     const request = requestFor(one, "digests");
     // An older manifest doesn't say whether a case has digests.
     const listed = this.lab.manifest?.cases.get(one.name)?.digests_sha256;
-    if (listed === null) return undefined;
     const given = listed || posted.has(request) ? posted.start(request) : undefined;
     if (listed && given === undefined) return undefined;
     if (dump?.kind === "failed" || (given === undefined && !posted.isJob)) return undefined;

@@ -1,23 +1,33 @@
-import { textSha256 } from "../../base/sha256.ts";
+import { latin1Text } from "../../base/text/byte_characters.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
-import { digestText } from "../../recorded/digest_list.ts";
-import { badOutput, type CaseOutputs, failedOutput, type Output } from "../verdict/outputs.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
+import type { StartResult } from "../verdict/case_starts.ts";
+import {
+  badOutput,
+  type CaseOutputs,
+  failedOutput,
+  isCut,
+  OUTPUT_NAMES,
+  type Output,
+  type Start,
+} from "../verdict/outputs.ts";
+import { PrintedDigests, readPrintedDigests } from "../verdict/printed_digests.ts";
 import {
   digestsByHash,
-  readDigestList,
   readFailedStart,
   readHash,
   readOptionalDump,
 } from "../verdict/read_outputs.ts";
+import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import {
   asStart,
   dumpRequest,
   type NumberedCase,
-  readUnknownFlag,
+  plannedRequest,
   requestFor,
   startName,
+  withPostedParts,
 } from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 
@@ -31,8 +41,8 @@ export interface ScenarioCase extends NumberedCase {
 /** Parsing the parameters would take most of a passing request's time. */
 const parsed = new WeakMap<SuiteScenario, Scenario>();
 
-export function casesOfSuite(lab: Lab, suite: Suite): ScenarioCase[] {
-  return suite.scenarios.map((listed, index) => {
+export function casesOfSuite(lab: Lab, scenarios: readonly SuiteScenario[]): ScenarioCase[] {
+  return scenarios.map((listed, index) => {
     const scenario = parsed.get(listed) ?? scenarioOfSuite(lab, listed);
     parsed.set(listed, scenario);
     return { index, flags: scenario.flags, listed, scenario };
@@ -58,112 +68,85 @@ export async function readScenarios(
   posted: PostedSuite,
   cases: readonly ScenarioCase[],
 ): Promise<CaseOutputs[]> {
-  const sorted = cases.toSorted(byLength);
-  const unknownFlag = await readUnknownFlag(posted, sorted[0]);
-  const digests = new DigestsReader(posted);
-  const outputs: CaseOutputs[] = [];
-  for (const one of sorted) {
-    const state = await readFinalState(posted, one);
-    outputs[one.index] = {
-      required: "either",
-      ...state,
-      digests: await digests.read(one),
-      unknownFlag,
-    };
-  }
-  return outputs;
-}
-
-async function readFinalState(
-  posted: PostedSuite,
-  one: ScenarioCase,
-): Promise<Pick<CaseOutputs, "hash" | "dump">> {
-  const compared = (output: Output | undefined) =>
-    output?.kind === "given"
-      ? { ...output, isExpected: output.sha256 === one.listed.sha256 }
-      : output;
-  const dumpOf = async (request: StartRequest) => {
-    const start = posted.start(request);
-    return compared(start && (await readOptionalDump(asStart(start))));
-  };
-  const hash = compared(await readPostedHash(posted, one));
-  const dump = await dumpOf(dumpRequest(posted, one));
-  if (dump?.kind !== "given" || !dump.isExpected) return { hash, dump };
-  // The start for the hash has the perturbed memory, so a program without a hash needs another.
-  if (hash?.kind === "failed" && hash.isDeclined)
-    return { hash, dump: (await dumpOf(perturbedDumpRequest(posted, one))) ?? dump };
-  if (hash?.kind !== "given" || hash.isExpected) return { hash, dump };
-  // A nondeterministic program's dump may be correct by chance.
-  const [first, again] = [hashRequest(one), requestFor(one, "again", "")].map(
-    (request) => posted.start(request)?.output?.sha256,
+  const collector = new OutputCollector({ isAtOnce: true });
+  const reader = new ScenarioReader(posted);
+  const all: CaseOutputs[] = [];
+  // The first case also gets an unknown flag, so it should be short, and have no flag that the program may refuse.
+  const sorted = cases.toSorted(
+    (a, b) => a.scenario.query.length - b.scenario.query.length || byLength(a, b),
   );
-  return { hash: { ...hash, varies: again !== undefined && again !== first }, dump };
-}
-
-function perturbedDumpRequest(posted: PostedSuite, one: ScenarioCase): StartRequest {
-  return {
-    ...dumpRequest(posted, one),
-    name: startName(one.index, "perturbed"),
-    isPerturbed: true,
-  };
+  for (const one of sorted) {
+    const { flags, scenario } = one;
+    const wanted = scenario.steps === 0 ? (["hash", "dump"] as const) : OUTPUT_NAMES;
+    const { outputs } = await collector.collect(
+      { flags, scenario, required: "either", outputs: wanted },
+      (planned) => reader.read(one, planned),
+    );
+    all[one.index] = withPostedParts(posted, outputs);
+  }
+  return all;
 }
 
 /** The bytes of the dump that decided a case. */
 export function decidingDump(posted: PostedSuite, one: ScenarioCase): Uint8Array | null {
-  const perturbed = perturbedDumpRequest(posted, one);
-  return posted.bytes(posted.has(perturbed) ? perturbed : dumpRequest(posted, one));
+  const request = dumpRequest(posted, one);
+  const perturbed = { ...request, name: startName(one.index, "perturbed") };
+  return posted.bytes(posted.has(perturbed) ? perturbed : request);
 }
 
-async function readPostedHash(posted: PostedSuite, one: ScenarioCase): Promise<Output | undefined> {
-  const request = { ...hashRequest(one), isPerturbed: true };
-  const given = posted.start(request);
-  if (given === undefined) return undefined;
-  const start = asStart(given);
-  const isCorrect = async (sha256: string) => sha256 === one.listed.sha256;
-  if (start.kind === "trouble" || !start.isCut) return readHash(start, one.scenario, isCorrect);
-  const dump = posted.start(dumpRequest(posted, one))?.output;
-  if (start.sha256 === dump?.sha256 && (await isCorrect(start.sha256 ?? "")))
-    return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
-  return posted.once(request, () =>
-    posted.withBytes(request, (stdout) => readHash({ ...start, stdout }, one.scenario, isCorrect)),
-  );
-}
-
-/**
- * Digests with another hash may only have other line ends. So they are read in full until one output has exactly the contract's form.
- * From then on, another hash means wrong digests.
- */
-class DigestsReader {
+/** Gives posted starts to the shared readers. It asks for a whole output only if its hash and its first bytes don't decide. */
+class ScenarioReader {
   private readonly posted: PostedSuite;
+  /**
+   * Digests with another hash may only have other line ends. So they are read in full until one output has exactly the contract's
+   * form. From then on, another hash means wrong digests.
+   */
   private form: "unknown" | "awaited" | "exact" | "other" = "unknown";
 
   constructor(posted: PostedSuite) {
     this.posted = posted;
   }
 
-  async read(one: ScenarioCase): Promise<Output | undefined> {
-    const { posted } = this;
-    const request = requestFor(one, "digests");
-    const given = one.scenario.steps === 0 ? undefined : posted.start(request);
-    if (given === undefined) return undefined;
+  async read(one: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
+    const request = plannedRequest(this.posted, one, planned);
+    const given = this.posted.start(request);
+    if (given === undefined) return null;
     const start = asStart(given);
+    if (planned.output === null) return { start };
+    if (planned.output === "digests")
+      return { start, output: await this.readDigests(one, request, start) };
+    const output = await (planned.output === "hash"
+      ? this.readHash(one, request, start)
+      : readOptionalDump(start));
+    if (output?.kind !== "given") return { start, output };
+    return { start, output: { ...output, isExpected: output.sha256 === one.listed.sha256 } };
+  }
+
+  private async readHash(one: ScenarioCase, request: StartRequest, start: Start) {
+    const { posted } = this;
+    const isCorrect = async (sha256: string) => sha256 === one.listed.sha256;
+    if (start.kind === "trouble" || !isCut(start)) return readHash(start, one.scenario, isCorrect);
+    if (start.sha256 === one.listed.sha256)
+      return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
+    return posted.once(request, () =>
+      posted.withBytes(request, (stdout) =>
+        readHash({ ...start, stdout }, one.scenario, isCorrect),
+      ),
+    );
+  }
+
+  private async readDigests(one: ScenarioCase, request: StartRequest, start: Start) {
+    const { posted } = this;
     if (start.kind === "trouble") return readFailedStart(start, "--digests");
     const [expected, { sha256 = "" }] = [one.listed.digests_sha256, start];
     if (sha256 === expected) this.form = "exact";
-    if (sha256 === expected || given.output?.size === null) return digestsByHash(expected, sha256);
-    const others = [hashRequest(one), dumpRequest(posted, one)].map(
-      (other) => posted.start(other)?.output?.sha256,
-    );
-    if (others.includes(sha256))
-      return failedOutput(badOutput("the program ignores --digests"), true);
+    if (sha256 === expected || start.size === null) return digestsByHash(expected, sha256);
 
     const compare = async (stdout: Uint8Array): Promise<Output> => {
-      const { output, list } = await readDigestList({ ...start, stdout }, null, one.scenario.steps);
-      return list === null
-        ? output
-        : digestsByHash(expected, await textSha256(digestText(list).toLowerCase()));
+      const { output } = await readPrintedDigests({ ...start, stdout });
+      return output.kind === "given" ? digestsByHash(expected, output.sha256) : output;
     };
-    if (!start.isCut) return compare(start.stdout);
+    if (!isCut(start) || beginsWrongly(start.stdout)) return compare(start.stdout);
     if (this.form === "exact" || this.form === "awaited") return digestsByHash(expected, sha256);
     const output = await posted.once(request, () => posted.withBytes(request, compare));
     if (posted.note(request.name) !== undefined)
@@ -171,4 +154,11 @@ class DigestsReader {
     else if (this.form === "unknown") this.form = "awaited";
     return output;
   }
+}
+
+/** Whether the first bytes already show that an output can't be read as digests. */
+function beginsWrongly(head: Uint8Array): boolean {
+  const digests = new PrintedDigests();
+  digests.push(head);
+  return digests.parseError !== null || !/[0-9a-f]{16}/i.test(latin1Text(head));
 }

@@ -9,6 +9,7 @@ import {
 } from "../../diagnose/check/check_suite.ts";
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Evidence } from "../../diagnose/program/evidence.ts";
+import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulateInSlices, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -82,7 +83,6 @@ export async function checkHashes(
 function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
   const cases = scored.flatMap(({ scenario, actual, actual_digests }) => {
     if (actual === null) return [];
-    const final = { sha256: actual, agrees: actual === scenario.sha256 };
     const digestsHash =
       actual_digests === null
         ? null
@@ -90,7 +90,12 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
             sha256: actual_digests,
             agrees: actual_digests === scenario.digests_sha256,
           };
-    return [{ scenario: scenarioOfSuite(lab, scenario), final, digestsHash, states: [] }];
+    return caseEvidence(
+      scenarioOfSuite(lab, scenario),
+      actual,
+      actual === scenario.sha256,
+      digestsHash,
+    );
   });
   return { lab, cases };
 }

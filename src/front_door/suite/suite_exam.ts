@@ -4,7 +4,6 @@ import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Case } from "../../report/exam/exam.ts";
-import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { SHELL } from "../verdict/ending.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
@@ -13,6 +12,8 @@ import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 
 export interface SuiteContext {
   readonly posted: PostedSuite;
+  /** What the program must offer. */
+  readonly required: readonly string[];
   /** How many failures get their first wrong field. */
   readonly located: number;
   /** Whether to look for the cause. */
@@ -31,11 +32,6 @@ export function requireSameSuite(posted: PostedSuite, version: string): void {
   posted.keepNote("suite", version);
   if (posted.note("suite") === version) return;
   throw new Problem("invalid-body", [{ detail: "the suite changed during the job; run it again" }]);
-}
-
-export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
-  const { shownBy: _, outcome, ...findings } = verdict;
-  return { name, outcome, command, ...findings, seconds: null };
 }
 
 /** Whether a case is worth the starts that look for differing runs. */

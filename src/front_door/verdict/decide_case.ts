@@ -1,10 +1,14 @@
 import { EMPTY_SHA256 } from "../../base/hash_text.ts";
+import { errorSummary } from "../../base/text/error_output.ts";
 import type { Case, OutputName, RunFailure } from "../../report/exam/exam.ts";
 import { outcomeOf } from "../../report/exam/outcome.ts";
+import { lacks, type Offers, offersAfter } from "./offers.ts";
 import {
   badOutput,
   type CaseOutputs,
   type GivenOutput,
+  givenOutput,
+  isDeclined,
   OUTPUT_NAMES,
   type Output,
 } from "./outputs.ts";
@@ -19,13 +23,15 @@ export interface CaseVerdict
 
 /** Facts about the program from the other cases of a suite. */
 export interface ProgramTraits {
-  /** The outputs that it gave in any case. It must give them in all, or some cases would silently go unchecked. */
-  readonly offered: readonly OutputName[];
+  /** It must give these outputs in all cases, or some would silently go unchecked. */
+  readonly offers: Offers;
+  /** What the user requires it to offer. */
+  readonly required: readonly string[];
   /** Whether it accepted a valid input; null if it got none. */
   readonly acceptsInput: boolean | null;
 }
 
-export const UNKNOWN_TRAITS: ProgramTraits = { offered: [], acceptsInput: null };
+export const UNKNOWN_TRAITS: ProgramTraits = { offers: {}, required: [], acceptsInput: null };
 
 const PASSED: CaseVerdict = {
   outcome: "passed",
@@ -39,77 +45,80 @@ const PASSED: CaseVerdict = {
 export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseVerdict {
   if (outputs.input === "invalid") return decideRejection(outputs.dump, traits);
   const [hash, dump, digests] = OUTPUT_NAMES.map((name) => givenOutput(outputs, name));
-  const state = { hash, dump, either: hash ?? dump }[outputs.required];
-  if (state === undefined) return decideWithoutState(outputs);
+  const offers = offersAfter(traits.offers, outputs);
+  const state = hash ?? dump;
+  if (state === undefined) return decideWithoutState(outputs, offers);
 
+  const broken = OUTPUT_NAMES.find(
+    (name) =>
+      failureIn(outputs, name) !== null && (name === outputs.required || !lacks(offers, name)),
+  );
+  // An exam wouldn't have asked for the dump.
+  if (broken === "hash" && isDeclined(outputs.hash)) return decideBroken(outputs, broken);
   const listing = digests?.check && { listing: digests.check };
-  const wrongState = decideState(outputs, hash, dump);
+  const wrongState = decideState(outputs, offers, hash, dump);
   if (wrongState !== null) return { ...wrongState, ...listing };
-
-  for (const name of OUTPUT_NAMES) {
-    const failure = failureIn(outputs, name);
-    // Hash and dump stand for the same state, so a plain refusal of one leaves nothing unchecked.
-    const isRedundant = name !== "digests" && failure?.kind === "refused";
-    const isExcused = isDeclined(outputs, name) && (isRedundant || !traits.offered.includes(name));
-    if (failure !== null && !isExcused) return runFailure(name, failure);
-  }
+  if (broken !== undefined) return decideBroken(outputs, broken);
   if (digests?.isExpected === false) return { ...mismatch("digests", state, null), ...listing };
+
+  const unmet = OUTPUT_NAMES.find(
+    (name) =>
+      traits.required.includes(name) &&
+      (offers[name] !== "offered" || outputs[name]?.kind === "skipped"),
+  );
+  if (unmet !== undefined) return decideUnmet(outputs, unmet);
   return { ...PASSED, report: state.report ?? null, note: noteOnPass(outputs), ...listing };
 }
 
-/** An output of a case; undefined if the program didn't give it. */
-export function givenOutput(outputs: CaseOutputs, name: OutputName): GivenOutput | undefined {
-  const output = outputs[name];
-  return output?.kind === "given" && !isDeclined(outputs, name) ? output : undefined;
+/** A verdict as reports have it. */
+export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
+  const { shownBy: _, outcome, ...findings } = verdict;
+  return { name, outcome, command, ...findings, seconds: null };
 }
 
-/** Whether the program behaves as if it didn't have an optional output. */
-export function isDeclined(outputs: CaseOutputs, name: OutputName): boolean {
-  const { [name]: output, unknownFlag: unknown, required } = outputs;
-  if (name === required) return false;
-  if (output?.kind === "failed" && output.isDeclined) return true;
-  const answer = doubtfulAnswer(outputs, name);
-  return answer !== undefined && answer === answerOf(unknown);
-}
-
-/** Whether the verdict depends on `unknownFlag`. If it isn't collected, the doubtful output counts against the program. */
-export function needsUnknownFlag(outputs: CaseOutputs): boolean {
-  return (
-    outputs.unknownFlag === undefined &&
-    OUTPUT_NAMES.some((name) => doubtfulAnswer(outputs, name) !== undefined)
-  );
-}
-
-/** A crash or a wrong text instead of an optional output. Some programs panic, or print their usage, for any unknown flag. */
-function doubtfulAnswer(outputs: CaseOutputs, name: OutputName): string | undefined {
-  const { [name]: output, hash, required } = outputs;
-  if (name === required || output === undefined) return undefined;
-  if (output.kind === "failed") return output.isDeclined ? undefined : output.end;
-  if (output.kind === "skipped" || hash?.kind !== "given" || output.isExpected) return undefined;
-  return output.text === undefined || output.sha256 === hash.sha256 ? undefined : output.sha256;
-}
-
-function answerOf(output: Output | undefined): string | undefined {
-  if (output?.kind === "given") return output.sha256;
-  return output?.kind === "failed" ? output.end : undefined;
+/** The command that shows a verdict in a built-in lab. A mismatch keeps the plain one, to which reports add the flag. */
+export function commandForVerdict(command: string, { trouble, shownBy }: CaseVerdict): string {
+  return trouble === null || shownBy === "hash" ? command : `${command} --${shownBy}`;
 }
 
 /** Why the program didn't give an output that it was asked for. */
 function failureIn(outputs: CaseOutputs, name: OutputName): RunFailure | null {
   const output = outputs[name];
-  if (output?.kind === "failed") return output.failure;
-  return isDeclined(outputs, name)
-    ? badOutput(`with --${name}, the program prints the same as for an unknown flag`)
-    : null;
+  return output?.kind === "failed" ? output.failure : null;
+}
+
+function decideBroken(outputs: CaseOutputs, name: OutputName): CaseVerdict {
+  const verdict = runFailure(name, failureIn(outputs, name) as RunFailure);
+  if (name === outputs.required || !isDeclined(outputs[name])) return verdict;
+  return { ...verdict, note: `the program offers its ${name} in other cases, so it must in all` };
+}
+
+function decideUnmet(outputs: CaseOutputs, name: OutputName): CaseVerdict {
+  const output = outputs[name];
+  const why = output?.kind === "skipped" ? output.why : "no case of this exam compares that output";
+  const { message, stderr } = failureIn(outputs, name) ?? badOutput(why);
+  const what = name === "hash" ? "the hash" : `--${name}`;
+  return runFailure(name, {
+    kind: "refused",
+    message: `${what} is required, but ${message}`,
+    stderr,
+  });
 }
 
 const NO_ANSWER = badOutput("neither a hash nor a dump was given");
 
 /** Prefers a crash to a refusal, because it says more. */
-function decideWithoutState(outputs: CaseOutputs): CaseVerdict {
+function decideWithoutState(outputs: CaseOutputs, offers: Offers): CaseVerdict {
   const failed = OUTPUT_NAMES.filter((name) => failureIn(outputs, name) !== null);
-  const name = failed.find((one) => !isDeclined(outputs, one)) ?? failed[0] ?? "dump";
-  return runFailure(name, failureIn(outputs, name) ?? NO_ANSWER);
+  const name = failed.find((one) => !isDeclined(outputs[one])) ?? failed[0] ?? "dump";
+  const failure = failureIn(outputs, name) ?? NO_ANSWER;
+  const lacksFlag = outputs.refusesFlags && outputs.flags?.some((flag) => lacks(offers, flag));
+  if (!lacksFlag || failure.kind === "refused") return runFailure(name, failure);
+  return runFailure(name, {
+    ...failure,
+    kind: "refused",
+    message: "the program refused its flags",
+  });
 }
 
 function decideRejection(dump: Output | undefined, { acceptsInput }: ProgramTraits): CaseVerdict {
@@ -128,6 +137,7 @@ function decideRejection(dump: Output | undefined, { acceptsInput }: ProgramTrai
 /** The verdict on a wrong final state; null if hash and dump are as expected, and agree with each other. */
 function decideState(
   outputs: CaseOutputs,
+  offers: Offers,
   hash?: GivenOutput,
   dump?: GivenOutput,
 ): CaseVerdict | null {
@@ -137,10 +147,14 @@ function decideState(
   if (dump?.isExpected === false) return mismatch("dump", dump, noteOnWrongDump(outputs));
   if (hash?.isExpected !== false) return null;
   const failure = failureIn(outputs, "dump");
-  return {
-    ...mismatch("hash", hash, failure && `the wrong field is unknown: ${failure.message}`),
-    ...(isDeclined(outputs, "dump") && { dump_fault: "unsupported" }),
-  };
+  const verdict = mismatch(
+    "hash",
+    hash,
+    failure && `the wrong field is unknown: ${failure.message}`,
+  );
+  if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported" };
+  const reason = errorSummary(failure?.stderr ?? "");
+  return reason === "" ? verdict : { ...verdict, note: `${verdict.note} (${reason})` };
 }
 
 /** The printed hash isn't that of the dump, so at least one of them is wrong. */
@@ -150,8 +164,9 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
       ? "it is the hash of 0 bytes"
       : "a hash of something else, or a program that is not deterministic";
   if (dump.isExpected !== true) {
+    const written = dump.text ? "text; the contract asks for the dump's raw bytes" : "other bytes";
     const note = hash.isExpected
-      ? "the printed hash is correct, but --dump writes other bytes"
+      ? `the printed hash is correct, but --dump writes ${written}`
       : `the printed hash isn't that of this dump: ${why}`;
     return { ...mismatch("dump", dump, note), dump_fault: "other-hash" };
   }
@@ -169,9 +184,12 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
   );
 }
 
-function noteOnWrongDump({ digests }: CaseOutputs): string | null {
-  if (digests?.kind === "failed") return digests.isDeclined ? null : digests.failure.message;
-  if (digests?.kind !== "given") return null;
+function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | null {
+  for (const output of [hash, digests]) {
+    if (output?.kind === "failed" && !output.isDeclined) return output.failure.message;
+  }
+  // In a built-in lab, the diagnosis says what the digests show.
+  if (digests?.kind !== "given" || required !== "dump") return null;
   const step = digests.check?.first_step ?? null;
   if (step !== null) return `the first wrong step is ${step}, by --digests`;
   return digests.isExpected
@@ -179,19 +197,8 @@ function noteOnWrongDump({ digests }: CaseOutputs): string | null {
     : null;
 }
 
-/** Says why an output wasn't compared, unless the program plainly refused or ignored its flag. */
-function noteOnPass(outputs: CaseOutputs): string | null {
-  const notes = OUTPUT_NAMES.flatMap((name) => {
-    const output = outputs[name];
-    if (output?.kind === "skipped") return `only the final dump was compared: ${output.why}`;
-    const failure = failureIn(outputs, name);
-    if (failure === null || failure.kind === "refused") return [];
-    // Only a built-in lab prescribes a form for digests, so only there is other output worth a remark.
-    const isPrescribed = name === "digests" && outputs.required !== "dump";
-    if (failure.kind === "bad-output" && !isPrescribed) return [];
-    return `the ${name} ${name === "digests" ? "were" : "was"} not compared: ${failure.message}`;
-  });
-  return notes.join("; ") || null;
+function noteOnPass({ digests }: CaseOutputs): string | null {
+  return digests?.kind === "skipped" ? `only the final dump was compared: ${digests.why}` : null;
 }
 
 function mismatch(shownBy: OutputName, { report }: GivenOutput, note: string | null): CaseVerdict {

@@ -1,21 +1,14 @@
+import { errorSummary } from "../../base/text/error_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
-import {
-  type CaseVerdict,
-  decideCase,
-  givenOutput,
-  isDeclined,
-  type ProgramTraits,
-  UNKNOWN_TRAITS,
-} from "./decide_case.ts";
-import { errorSummary } from "./ending.ts";
-import { type CaseOutputs, type GivenOutput, OUTPUT_NAMES } from "./outputs.ts";
+import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
+import { missingFlags, offersAfter } from "./offers.ts";
+import { type CaseOutputs, type GivenOutput, givenOutput, OUTPUT_NAMES } from "./outputs.ts";
 
 /** The rules that need all cases of a suite. */
 
 /** The totals of a program's cases. They stay small, so that a long suite can be decided in parts. */
 export interface SuiteTally extends ProgramTraits {
   readonly compared: Compared;
-  readonly hasDeclinedDigests: boolean;
   readonly firstRejection: RunFailure | null;
   /** The number of cases with a final state, and that state if all have the same. */
   readonly states: number;
@@ -25,7 +18,6 @@ export interface SuiteTally extends ProgramTraits {
 export const EMPTY_TALLY: SuiteTally = {
   ...UNKNOWN_TRAITS,
   compared: { cases: 0, hash: 0, dump: 0, digests: 0, rejections: 0 },
-  hasDeclinedDigests: false,
   firstRejection: null,
   states: 0,
   onlyState: null,
@@ -63,9 +55,7 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   return {
     ...tally,
     compared,
-    offered: OUTPUT_NAMES.filter((name) => compared[name] > 0),
-    hasDeclinedDigests:
-      tally.hasDeclinedDigests || (state !== undefined && isDeclined(outputs, "digests")),
+    offers: offersAfter(tally.offers, outputs),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
     ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
   };
@@ -75,12 +65,10 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
 export function findingsOf(
   tally: SuiteTally,
   hasLargeRun = false,
-): Pick<Exam, "compared" | "lacks" | "notes"> {
-  const { hasDeclinedDigests } = tally;
+): Pick<Exam, "compared" | "lacks" | "refused_flags" | "notes"> {
   const compared: Compared = { ...(hasLargeRun && { large_run: "not-run" }), ...tally.compared };
   const notes = [noteOnSameOutput(tally), noteOnRejections(tally)].filter((note) => note !== null);
-  const lacks = hasDeclinedDigests && compared.digests === 0 ? ["--digests"] : [];
-  return { compared, lacks, ...(notes.length > 0 && { notes }) };
+  return { compared, ...missingFlags(tally.offers), ...(notes.length > 0 && { notes }) };
 }
 
 /** Programs that only print their usage agree with each other in every case. */
@@ -100,15 +88,16 @@ function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string 
   return `no valid input shows that the program accepts anything. Its first rejection ${first}`;
 }
 
-/** The large run is an extra, which a program may be too slow for. Any other failure in it counts. */
+/** The large run is an extra, which a program may be too slow for, or refuse for its size. Any other failure in it counts. */
 export function largeRunOf(
   result: Pick<Case, "trouble" | "cross"> | null,
 ): NonNullable<Compared["large_run"]> {
   if (result === null) return "not-run";
   const { trouble, cross } = result;
   const failures = [trouble, ...(cross?.failures ?? []).map((one) => one.trouble)];
-  const isSlow = !cross?.differences.length && failures.every((one) => one?.kind === "timed-out");
-  return isSlow ? "timed-out" : "compared";
+  const isSkipped = failures.every((one) => one?.kind === "timed-out" || one?.kind === "refused");
+  if (!isSkipped || cross?.differences.length) return "compared";
+  return trouble?.kind === "refused" ? "refused" : "timed-out";
 }
 
 export type SuiteOutcome = "passed" | "failed" | "trouble";

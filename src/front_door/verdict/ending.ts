@@ -1,3 +1,4 @@
+import { crashIn } from "../../base/text/error_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 
@@ -33,25 +34,15 @@ const SIGNALS: Readonly<Record<string, number>> = {
   SIGXFSZ: 25,
 };
 
-/** Panics and sanitizers end a program with ordinary exit codes, so only its error output shows them. */
-const PANICS = [
-  /^panic: /m,
-  /^goroutine \d+ (gp=[^[\n]*)?\[/m,
-  /^thread '[^\n]*' (\(\d+\) )?panicked at /m,
-];
-const SANITIZER_REPORTS = [
-  /(ERROR|WARNING|SUMMARY): \w+Sanitizer/,
-  /^==\d+==ABORTING/m,
-  /\.(c|cc|cpp|cxx|h|hh|hpp):\d+:\d+: runtime error: /,
-  /^WARNING: DATA RACE/m,
-];
+/** `go run` ends with 1 for any error, and prints the program's own exit code. */
+export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
 
 /** Why a process gave no output to compare; null if it ended well. */
 export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): RunFailure | null {
   const failure = (kind: RunFailure["kind"], message: string) => ({ kind, message, stderr });
   const { code } = end;
   // Some sanitizers let the program go on, and end with 0.
-  if (has(SANITIZER_REPORTS, stderr)) {
+  if (crashIn(stderr) === "sanitizer") {
     return failure("crashed", `a sanitizer reported an error, and the program ${describeEnd(end)}`);
   }
   if (code === 0) return null;
@@ -59,8 +50,9 @@ export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): 
     return failure("not-started", `the shell could not start the program (exit code ${code})`);
   }
   if (one.input === undefined) {
-    if (code === USAGE_EXIT_CODE && isErrorExit(end, stderr)) {
-      return failure("refused", `the program refused its flags (exit code ${code})`);
+    const isUsageError = code === USAGE_EXIT_CODE || (code === 1 && GO_RUN_REFUSAL.test(stderr));
+    if (isUsageError && crashIn(stderr) === null) {
+      return failure("refused", `the program refused its flags (exit code ${USAGE_EXIT_CODE})`);
     }
   } else if (one.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
     const what = one.isRejected ? "the input" : "a valid input";
@@ -75,7 +67,8 @@ export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
   if (code === null || [0, SHELL.timedOut, SHELL.notExecutable, SHELL.notFound].includes(code))
     return false;
   const isSignal = code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL;
-  return !isSignal && !has(PANICS, stderr) && !has(SANITIZER_REPORTS, stderr);
+  // Many parsers reject an input with an exception.
+  return !isSignal && [null, "exception"].includes(crashIn(stderr));
 }
 
 /** `was killed by SIGSEGV`, or `ended with exit code 3`. */
@@ -88,7 +81,7 @@ export function describeEnd({ code, signal }: ProcessEnd): string {
 function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string {
   if (rejectionCodes !== undefined)
     return `a rejection, with exit code ${rejectionCodes.join(" or ")}`;
-  return has(PANICS, stderr)
+  return crashIn(stderr) === "panic"
     ? "a rejection, not a panic. If it rejects by panicking, name that code under rejection-codes in lab.yaml"
     : "a rejection";
 }
@@ -96,28 +89,4 @@ function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string
 /** The exit code that a shell would report. */
 function shellCodeOf({ code, signal }: ProcessEnd): number {
   return code ?? SHELL.signal + (SIGNALS[signal ?? ""] ?? MAX_SIGNAL);
-}
-
-function has(patterns: readonly RegExp[], stderr: string): boolean {
-  return patterns.some((pattern) => pattern.test(stderr));
-}
-
-/** How runtimes begin the line with the reason for a crash; a stack trace follows. */
-const CRASH_REASON =
-  /^(panic: |fatal error: |thread '.*' (\(\d+\) )?panicked at |Exception in thread |SUMMARY: )/;
-
-/**
- * The reason why a program ended, in one line: the runtime's reason if there is one, else the last line. Empty if it printed
- * nothing.
- */
-export function errorSummary(stderr: string): string {
-  const lines = stderr
-    .replaceAll("\t", " ")
-    .split(/\r?\n/)
-    .filter((line) => line.trim() !== "");
-  const at = lines.findIndex((line) => CRASH_REASON.test(line));
-  if (at < 0) return lines.at(-1)?.trim() ?? "";
-  const reason = lines[at]?.trim() ?? "";
-  // Rust prints the message on the line after the source location.
-  return reason.endsWith(":") ? `${reason} ${lines[at + 1]?.trim() ?? ""}`.trim() : reason;
 }

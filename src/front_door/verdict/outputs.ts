@@ -11,15 +11,30 @@ interface GoodStart<Bytes> {
   readonly kind: "output";
   readonly stdout: Bytes;
   readonly stderr: string;
-  /** A CI job sends the hash of the output, and may cut `stdout` short. */
+  /** A CI job sends the hash of the output. */
   readonly sha256?: string | undefined;
-  readonly isCut?: boolean;
+  /** The size of the output, if `stdout` may be only its beginning; null if a client gave only the hash. */
+  readonly size?: number | null;
 }
 
 export interface FailedStart {
   readonly kind: "trouble";
   readonly trouble: RunFailure;
   readonly ending?: ProcessEnd | undefined;
+  /** The beginning and the size of what the program printed before it ended. */
+  readonly stdout?: Uint8Array;
+  readonly size?: number | null;
+}
+
+/** Every runner keeps this much of the beginning of an output. */
+export const HEAD_BYTES = 80;
+
+export function sizeOfOutput({ stdout, size = stdout?.length ?? 0 }: Start): number | null {
+  return size;
+}
+
+export function isCut(start: Start): boolean {
+  return sizeOfOutput(start) !== (start.stdout?.length ?? 0);
 }
 
 /** A hash, a dump or digests that the program gave. */
@@ -41,10 +56,10 @@ export interface GivenOutput {
 export interface FailedOutput {
   readonly kind: "failed";
   readonly failure: RunFailure;
-  /** Whether the program seems not to know the flag: it ended with an error of its own, or printed something else. */
+  /** Whether the program answered as one that doesn't have the output. That only excuses it if it does so in every case. */
   readonly isDeclined: boolean;
-  /** How the program ended, if it didn't end well. Equal texts mean equal ends. */
-  readonly end?: string;
+  /** In a user's own lab: whether it printed something that isn't even an attempt at digests. */
+  readonly isUnrelated?: boolean;
 }
 
 /** An output that can't be compared, through no fault of the program. */
@@ -57,17 +72,30 @@ export type Output = GivenOutput | FailedOutput | SkippedOutput;
 
 export const OUTPUT_NAMES: readonly OutputName[] = ["hash", "dump", "digests"];
 
-/** A flag that no program has. */
-export const UNKNOWN_FLAG = "--no-such-flag";
-
 /** A program's outputs in one case. An output that it wasn't asked for is missing. */
 export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output | undefined>>> {
   /** The output that the program must give. The others are optional. */
   readonly required: "hash" | "dump" | "either";
   /** Missing if the case is a line of flags. */
   readonly input?: "valid" | "invalid" | undefined;
-  /** The answer to {@link UNKNOWN_FLAG}, read as a dump. A program that answers an optional flag in the same way doesn't have it. */
-  readonly unknownFlag?: Output | undefined;
+  /** The optional flags of the scenario, without dashes. */
+  readonly flags?: readonly string[];
+  /** Whether the program gave no final state because it declined one of them. */
+  readonly refusesFlags?: boolean;
+}
+
+/** An output of a case; undefined if the program didn't give it. */
+export function givenOutput(outputs: CaseOutputs, name: OutputName): GivenOutput | undefined {
+  const output = outputs[name];
+  return output?.kind === "given" ? output : undefined;
+}
+
+export function hasState({ hash, dump }: CaseOutputs): boolean {
+  return hash?.kind === "given" || dump?.kind === "given";
+}
+
+export function isDeclined(output: Output | undefined): boolean {
+  return output?.kind === "failed" && output.isDeclined;
 }
 
 /** The run failure for unusable output. */

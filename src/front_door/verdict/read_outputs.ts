@@ -10,9 +10,9 @@ import {
   compareDigests,
   describeStepMismatch,
   readDigests,
-  type UnparsedDigests,
 } from "../../recorded/digest_list.ts";
-import { type CaseKind, isErrorExit } from "./ending.ts";
+import { hasPartOfOutput, isBinary, isMessage, isPlainRefusal } from "./answers.ts";
+import type { CaseKind } from "./ending.ts";
 import {
   badOutput,
   checkedDigests,
@@ -20,6 +20,8 @@ import {
   type FailedStart,
   failedOutput,
   type GivenOutput,
+  HEAD_BYTES,
+  isCut,
   type Output,
   type Start,
 } from "./outputs.ts";
@@ -27,16 +29,16 @@ import { readPrintedHash } from "./printed_hash.ts";
 
 /** Reads what a start of a program gave as a hash, a dump or digests. */
 
-const SHOWN_BYTES = 80;
-
 /** `flag` is the optional flag that the program was started with. */
-export function readFailedStart(
-  { trouble, ending }: Omit<FailedStart, "kind">,
-  flag?: string,
-): FailedOutput {
+export function readFailedStart(start: FailedStart, flag?: string): FailedOutput {
+  let { trouble } = start;
+  if (trouble.kind === "refused" && hasPartOfOutput(start)) {
+    const message =
+      "the program ended with exit code 2 after it began its output; expected exit code 0";
+    trouble = { ...trouble, kind: "crashed", message };
+  }
   const message = flag === undefined ? trouble.message : `with ${flag}, ${trouble.message}`;
-  const isDeclined = ending !== undefined && isErrorExit(ending, trouble.stderr);
-  return { ...failedOutput({ ...trouble, message }, isDeclined), end: trouble.message };
+  return failedOutput({ ...trouble, message }, isPlainRefusal(start));
 }
 
 /** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
@@ -55,13 +57,15 @@ export async function readHash(
     const what = intended.as === "dump" ? "the dump" : "the hash itself";
     message += `; ${what} is ${(await isCorrect(intended.sha256)) ? "correct" : "wrong"}`;
   }
-  return failedOutput(badOutput(message, start.stderr), intended?.as !== "digits");
+  const isOther =
+    intended?.as === "dump" || (!isBinary(start) && isMessage(latin1Text(start.stdout)));
+  return failedOutput(badOutput(message, start.stderr), isOther);
 }
 
 export async function readDump(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start);
-  const head = start.stdout.subarray(0, SHOWN_BYTES);
-  const hasWholeHead = !start.isCut || head.length === SHOWN_BYTES;
+  const head = start.stdout.subarray(0, HEAD_BYTES);
+  const hasWholeHead = !isCut(start) || head.length === HEAD_BYTES;
   return {
     kind: "given",
     sha256: start.sha256 ?? (await sha256Hex(start.stdout)),
@@ -76,7 +80,8 @@ export function requireDump<Bytes extends Uint8Array>(
   one: CaseKind,
   flag: string | null,
 ): Start<Bytes> {
-  if (start.kind === "trouble" || start.stdout.length > 0 || start.isCut || one.input) return start;
+  if (start.kind === "trouble" || start.stdout.length > 0 || isCut(start) || one.input)
+    return start;
   const message =
     flag === null
       ? "the program wrote an empty dump"
@@ -87,12 +92,14 @@ export function requireDump<Bytes extends Uint8Array>(
 /** Reads the answer to --dump of a program that may have only a hash. */
 export async function readOptionalDump(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start, "--dump");
-  if (start.isCut) return readDump(start);
-  const declined = (what: string) =>
-    failedOutput(badOutput(`with --dump, the program prints ${what}`, start.stderr), true);
-  const head = latin1Text(start.stdout.subarray(0, SHOWN_BYTES));
-  if (head === "") return declined("nothing");
-  return /^[0-9a-f]{64}\s*$/i.test(head) ? declined("a hash too") : readDump(start);
+  if (isCut(start)) return readDump(start);
+  const failed = (what: string) => {
+    const message = `with --dump, the program prints ${what}; expected the bytes of its dump`;
+    return failedOutput(badOutput(message, start.stderr));
+  };
+  const head = latin1Text(start.stdout.subarray(0, HEAD_BYTES));
+  if (head === "") return failed("nothing");
+  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDump(start);
 }
 
 /** `list` is null unless the output was given. */
@@ -101,7 +108,10 @@ export interface ReadDigests {
   readonly list: DigestList | null;
 }
 
-/** `dump` is the case's dump, which a program may print again if it ignores --digests. `steps` is the number of steps, if known. */
+/**
+ * Reads digests in a user's own lab, where a digest is any word and steps may begin anywhere. `dump` is the case's dump, which a
+ * program may print again if it ignores --digests. `steps` is the number of steps, if known.
+ */
 export async function readDigestList(
   start: Start,
   dump: Uint8Array | null = null,
@@ -119,8 +129,9 @@ export async function readDigestList(
     return { output: { kind: "given", sha256: await sha256Hex(stdout), isExpected: null }, list };
   const isOther =
     (dump !== null && areEqual(stdout, dump)) || !isText(new TextEncoder().encode(text));
+  const isUnrelated = stdout.length > 0 && (isOther || !list.looksLikeDigests);
   return {
-    output: unreadableDigests({ ...list, looksLikeDigests: list.looksLikeDigests && !isOther }),
+    output: { ...unreadableDigests(list.parseError, start.stderr), isUnrelated },
     list: null,
   };
 }
@@ -138,8 +149,8 @@ export function digestsByHash(expected_sha256: string, actual_sha256: string): G
   });
 }
 
-export function unreadableDigests({ parseError, looksLikeDigests }: UnparsedDigests): FailedOutput {
-  return failedOutput(badOutput(`--digests can't be read: ${parseError}`), !looksLikeDigests);
+export function unreadableDigests(parseError: string, stderr: string): FailedOutput {
+  return failedOutput(badOutput(`--digests can't be read: ${parseError}`, stderr));
 }
 
 /** Compares digests in a user's own lab, where no contract says how to compute them. */

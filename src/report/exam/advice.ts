@@ -43,12 +43,13 @@ export function describeCompared(exam: Exam): string | null {
   );
   if (rejections > 0) checked.push(plural(rejections, "rejection"));
   if (large_run === "compared") checked.push("the final state of the large run");
-  // A compared dump leaves nothing for its hash to show.
+  // In a user's own lab with dumps, programs aren't asked for a hash.
   const unchecked: string[] = outputs.filter(
-    (name) => name !== "hash" && cases > 0 && compared[name] === 0,
+    (name) => (name !== "hash" || exam.score !== null) && cases > 0 && compared[name] === 0,
   );
   if (large_run === "not-run") unchecked.push("the large run");
   if (large_run === "timed-out") unchecked.push("the large run, which took too long");
+  if (large_run === "refused") unchecked.push("the large run, which the program refused");
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 

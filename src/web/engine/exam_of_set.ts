@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
+import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
@@ -32,11 +33,11 @@ export async function diagnoseDumpSet(
     .filter(({ id }) => hashes.has(id) && id !== own.listed?.id)
     .map((listed) => {
       const hash = hashes.get(listed.id) ?? listed.sha256;
-      return caseOf(scenarioOfSuite(lab, listed), hash, hash === listed.sha256);
+      return caseEvidence(scenarioOfSuite(lab, listed), hash, hash === listed.sha256);
     });
   if (others.length === 0 || own.after !== null) return null;
-  const cases = [caseOf(own, sha256, false), ...others];
-  const key = String(cases.map(({ scenario, final }) => scenario.command + final.sha256).sort());
+  const cases = [caseEvidence(own, sha256, false), ...others];
+  const key = String(cases.map(({ scenario, final }) => scenario.command + final?.sha256).sort());
   if (last?.key === key) return last.exam;
   const found = await diagnoseSuite({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
@@ -47,8 +48,4 @@ export async function diagnoseDumpSet(
   const exam = { dumps: cases.length, diagnosis };
   last = { key, exam };
   return exam;
-}
-
-function caseOf(scenario: Scenario, sha256: string, agrees: boolean) {
-  return { scenario, final: { sha256, agrees }, digestsHash: null, states: [] };
 }

@@ -140,7 +140,11 @@ describe("a program that prints", () => {
 
   test.each([
     ["refuses --dump", "exit 2", "with --dump, the program refused its flags (exit code 2)"],
-    ["ignores --dump", `printf ${OTHER}`, "with --dump, the program prints a hash too"],
+    [
+      "ignores --dump",
+      `printf ${OTHER}`,
+      "with --dump, the program prints a hash too; expected the bytes of its dump",
+    ],
     [
       "crashes on --dump",
       "kill -SEGV $$",

@@ -43,8 +43,9 @@ test("the large run is compared by its final hash", { tags: "deep" }, async () =
   expect(await outcomeOf(`sh -c '${dumps}' ${wrong}`)).toBe("failed");
 });
 
-test("only a timeout skips the large run", async () => {
-  expect(await outcomeOf("false")).toBe("trouble");
+test("only a timeout or a plain refusal skips the large run", async () => {
+  expect(await outcomeOf("kill -SEGV $$ #")).toBe("trouble");
+  expect(await outcomeOf("echo too many rounds >&2; exit 1 #")).toBe("refused");
   expect(await outcomeOf("sleep 600 #", IMPATIENT)).toBe("timed-out");
 });
 

@@ -110,16 +110,13 @@ describe("a program with the correct hash", () => {
   });
 
   test.each([
-    ["refuses --digests", "echo no >&2; exit 2", null],
-    ["ends --digests with an error", "exit 3", "the digests were not compared: with --digests"],
-    ["prints no listing", "echo x", "the digests were not compared: --digests"],
-  ])("passes by its hash if it %s", async (name, answer, note) => {
+    ["refuses --digests", "echo no >&2; exit 2", "passed"],
+    ["ends --digests with an error", "exit 3", "passed"],
+    ["prints something else only for --digests", "echo x", "trouble"],
+  ])("has no digests compared if it %s", async (name, answer, outcome) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
     const one = await examine(exam, { name: "x", scenario: A });
-    expect(one.outcome).toBe("passed");
-    expect(one.listing).toBeUndefined();
-    if (note === null) expect(one.note).toBeNull();
-    else expect(one.note).toContain(note);
+    expect([one.outcome, one.listing]).toEqual([outcome, undefined]);
   });
 });
 
@@ -184,7 +181,7 @@ test("a fingerprint names events and fields of the first wrong step without indi
   const exam = programOf("timer.sh", await printing("timer", [160, 161, 162, 163, 164, 165]));
   const scenario = A;
   const one = await examine(exam, { name: "x", scenario });
-  const { events, fields } = await fingerprintOf(exam, { name: "x", scenario }, one);
+  const { events, fields } = fingerprintOf(exam, one);
   for (const text of [...events, ...fields]) expect(text).not.toMatch(/\[\d/);
 });
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { errorSummary, failureOf } from "../../../src/front_door/verdict/ending.ts";
+import { errorSummary } from "../../../src/base/text/error_output.ts";
+import { failureOf } from "../../../src/front_door/verdict/ending.ts";
 
 test.each([
   ["", ""],

@@ -1,0 +1,139 @@
+import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
+import {
+  diagnoseAndConfirm,
+  type RunnableProgram,
+} from "../../diagnose/explain/diagnose_and_confirm.ts";
+import { chooseCause, type Inquiry } from "../../front_door/choose_cause.ts";
+import type { WrongRun } from "../../front_door/divergence_finder.ts";
+import type { Offers } from "../../front_door/verdict/offers.ts";
+import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
+import type { Interruption } from "../interruption.ts";
+import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
+import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
+import { ProgramObserver } from "../program/program_observer.ts";
+import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
+import type { SuiteCase } from "./cases.ts";
+import { DivergenceSearch } from "./divergence_search.ts";
+import type { ExamFindings, ExaminedCase } from "./examine.ts";
+import type { Examination } from "./examine_scenario.ts";
+import { ProofProgress } from "./proof_progress.ts";
+
+export interface ExamContext {
+  readonly lab: Lab;
+  /** As given to `--suite`. */
+  readonly suite: string;
+  readonly examination: Examination;
+  readonly offers: Offers;
+  readonly jobs: number;
+  readonly interruption: Interruption;
+}
+
+export type Results = readonly ExaminedCase<SuiteCase>[];
+
+/** No new scenario begins after this time, so that slow programs don't delay the exam. */
+const DIAGNOSIS_SECONDS = 120;
+const DIVERGENCE_SEARCH_SECONDS = 20;
+/** Slower scenarios aren't rerun to find their first divergence. */
+const MAX_RERUN_SECONDS = 10;
+
+/** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
+export async function findCause(
+  context: ExamContext,
+  results: Results,
+): Promise<Pick<ExamFindings, "conclusion" | "differing_runs" | "ignored_flags">> {
+  const { lab } = context;
+  // Every hypothesis would have to simulate the large run.
+  const seen = results
+    .filter(({ one, result }) => !one.is_large || result.outcome !== "passed")
+    .map(({ one: { scenario }, result }) => ({ scenario, result }));
+  const { diagnosis, divergence, ...found } = await chooseCause(
+    lab,
+    seen,
+    inquiryOf(context, results),
+  );
+  if (diagnosis === undefined) return found;
+  const cases = results.map(({ result }) => result);
+  return { ...found, conclusion: conclusionOf(lab, cases, diagnosis, divergence) };
+}
+
+function inquiryOf(context: ExamContext, results: Results): Inquiry {
+  const { lab, examination, offers, jobs, interruption } = context;
+  const { runContext } = interruption;
+  let end = Number.POSITIVE_INFINITY;
+  const resetDeadline = (seconds: number): void => {
+    end = examination.effort.now() + 1000 * seconds;
+  };
+  const isOver = (): boolean => interruption.isOver || examination.effort.now() > end;
+  let observer = new ProgramObserver(examination, offers, isOver);
+  const progress = new ProofProgress(lab);
+  const program: RunnableProgram = {
+    isOver,
+    async observe(scenarios) {
+      // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
+      if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
+      if (end === Number.POSITIVE_INFINITY) resetDeadline(DIAGNOSIS_SECONDS);
+      const known = observer.observations.length;
+      await progress.observe(observer, scenarios, jobs);
+      return observer.observations.slice(known).filter(({ sha256 }) => sha256 !== null);
+    },
+  };
+  const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };
+  return {
+    isOver: () => interruption.isOver,
+    findDifferingRuns: () => differingRunsIn(context, results),
+    // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
+    prove: (evidence) =>
+      interruption.unlessInterrupted(async () => {
+        observer = observer.fork();
+        end = Number.POSITIVE_INFINITY;
+        const found = await diagnoseAndConfirm(evidence, program, options, progress);
+        if (interruption.isOver) return found;
+        return found && withFirstFailureEffects(evidence, found, runContext);
+      }),
+    async findDivergences() {
+      resetDeadline(DIVERGENCE_SEARCH_SECONDS);
+      const finder = new DivergenceSearch(examination, observer.offers);
+      await finder.search(wrongRunsIn(results), { jobs, shouldContinue: () => !isOver() });
+      return finder;
+    },
+  };
+}
+
+/** The failed runs with their known results, so that they needn't run again. */
+function wrongRunsIn(results: Results): WrongRun[] {
+  return results.flatMap(({ one: { scenario }, result: { outcome, seconds, report, listing } }) => {
+    const isShort = (seconds ?? 0) < MAX_RERUN_SECONDS;
+    if (scenario.steps === 0 || !isFailure(outcome) || !isShort) return [];
+    return [{ scenario, firstWrongStep: async () => listing?.first_step ?? null, report }];
+  });
+}
+
+/** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */
+async function differingRunsIn(
+  { examination, interruption }: ExamContext,
+  results: Results,
+): Promise<Exam["differing_runs"] | null> {
+  const [shortest] = scenariosOf(
+    results,
+    (one) => one.listing !== undefined && isFailure(one.outcome),
+  );
+  if (interruption.isOver) return null;
+  const [suspect] = scenariosOf(results, mayBeUninitialised);
+  const uninitialised = suspect && (await findUninitialisedMemoryIn(examination, suspect));
+  if (uninitialised) return uninitialised;
+  const differing = shortest && (await findDifferingDigests(examination, shortest));
+  if (differing) return differing;
+  // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
+  // to agree by chance.
+  const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);
+  return unconfirmed === undefined ? null : findDifferingHashes(examination, unconfirmed);
+}
+
+/** The scenarios of some results, the shortest first. */
+function scenariosOf(results: Results, isWanted: (result: Case) => boolean): Scenario[] {
+  const wanted = results.filter(({ result }) => isWanted(result)).map(({ one }) => one.scenario);
+  return wanted.toSorted((a, b) => a.steps - b.steps);
+}

@@ -1,0 +1,88 @@
+import { LIMITS } from "../base/limits.ts";
+import type { RunContext } from "../base/run_context.ts";
+import { diagnoseSuite } from "../diagnose/check/check_program.ts";
+import { type Diagnosis, isKnownBug, isReproducing } from "../diagnose/findings.ts";
+import { caseEvidence, coversAllSuites, type Evidence } from "../diagnose/program/evidence.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
+import type { Case, Exam } from "../report/exam/exam.ts";
+import type { RunDivergence } from "../report/explain/explain_schema.ts";
+import type { DivergenceFinder } from "./divergence_finder.ts";
+import { findIgnoredFlags } from "./verdict/ignored_flags.ts";
+
+/** Chooses the one cause of a program's failures, for the command line and for a CI job. */
+
+/** A runner's means to learn more about a program. */
+export interface Inquiry {
+  /** A server's budget and cause index. */
+  readonly runContext?: RunContext;
+  /** Whether to stop: after Ctrl-C, or because a job must first send more. */
+  isOver(): boolean;
+  findDifferingRuns(): Promise<Exam["differing_runs"] | null>;
+  findDivergences(): Promise<Divergences>;
+  /** Diagnoses, and tests the result on new scenarios. Without it, only the suite's results count. */
+  prove?(evidence: Evidence): Promise<Diagnosis | null>;
+  /** Whether an earlier request found that no ignored flag and no known bug explains the hashes. */
+  readonly isUnexplained?: boolean;
+}
+
+export type Divergences = Pick<DivergenceFinder, "divergences" | "timer_fits">;
+
+export interface Cause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
+  /** Missing if none was made. */
+  readonly diagnosis?: Diagnosis | null;
+  readonly divergence?: RunDivergence | undefined;
+}
+
+export interface ScenarioOutcome {
+  readonly scenario: Scenario;
+  readonly result: Case;
+}
+
+/** Each cause makes the search for the next pointless: differing runs, an ignored flag, a known bug, the first divergence. */
+export async function chooseCause(
+  lab: Lab,
+  results: readonly ScenarioOutcome[],
+  inquiry: Inquiry,
+): Promise<Cause> {
+  const { runContext, isUnexplained = false } = inquiry;
+  const differing_runs = await inquiry.findDifferingRuns();
+  if (differing_runs) return { differing_runs };
+  if (inquiry.isOver()) return {};
+
+  const evidence = evidenceOf(lab, results);
+  const lookUp = (seen: Evidence) => diagnoseSuite(seen, { runContext });
+  const ignored = isUnexplained ? {} : await findIgnoredFlags(lab, evidence.cases);
+  if (ignored.ignored_flags) {
+    // A first wrong event, or a mutation with the same effect, would only lead away from the flag.
+    const all = await lookUp(evidence);
+    const diagnosis = all === null || isKnownBug(all) ? all : { ...all, findings: [], next: null };
+    return { ...ignored, diagnosis };
+  }
+
+  const diagnose = inquiry.prove ?? lookUp;
+  let diagnosis = isUnexplained ? null : await diagnose(evidence);
+  if (diagnosis === null && inquiry.isOver()) return {};
+  if (isKnownBug(diagnosis)) return { diagnosis };
+
+  const { divergences, timer_fits } = await inquiry.findDivergences();
+  // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
+  const isSettled = coversAllSuites(evidence) && diagnosis?.findings.some(isReproducing);
+  if ((isUnexplained || (timer_fits.length > 0 && !isSettled)) && !inquiry.isOver())
+    diagnosis = (await diagnose({ ...evidence, timer_fits })) ?? diagnosis;
+  return { diagnosis, divergence: divergences[0] };
+}
+
+/** The hashes of all cases with a report, failures first. */
+function evidenceOf(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
+  const rank = ({ result }: ScenarioOutcome): number => Number(result.outcome === "passed");
+  const first = results.toSorted((a, b) => rank(a) - rank(b)).slice(0, LIMITS.evidence_cases);
+  const cases = first.flatMap(({ scenario, result: { report, listing } }) => {
+    if (report === null) return [];
+    const digests = listing && {
+      sha256: listing.actual_sha256,
+      agrees: listing.verdict === "match",
+    };
+    return caseEvidence(scenario, report.actual.sha256, report.verdict === "match", digests);
+  });
+  return { lab, cases };
+}

@@ -1,0 +1,87 @@
+import { latin1Text } from "../../base/text/byte_characters.ts";
+import { crashIn, errorSummary } from "../../base/text/error_output.ts";
+import { isText } from "../../formats/contents.ts";
+import { describeEnd, isErrorExit } from "./ending.ts";
+import { HEAD_BYTES, type Start, sizeOfOutput } from "./outputs.ts";
+
+/**
+ * The two ways in which a program shows that it doesn't have a flag: it plainly refuses it, or it answers as it does to an unknown
+ * flag. Both need only the size and the first bytes of its output, which is all that a CI job sends at first.
+ */
+
+/** A flag that no program has. */
+export const UNKNOWN_FLAG = "--no-such-flag";
+
+const NOT_IMPLEMENTED = /not ?(yet )?implemented|unimplemented/i;
+
+/** An error exit with no part of an output and no crash. A panic or exception that says "not implemented" is one too. */
+export function isPlainRefusal(start: Start): boolean {
+  if (start.kind === "output" || start.ending === undefined || hasPartOfOutput(start)) return false;
+  const { stderr } = start.trouble;
+  const crash = crashIn(stderr);
+  if (crash === null) return isErrorExit(start.ending, stderr);
+  return crash !== "sanitizer" && NOT_IMPLEMENTED.test(errorSummary(stderr));
+}
+
+/** Whether a program printed more than a message, such as its usage. */
+export function hasPartOfOutput(start: Start): boolean {
+  return sizeOfOutput(start) !== 0 && (isBinary(start) || !isMessage(headOf(start)));
+}
+
+/** A hash as programs get it wrong: hex digits of any number, an address, base64, or a list of bytes. */
+const LIKE_A_HASH =
+  /\b(0x)?(?=\d{0,32}[a-f])[0-9a-f]{8}|[a-z0-9+]{32}|[\w+/-]{43}=|(\b(0x)?[0-9a-f]{1,3}[ ,:-]{1,3}){12}/i;
+
+/** Whether a text has words for people, and nothing like a hash, digests or events. */
+export function isMessage(text: string): boolean {
+  const hasWords = /[a-z]{2}|[A-Z]{2}:? /.test(text) || text.trim() === "";
+  return hasWords && !/^\s*(\d+[\s,]+\S+\s*(\n|$)|\{"kind")/.test(text) && !LIKE_A_HASH.test(text);
+}
+
+export function isBinary(start: Start): boolean {
+  const { length } = headOf(start);
+  const hasNul = length < Math.min(sizeOfOutput(start) ?? HEAD_BYTES, HEAD_BYTES);
+  return hasNul || !isText(start.stdout?.subarray(0, length) ?? new Uint8Array());
+}
+
+/** The first bytes of the output. They end before a NUL, which a shell can't hold. */
+export function headOf({ stdout }: Start): string {
+  return stdout ? (latin1Text(stdout.subarray(0, HEAD_BYTES)).split("\0", 1)[0] as string) : "";
+}
+
+/** Whether two starts ended well, and printed the same as far as both are known. */
+export function isSameOutput(a: Start, b: Start | undefined): boolean {
+  if (a.kind !== "output" || b?.kind !== "output") return false;
+  return sizeOfOutput(a) === sizeOfOutput(b) && headOf(a) === headOf(b);
+}
+
+/** Whether a start with `flag` has the exit code, output and panic line of the start with {@link UNKNOWN_FLAG}, apart from the names. */
+export function isSameAnswer(start: Start, flag: string, unknown: Start): boolean {
+  // Go's `flag` names a flag with one dash.
+  const mask = (text: string) =>
+    text.replaceAll(UNKNOWN_FLAG.slice(2), "FLAG").replaceAll(flag.slice(2), "FLAG");
+  if (mask(describeAnswer(start)) !== mask(describeAnswer(unknown))) return false;
+
+  const [size, unknownSize] = [sizeOfOutput(start) ?? 0, sizeOfOutput(unknown) ?? 0];
+  const mentions = (unknownSize - size) / (UNKNOWN_FLAG.length - flag.length);
+  if (mentions < 0 || !Number.isInteger(mentions)) return false;
+  // The two starts may be of different cases, and so have other hashes.
+  const [head = "", unknownHead = ""] = [start, unknown].map((one) =>
+    mask(headOf(one)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
+  );
+  if (unknownSize <= HEAD_BYTES) return head === unknownHead;
+  // The head may end within a name or a hash, which then isn't masked.
+  return head.startsWith(
+    unknownHead.slice(0, Math.max(1, unknownHead.length - UNKNOWN_FLAG.length)),
+  );
+}
+
+/** Ids of threads and processes, and addresses. */
+const VARYING = /\(\d+\)|==\d+==|0x[0-9a-f]+/g;
+
+function describeAnswer(start: Start): string {
+  if (start.kind === "output") return "";
+  const { ending, trouble } = start;
+  const reason = crashIn(trouble.stderr) === null ? "" : errorSummary(trouble.stderr);
+  return `${ending ? describeEnd(ending) : trouble.kind}: ${reason.replace(VARYING, "")}`;
+}

@@ -1,0 +1,155 @@
+import type { Scenario } from "../../labs/lab.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { OutputName } from "../../report/exam/exam.ts";
+import { isBinary, isPlainRefusal, isSameAnswer, isSameOutput } from "./answers.ts";
+import {
+  badOutput,
+  type CaseOutputs,
+  failedOutput,
+  hasState,
+  isDeclined,
+  type Output,
+  type Start,
+  sizeOfOutput,
+} from "./outputs.ts";
+import { optionalFlagsOf } from "./scenario_flags.ts";
+
+/** The starts of one case, and which outputs they amount to. start_plan.ts chooses them. */
+
+export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
+  readonly flags: string;
+  /** The outputs to ask for, with the required one. */
+  readonly outputs: readonly OutputName[];
+  /** Missing in a user's own lab. */
+  readonly scenario?: Scenario;
+  /** Whether the program may refuse the case for its size. */
+  readonly isLarge?: boolean | undefined;
+}
+
+/** A case of a user's own lab. A program gets no flags for an input file, so it has no digests there. */
+export function plannedCaseOf(one: RecordedCase, wantsDigests: boolean): PlannedCase {
+  const required = one.printsHash ? "hash" : "dump";
+  const input = one.input && (one.isRejected ? "invalid" : "valid");
+  const outputs: OutputName[] = wantsDigests && !input ? [required, "digests"] : [required];
+  return { flags: one.flags, required, input, outputs };
+}
+
+/** Repeats of the start for the hash. Two runs of a nondeterministic program may agree by chance. */
+export const REPEATS = ["again", "again2", "again3", "again4"] as const;
+
+export type StartName =
+  | OutputName
+  | (typeof REPEATS)[number]
+  /** The dump once more, with perturbed memory. */
+  | "perturbed"
+  /** With a flag that no program has. */
+  | "unknown"
+  /** Without the scenario's optional flags: plain, with --dump, and with an unknown flag that has a value. */
+  | "bare"
+  | "bare-dump"
+  | "bare-unknown";
+
+/** A start, and its output as it reads alone. */
+export interface StartResult {
+  readonly start: Start;
+  readonly output?: Output | undefined;
+}
+
+/** null for a start that the runner can't give, or not yet. */
+export type CaseStarts = Readonly<Partial<Record<StartName, StartResult | null>>>;
+
+/** The outputs of a case so far. `probed` is another case of the program, with a start for an unknown flag. */
+export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseStarts): CaseOutputs {
+  const optional = (name: OutputName): Output | undefined => {
+    const result = starts[name];
+    const isUnknown =
+      isDoubtful(one, starts, name) &&
+      [starts, probed].some((other) => answersAsToUnknownFlag(one, starts, name, other));
+    const output = isUnknown ? declined(name, result?.output) : result?.output;
+    return one.isLarge ? withRefusedSize(result, output) : output;
+  };
+  const hash = hashOf(one, starts);
+  const dump = isDumpDue(one, hash) ? (starts.perturbed?.output ?? optional("dump")) : undefined;
+  const flags = one.scenario ? optionalFlagsOf(one.scenario) : [];
+  const outputs = { required: one.required, input: one.input, flags, hash, dump };
+  return hasState(outputs)
+    ? { ...outputs, digests: optional("digests") }
+    : { ...outputs, refusesFlags: refusesFlags(starts, flags) };
+}
+
+/** After a malformed hash, the dump may still show a wrong field. After a crash, it would only crash again. */
+export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): boolean {
+  if (hash?.kind !== "failed") return true;
+  return hash.isDeclined ? required === "either" : hash.failure.kind === "bad-output";
+}
+
+/** Whether an answer to an optional flag may be what the program does for any unknown flag, such as a panic or its usage. */
+export function isDoubtful(one: PlannedCase, starts: CaseStarts, name: OutputName): boolean {
+  const { start, output } = starts[name] ?? {};
+  if (name === one.required || start === undefined) return false;
+  if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
+  if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
+  const hash = starts.hash?.output;
+  return !isBinary(start) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
+}
+
+function answersAsToUnknownFlag(
+  one: PlannedCase,
+  starts: CaseStarts,
+  name: OutputName,
+  probed: CaseStarts | undefined,
+): boolean {
+  const [result, unknown] = [starts[name], probed?.unknown?.start];
+  if (!result || !probed || !unknown) return false;
+  if (isSameAnswer(result.start, `--${name}`, unknown)) return true;
+  if (one.scenario !== undefined)
+    return (
+      isSameOutput(result.start, starts.hash?.start) && isSameOutput(unknown, probed.hash?.start)
+    );
+  // In a user's own lab, a program that ignores a flag may print something new in each run, such as the time.
+  const ignoresFlags = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
+  return ignoresFlags && result.output?.kind === "failed" && result.output.isUnrelated === true;
+}
+
+function declined(name: OutputName, output: Output | undefined): Output {
+  if (output?.kind === "failed") return { ...output, isDeclined: true };
+  const message = `with --${name}, the program prints the same as for an unknown flag`;
+  return failedOutput(badOutput(message), true);
+}
+
+function hashOf(one: PlannedCase, starts: CaseStarts): Output | undefined {
+  if (!starts.hash) return undefined;
+  const { start, output } = starts.hash;
+  if (output?.kind === "given") {
+    const other = REPEATS.map((name) => starts[name]?.output).find(
+      (again) => again && (again.kind !== "given" || again.sha256 !== output.sha256),
+    );
+    return other?.kind === "given" ? { ...output, varies: true } : (other ?? output);
+  }
+  // A program that always writes its dump has no hash, however wrong that dump is.
+  if (isSameOutput(start, starts.dump?.start) && isBinary(start)) return declined("hash", output);
+  return one.isLarge ? withRefusedSize(starts.hash, output) : output;
+}
+
+function withRefusedSize(result: StartResult | null | undefined, output: Output | undefined) {
+  if (output?.kind !== "failed" || !result || !isPlainRefusal(result.start)) return output;
+  return failedOutput({ ...output.failure, kind: "refused" }, true);
+}
+
+/** Whether a program without a final state declines the scenario's optional flags, and does run without them. */
+function refusesFlags(starts: CaseStarts, flags: readonly string[]): boolean {
+  const unknown = starts["bare-unknown"]?.start;
+  const declines = (result?: StartResult | null, bare?: StartResult | null): boolean => {
+    if (!result || bare?.start.kind === "trouble" || isSameOutput(result.start, bare?.start))
+      return false;
+    const { start } = result;
+    return flags.some(
+      (flag) => isPlainRefusal(start) || (unknown && isSameAnswer(start, `--${flag}`, unknown)),
+    );
+  };
+  const mayLackHash = !starts.hash || isDeclined(starts.hash.output);
+  return (
+    declines(starts.hash, starts.bare) ||
+    (mayLackHash && declines(starts.dump, starts["bare-dump"]))
+  );
+}

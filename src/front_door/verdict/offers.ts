@@ -1,0 +1,48 @@
+import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.ts";
+
+/**
+ * What a program offers: its outputs, and the lab's optional flags by their names without dashes, such as `dump` and `outage`.
+ * One is missing only if the program declined it wherever it was tried. One that wasn't tried has no entry.
+ */
+export type Offers = Readonly<Record<string, "offered" | "missing">>;
+
+/** Adds what one more case shows. */
+export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
+  let offers = before;
+  const note = (name: string, isMissing: boolean): void => {
+    offers = withAnswer(offers, name, isMissing);
+  };
+  // Without a final state, the program may never have come to its output.
+  if (!hasState(outputs)) {
+    if (outputs.refusesFlags) for (const name of outputs.flags ?? []) note(name, true);
+    return offers;
+  }
+  for (const name of outputs.flags ?? []) note(name, false);
+  for (const name of OUTPUT_NAMES) {
+    const output = outputs[name];
+    if (output !== undefined && output.kind !== "skipped") note(name, isDeclined(output));
+  }
+  return offers;
+}
+
+/** Adds the program's answer to one flag. */
+export function withAnswer(offers: Offers, name: string, isMissing: boolean): Offers {
+  const offer = isMissing && offers[name] !== "offered" ? "missing" : "offered";
+  return offers[name] === offer ? offers : { ...offers, [name]: offer };
+}
+
+export function lacks(offers: Offers, name: string): boolean {
+  return offers[name] === "missing";
+}
+
+/** The flags that choose an output, in the order in which a program should get them. */
+const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
+
+/** The members of a report that name missing flags: those that choose an output, and those of scenarios. */
+export function missingFlags(offers: Offers): { lacks: string[]; refused_flags?: string[] } {
+  const flagsOf = (names: readonly string[]) =>
+    names.filter((name) => lacks(offers, name)).map((name) => `--${name}`);
+  const others = Object.keys(offers).filter((name) => ![...OUTPUT_FLAGS, "hash"].includes(name));
+  const refused_flags = flagsOf(others.sort());
+  return { lacks: flagsOf(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
+}

@@ -1,0 +1,60 @@
+import { textSha256 } from "../../base/sha256.ts";
+import { LineSplitter } from "../../base/text/line_splitter.ts";
+import { parseHashLine } from "../../labs/digests/digest_line.ts";
+import type { Start } from "./outputs.ts";
+import { type ReadDigests, readFailedStart, unreadableDigests } from "./read_outputs.ts";
+
+/** The UTF-8 bytes, read as Latin-1. */
+const BYTE_ORDER_MARK = "\xef\xbb\xbf";
+
+/**
+ * Reads the output of --digests in a built-in lab, in chunks of any size. Tolerates CR LF, other separators and empty lines;
+ * `assay contract` reports those.
+ */
+export class PrintedDigests {
+  lines = 0;
+  /** The first line that can't be read, and what was expected; null if there is none. */
+  parseError: string | null = null;
+  private readonly splitter = new LineSplitter((line, index) => this.take(line, index));
+  private read: string[] = [];
+
+  /** Returns the lines that this chunk completes, in the contract's format. */
+  push(chunk: Uint8Array): string {
+    if (this.parseError === null) this.splitter.push(chunk);
+    const text = this.read.join("");
+    this.read = [];
+    return text;
+  }
+
+  /** Returns the last line if it has no LF. */
+  finish(): string {
+    const text = this.push(Uint8Array.of(0x0a));
+    if (this.lines === 0) this.parseError ??= "it has no lines";
+    return text;
+  }
+
+  private take(whole: string, index: number): void {
+    const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
+    if (this.parseError !== null || text.trim() === "") return;
+    const line = parseHashLine(text);
+    if (line?.step === this.lines) {
+      this.read.push(`${this.lines++} ${line.sha256}\n`);
+    } else {
+      const shown = JSON.stringify(text.trim().slice(0, 80));
+      this.parseError = `line ${index + 1} is ${shown}; expected "${this.lines} <64 hex digits>"`;
+    }
+  }
+}
+
+/** Reads a whole output. Its hash is that of the lines in the contract's format. */
+export async function readPrintedDigests(start: Start): Promise<ReadDigests> {
+  if (start.kind === "trouble") return { output: readFailedStart(start, "--digests"), list: null };
+  const digests = new PrintedDigests();
+  const text = digests.push(start.stdout) + digests.finish();
+  if (digests.parseError !== null)
+    return { output: unreadableDigests(digests.parseError, start.stderr), list: null };
+  return {
+    output: { kind: "given", sha256: await textSha256(text), isExpected: null },
+    list: { first: 0, words: text.match(/\w{64}/g) ?? [] },
+  };
+}

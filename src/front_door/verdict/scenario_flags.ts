@@ -1,0 +1,18 @@
+import type { Scenario } from "../../labs/lab.ts";
+
+/** The optional flags that a scenario uses, without dashes. */
+export function optionalFlagsOf({ lab, query }: Scenario): string[] {
+  return query.flatMap(([name]) => {
+    const parameter = lab.parameters[name];
+    return parameter === undefined || parameter.required ? [] : parameter.flag.slice(2);
+  });
+}
+
+/** A scenario's command line without its optional flags. */
+export function bareFlagsOf({ lab, query }: Scenario): string {
+  const pairs = query.flatMap(([name, text]) => {
+    const parameter = lab.parameters[name];
+    return parameter?.required ? `${parameter.flag} ${text}` : [];
+  });
+  return pairs.join(" ");
+}
