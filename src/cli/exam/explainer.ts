@@ -225,6 +225,7 @@ export class Explainer {
       ...EMPTY_REPORT,
       faults: [...finder.divergences],
       ...dump,
+      lacks: missingFlags(observer.offers).lacks,
     };
   }
 
@@ -236,10 +237,12 @@ export class Explainer {
   ): Promise<Partial<Pick<ExplainReport, "dump">>> {
     const { lab, examination, interruption } = this.input;
     if (scenario === undefined || interruption.isOver || lacks(observer.offers, "dump")) return {};
-    const { report } = await examineAndDiagnose(examination, {
+    const { report, dump_fault } = await examineAndDiagnose(examination, {
       name: lab.id,
       scenario,
     });
+    // The contract's checks don't try --dump on a nondeterministic program.
+    observer.offers = withAnswer(observer.offers, "dump", dump_fault === "unsupported");
     return report?.first_divergence ? { dump: report } : {};
   }
 

@@ -77,7 +77,7 @@ test.each([
     const source = write(folder, name, SOURCES[name]);
     if (compiler) execFileSync(compiler, [...args, "-o", `${source}.out`, source], { cwd: folder });
     const program = compiler ? `${source}.out` : `python3 ${source}`;
-    expect(await onBothRoutes(program)).toEqual(passes("not compared: dump, digests"));
+    expect(await onBothRoutes(program)).toEqual(passes("not compared: dump and digests"));
     expect(await onBothRoutes(`env BROKEN=1 ${program}`)).toEqual(errors(why));
     expect(await onBothRoutes(program, { suite: "catalogue" })).toEqual(
       errors("These scenarios need --cut"),
