@@ -55,7 +55,7 @@ jobs:
           cache: false
       # The runner already has rustup, a C++ compiler, CMake and Chrome.
       - run: rustup toolchain install stable --profile minimal && rustup default stable
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb shellcheck
       - run: bash scripts/integration.sh
 
   deep:

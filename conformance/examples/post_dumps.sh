@@ -1,35 +1,33 @@
-# ORACLE=URL LAB=NAME PROGRAM=COMMAND [SUITE=NAME] bash post_dumps.sh [FORMAT=FILE ...]
-# Starts the program as the oracle asks, posts the results, and prints the report. Ends with 1 unless the suite passes.
-set -f; shopt -u patsub_replacement 2>/dev/null || true
-: "${ORACLE:?}" "${LAB:?}" "${PROGRAM:?}" "${SUITE:=published}"
-work=$(mktemp -d) || exit 1
-trap 'rm -rf "$work"' EXIT
-fail() { echo "$1" >&2; exit 1; }
-# Without a command, the oracle's first argument would be run.
-[[ $PROGRAM == *[![:space:]]* ]] || fail 'PROGRAM is blank; expected a command, such as ./zabctl'
-for report; do [[ $report == ?*=?* ]] || fail "$report: expected FORMAT=FILE, such as junit=assay.xml"; done
-sha256=sha256sum; type $sha256 &>/dev/null || sha256='shasum -a 256'
-printf %s "$PROGRAM" >"$work/program"
+#!/usr/bin/env bash
+# Starts a program as an Assay oracle asks, posts the results, and prints the report.
+# Ends with 1 unless the suite passes. Needs bash 3.2, curl 7.55, and sha256sum or shasum.
+#
+#   ORACLE=URL LAB=NAME PROGRAM=COMMAND bash post_dumps.sh [FORMAT=FILE ...]
+#
+#   SUITE          the suite to run; published by default
+#   REQUIRE        what the program must offer, such as dump,digests,outage
+#   TIMEOUT        the seconds for each start of the program; 60 by default
+#   ASSAY_HEADERS  headers for the oracle's login, one NAME: VALUE a line
+#
+# The oracle chooses the program's arguments and input. It gets PROGRAM and what the program writes.
 
-# check_name NAME: a name becomes part of a path and of curl's -F, where / = @ ; and " are syntax.
-check_name() {
-  [[ $1 =~ ^[A-Za-z0-9][A-Za-z0-9._-]*$ ]] && return
-  fail "the oracle sent $(printf %q "$1"), which isn't a plain file name; check ORACLE"
-}
+set -f +e
+shopt -u patsub_replacement 2>/dev/null
 
-# ask PATH FILE HEADER_PATTERN [CURL_ARGUMENTS]: saves an answer. Tries again after 429, 5xx or a lost connection.
-ask() {
-  for pause in 1 2 4 none; do
-    head=$(curl -sS --max-time 120 -D - -o "$2" -w 'HTTP %{http_code}' "${@:4}" "${ORACLE%/}$1") || head='curl failed'
-    status=${head##*$'\n'}
-    [[ $status == 'HTTP 20'[02] && $head =~ $3 ]] && return
-    [[ $pause != none && $status =~ 429|HTTP.5|failed ]] || break
-    [[ $head =~ [Rr]etry-[Aa]fter:.([12]?[0-9]{1,2})[^0-9] ]] && pause=${BASH_REMATCH[1]}
-    sleep "$pause"
-  done
-  if [[ $head == *problem+json* ]]; then cat "$2"; else echo "no answer from the oracle: $status"; fi >&2
-  return 1
-}
+PROTOCOL=2
+FORMATS='text json markdown junit sarif github tap'
+# The exit codes that stand for a start that took too long, or wrote too much.
+TIMED_OUT=124
+TOO_LARGE=153
+
+# Every instruction must have one of these forms. A name becomes part of a path and of curl's -F.
+NAME_FORM='[A-Za-z0-9][A-Za-z0-9._-]*'
+ARGUMENT_FORM=':([A-Za-z0-9_=,./-]|[\]x[0-9a-f][0-9a-f])*'
+INSTRUCTION_FORMS="input $NAME_FORM /v1/lab-files[?][A-Za-z0-9%&=/._~!*()-]+
+run $NAME_FORM (-|165) (stdout|file)( $ARGUMENT_FORM)* ?
+send $NAME_FORM
+compare( $NAME_FORM)+
+note $NAME_FORM [A-Za-z0-9%,._~!*'()-]+"
 
 # The lines that announce each kind of crash, as patterns for grep.
 SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
@@ -46,60 +44,465 @@ EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
 ^[^ ]+:[0-9]+:in .*Error[)]
 ^signal: "
 
-# excerpt FILE: prints both ends of long error output, after the first report of each kind of crash that they leave out.
-excerpt() {
-  local LC_ALL=C ends patterns report
-  if [ "$(wc -c <"$1")" -le 4096 ]; then tr -d '\0' <"$1"; return; fi
-  ends=$({ head -c 2048 "$1"; printf '\n(more is left out here)\n'; tail -c 2048 "$1"; } | LC_ALL=C tr -d '\0')
-  for patterns in "$SANITIZER_LINES" "$PANIC_LINES" "$EXCEPTION_LINES"; do
-    report=$(LC_ALL=C grep -a -m 1 -A 1 -E "$patterns" "$1" | head -c 1000) || true
-    [[ $ends == *"$report"* ]] || printf '%s\n' "$report"
-  done
-  printf '%s\n' "$ends"
+say() {
+  printf 'post_dumps.sh: %s\n' "${1//[[:cntrl:]]/ }" >&2
 }
 
-# run NAME PERTURBATION OUTPUT :ARGUMENT...: prints the name, the exit code, the start of the output, and the error output.
+fail() {
+  say "$1"
+  exit 1
+}
+
+# ---- Settings
+
+# Sets `login`, which no other process inherits.
+read_login() {
+  local line number=0
+  local form='^[[:space:]]*([^[:space:]:]+:[[:space:]]*[[:print:]]*[[:graph:]])[[:space:]]*$'
+  local lines=${ASSAY_HEADERS:-}$'\n'
+  unset ASSAY_HEADERS login
+  login=
+  while [ -n "$lines" ]; do
+    line=${lines%%$'\n'*}
+    lines=${lines#*$'\n'}
+    number=$((number + 1))
+    [[ $line == *[![:space:]]* ]] || continue
+    [[ $line =~ $form ]] || fail "ASSAY_HEADERS: line $number is not a header; expected NAME: VALUE"
+    login+=${BASH_REMATCH[1]}$'\n'
+  done
+  export -n login
+}
+
+read_settings() {
+  suite=${SUITE:-published}
+  required=${REQUIRE:-}
+  required=${required//[[:space:]]/}
+  max_seconds=${TIMEOUT:-60}
+  [ -n "${ORACLE:-}" ] || fail "ORACLE isn't set; expected a URL, such as http://127.0.0.1:8787"
+  [ -n "${LAB:-}" ] || fail "LAB isn't set; expected the name of a lab, such as zab"
+  [[ $LAB$suite != *[!A-Za-z0-9._-]* ]] ||
+    fail "LAB is $LAB and SUITE is $suite; expected plain names, such as zab and published"
+  [[ $required != *[!a-z,-]* ]] || fail "REQUIRE is $required; expected names, such as dump,digests"
+  [[ $max_seconds =~ ^[1-9][0-9]{0,8}$ ]] ||
+    fail "TIMEOUT is $max_seconds; expected whole seconds, such as 60"
+  case $LAB in
+    zab | raft | paxos | kv) max_mib=64 ;;
+    *) max_mib=256 ;;
+  esac
+}
+
+find_tools() {
+  type curl &>/dev/null || fail 'curl is missing; install it'
+  hasher=(sha256sum)
+  type sha256sum &>/dev/null || hasher=(shasum -a 256)
+  type "${hasher[0]}" &>/dev/null || fail 'sha256sum and shasum are missing; install one of them'
+}
+
+# check_report FORMAT=FILE
+check_report() {
+  local format=${1%%=*} file=${1#*=}
+  [[ $1 == ?*=?* ]] || fail "$1: expected FORMAT=FILE, such as junit=assay.xml"
+  [[ $format != *' '* && " $FORMATS " == *" $format "* ]] ||
+    fail "there is no format $format; expected one of $FORMATS"
+  [[ $file != */* || -d ${file%/*}/ ]] || fail "there is no folder ${file%/*}; create it first"
+}
+
+# quote WORD: prints it for a shell.
+quote() {
+  local mark="'" escaped="'\\''"
+  if [[ $1 == *[!A-Za-z0-9_=,./:+@%{}-]* ]]; then
+    printf "'%s'" "${1//$mark/$escaped}"
+  else
+    printf %s "$1"
+  fi
+}
+
+# quote_file COMMAND: quotes the path of a file at its beginning, even if it has spaces.
+quote_file() {
+  local rest="$1 " file=
+  while [ -n "$rest" ]; do
+    file+=${rest%% *}
+    rest=${rest#* }
+    if [ -f "$file" ]; then
+      quote "$file"
+      printf %s "${1:${#file}}"
+      return
+    fi
+    file+=' '
+  done
+  printf %s "$1"
+}
+
+# Sets `program`, a command for sh.
+read_program() {
+  local word words=()
+  [[ ${PROGRAM:-} =~ [^[:space:]](.*[^[:space:]])? ]] ||
+    fail 'PROGRAM is blank; expected a command, such as ./zabctl'
+  program=$(quote_file "${BASH_REMATCH[0]}")
+  sh -n -c "$program" 2>/dev/null && return
+  # What a shell can't read is taken as plain words.
+  for word in $PROGRAM; do
+    words+=("$(quote "$word")")
+  done
+  program=${words[*]}
+}
+
+# Arguments are appended to PROGRAM. Unless it ends in a command, the first of them would be run.
+check_takes_arguments() {
+  local word="([^[:space:]'\"]|'[^']*'|\"[^\"]*\")*" variable='[A-Za-z_][A-Za-z0-9_]*'
+  local prefix="$variable=$word|[0-9]*[<>]+ *$word|env|exec|command|time|eval|!"
+  local beginning="(^|[;&|"$'\n'"]) *(($prefix) +)*"
+  local only_variable="${beginning}[$][{]?($variable)[}]? $" name=program
+  if [[ "$program " =~ $only_variable ]]; then
+    name=${BASH_REMATCH[${#BASH_REMATCH[@]} - 1]}
+  fi
+  if [[ "$program " =~ $beginning$ || ${!name:-} != *[![:space:]]* ]]; then
+    fail "PROGRAM doesn't end in a command; expected one that takes arguments, such as ./zabctl"
+  fi
+}
+
+# Sets `work`. Its path goes into commands, so it must need no quotes.
+make_work_folder() {
+  local parent=${TMPDIR:-/tmp}
+  [[ $parent == /* && $parent != *[!A-Za-z0-9_./-]* ]] || parent=/tmp
+  work=$(mktemp -d "$parent/assay.XXXXXX") || fail "can't write to $parent; set TMPDIR"
+  # The names that the oracle chooses stay within `inputs` and `outputs`.
+  mkdir "$work/inputs" "$work/outputs"
+  touch "$work/starts" "$work/sums" "$work/notes" "$work/part" "$work/running"
+  printf %s "$program" >"$work/program"
+}
+
+# ---- Starting the program
+
+# is_too_large FILE MIB
+is_too_large() {
+  [ -s "$1" ] && [ -n "$(find "$1" -type f -size "+$(($2 * 1024 * 1024))c" 2>/dev/null)" ]
+}
+
+# stop_start PID CODE MESSAGE
+stop_start() {
+  [ ! -e "$work/stopped.$1" ] || return
+  echo "$2" >"$work/stopped.$1"
+  say "$3"
+  kill -KILL -- "-$1" 2>/dev/null
+}
+
+# Runs in the background: shows progress, and ends a start that takes too long or writes too much.
+watch_starts() {
+  local pid began name label shown=$SECONDS
+  while kill -0 $$ 2>/dev/null; do
+    command sleep 0.05 2>/dev/null || command sleep 1
+    read -r pid began name label <"$work/running" || continue
+    if ((SECONDS - began > max_seconds)); then
+      stop_start "$pid" $TIMED_OUT "no end after $max_seconds s (TIMEOUT sets that) in $label"
+    elif is_too_large "$work/outputs/$name" "$max_mib" ||
+      is_too_large "$work/dump.bin" "$max_mib" || is_too_large "$work/stderr" 256; then
+      stop_start "$pid" $TOO_LARGE "more than $max_mib MiB of output in $label"
+    elif ((SECONDS - shown >= 10)); then
+      shown=$SECONDS
+      say "for $((SECONDS - began)) s in $label"
+    fi
+  done
+  # The job was killed before it could do this.
+  remove_work
+}
+
+# launch PERTURBATION ARGUMENT...: becomes the program. The arguments are data to its shell.
+launch() {
+  local input_mark='{input}' dump_mark='{dump}' line=$program stdin=$input
+  [ "$1" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$1}
+  shift
+  [[ $line != *"$input_mark"* ]] || stdin=/dev/null
+  line=${line//$input_mark/$input}
+  line=${line//$dump_mark/$work/dump.bin}
+  [ $# = 0 ] || line+=' "$@"'
+  exec sh -c "$line" sh "$@" <"$stdin" 3>&-
+}
+
+# start_program NAME PERTURBATION ARGUMENT...: returns the program's exit code.
+start_program() {
+  local pid code label="start $((++started)) of $planned: $program ${*:3}"
+  # In a process group of its own, so that its children can be ended with it.
+  set -m
+  launch "${@:2}" >"$work/outputs/$1" 2>"$work/stderr" &
+  pid=$!
+  set +m
+  printf '%s\n' "$pid $SECONDS $1 ${label:0:300}" >"$work/running"
+  wait "$pid"
+  code=$?
+  : >"$work/running"
+  kill -KILL -- "-$pid"
+  if [ -e "$work/stopped.$pid" ]; then
+    read -r code <"$work/stopped.$pid"
+    rm -rf "$work/stopped.$pid" "$work/outputs/$1" "$work/dump.bin"
+  fi
+  return "$code"
+}
+
+# print_head FILE BYTES: prints the first bytes, up to a NUL, without starting a process.
+print_head() {
+  local text
+  LC_ALL=C IFS= read -r -d '' -n "$2" text <"$1"
+  printf %s "$text"
+}
+
+# print_report PATTERNS EXCERPT: prints the first report of a crash, unless the excerpt has it.
+print_report() {
+  local report
+  LC_ALL=C grep -q -a -E "$1" "$work/stderr" || return
+  report=$(LC_ALL=C grep -a -m 1 -A 1 -E "$1" "$work/stderr" | head -c 1000)
+  [[ $2 == *"$report"* ]] || printf '%s\n' "$report"
+}
+
+# Prints the first and the last 2 KiB of the error output.
+print_ends() {
+  head -c 2048 "$work/stderr"
+  if (($(wc -c <"$work/stderr") > 4096)); then
+    printf '\n(more is left out here)\n'
+  fi
+  tail -c +2049 "$work/stderr" | tail -c 2048
+}
+
+# print_errors CODE: prints what matters of the error output. After a good end, that is little.
+print_errors() {
+  local excerpt
+  if [ "$1" = 0 ]; then
+    LC_ALL=C IFS= read -r -d '' -n 400 excerpt <"$work/stderr" &&
+      print_report "$SANITIZER_LINES" "$excerpt"
+  elif LC_ALL=C IFS= read -r -d '' -n 4096 excerpt <"$work/stderr"; then
+    excerpt=$(print_ends)
+    print_report "$SANITIZER_LINES" "$excerpt"
+    print_report "$PANIC_LINES" "$excerpt"
+    print_report "$EXCEPTION_LINES" "$excerpt"
+  fi
+  printf %s "$excerpt"
+}
+
+# run NAME PERTURBATION OUTPUT :ARGUMENT...: starts the program, and prints the record of that.
 run() {
-  local command=($PROGRAM) stdin=$input code=0 text= word in='{input}' out='{dump}'
-  [[ $PROGRAM != *"$in"* ]] || stdin=/dev/null
-  command=("${command[@]//$in/$input}"); command=("${command[@]//$out/$work/dump.bin}")
-  for word in "${@:4}"; do printf -v word %b "$word"; command+=("${word#:}"); done
-  ([ "$2" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$2}; exec "${command[@]}") <"$stdin" >"$work/$1" 2>"$work/stderr" || code=$?
-  [ "$3" = stdout ] || { rm "$work/$1"; mv "$work/dump.bin" "$work/$1" || true; }
+  local word code output=$work/outputs/$1 words=("$1" "$2")
+  for word in "${@:4}"; do
+    printf -v word %b "$word"
+    words+=("${word#:}")
+  done
+  start_program "${words[@]}"
+  code=$?
+  if [ "$3" = file ]; then
+    rm -f "$output"
+    [ ! -f "$work/dump.bin" ] || mv "$work/dump.bin" "$output"
+  fi
   [ ! -e "$work/dump.bin" ] || rm -r "$work/dump.bin"
-  [ ! -f "$work/$1" ] || { new+=("$1"); LC_ALL=C IFS= read -r -d '' -n 80 text <"$work/$1" || true; }
-  printf '%s\0' "$1" "$code" "$text"
-  [ ! -s "$work/stderr" ] || excerpt "$work/stderr"
+  printf '%s\0' "$1" "$code"
+  if [ -f "$output" ]; then
+    echo "$1" >>"$work/unhashed"
+    print_head "$output" 80
+  fi
   printf '\0'
+  print_errors "$code"
+  printf '\0'
+}
+
+hash_outputs() (
+  [ -e "$work/unhashed" ] || exit 0
+  cd "$work/outputs" || exit
+  xargs "${hasher[@]}" <../unhashed >>../sums || exit
+  xargs wc -c <../unhashed >>../sums || exit
+  rm ../unhashed
+)
+
+# ---- Asking the oracle
+
+# header NAME: prints a header of the last answer.
+header() {
+  sed -n "s/^$1: *\([[:print:]]*\).*/\1/p" "$work/headers" | tail -n 1
+}
+
+# request PATH FILE [CURL_ARGUMENT...]: saves an answer, and sets `status`; 000 if there is none.
+request() {
+  # The login goes through a pipe, so that it is in no process list.
+  status=$(printf %s "$login" | curl -sS --globoff --no-location --max-time 120 -H @- \
+    -D "$work/headers" -o "$2" -w '%{http_code}' "${@:3}" --url "${ORACLE%/}$1" 2>"$work/curl") ||
+    status=000
+}
+
+# describe_problem FILE: prints the sentence of an error in JSON.
+describe_problem() {
+  local form='"detail": *"(([^"\]|[\].)*)"' detail="HTTP $status"
+  if [[ $(head -c 4096 "$1") =~ $form ]]; then
+    detail=${BASH_REMATCH[1]//\\\"/\"}
+  fi
+  case $detail in
+    *'paths in /openapi.json'* | *'is not a parameter here'*)
+      echo "the oracle doesn't know this script's request; check ORACLE, or update the oracle"
+      ;;
+    *) echo "the oracle says: $detail" ;;
+  esac
+}
+
+# describe_answer FILE: prints what is wrong with the last answer, and the remedy.
+describe_answer() {
+  local type none='no answer from the oracle' remedy='check ORACLE, and ASSAY_HEADERS for a login'
+  type=$(header '[Cc]ontent-[Tt]ype' 2>/dev/null)
+  case $status:$type in
+    000:*) echo "$none: $(head -n 1 "$work/curl"); check ORACLE, and that the oracle runs" ;;
+    *problem+json*) describe_problem "$1" ;;
+    3*) echo "$none: HTTP $status leads to $(header '[Ll]ocation' | cut -d '?' -f 1); $remedy" ;;
+    429:* | 5*) echo "$none: HTTP $status; try again later" ;;
+    *) echo "$none: HTTP $status with ${type:-no content type}; $remedy" ;;
+  esac
+}
+
+# ask HEADER_PATTERN PATH FILE [CURL_ARGUMENT...]: fails unless the answer has such a header.
+# Tries again after 429, 5xx or a lost connection.
+ask() {
+  local pause
+  for pause in 1 2 4 none; do
+    request "${@:2}"
+    [[ $status == 20[02] && $(<"$work/headers") =~ $1 ]] && return
+    [[ $pause != none && $status =~ 000|429|5.. ]] || return 1
+    if [[ $status != 000 && $(header '[Rr]etry-[Aa]fter') =~ ^[12]?[0-9]{1,2}$ ]]; then
+      pause=${BASH_REMATCH[0]}
+    fi
+    say "waits $pause s to ask the oracle again (HTTP status: ${status/000/none})"
+    sleep "$pause"
+  done
+}
+
+# post QUERY FILE...: posts files of the work folder, and sets `verdict`.
+post() {
+  local file form=(-F ":protocol=$PROTOCOL")
+  local path="/v1/labs/$LAB/suites/$suite/verify?$1${required:+&require=$required}"
+  local pattern='[Aa]ssay-[Vv]erdict: (pending|match|mismatch|trouble)[[:space:]]'
+  for file in program "${@:2}"; do
+    [ ! -f "$work/$file" ] || form+=(-F ":${file#outputs/}=@$work/$file")
+  done
+  ask "$pattern" "$path" "$work/answer" "${form[@]}" || return
+  verdict=${BASH_REMATCH[1]}
+}
+
+# ---- Following instructions
+
+check_instructions() {
+  local line remedy='check ORACLE, or copy the script again from its /post_dumps.sh'
+  line=$(LC_ALL=C grep -a -m 1 -v -x -E "$INSTRUCTION_FORMS" "$work/answer")
+  [ $? = 1 ] || fail "the oracle's instruction \"${line:0:80}\" isn't allowed; $remedy"
+}
+
+# fetch_input NAME PATH: sets `input` for the following starts.
+fetch_input() {
+  input=$work/inputs/$1
+  ask application/octet-stream "$2" "$input" || fail "$(describe_answer "$input")"
+}
+
+# compare NAME...: posts some outputs alone, and keeps the oracle's notes on them.
+compare() {
+  local name files=()
+  for name; do
+    files+=("outputs/$name")
+  done
+  post format=text part "${files[@]}" || fail "$(describe_answer "$work/answer")"
+  check_instructions
+  sed -n 's/^note //p' "$work/answer" >>"$work/notes"
+}
+
+# Sets `posted` to the files of the next request.
+follow_instructions() {
+  local words input=/dev/null started=0 planned
+  check_instructions
+  mv "$work/answer" "$work/instructions"
+  planned=$(grep -c '^run ' "$work/instructions")
+  if grep -q '^run .* :' "$work/instructions"; then
+    check_takes_arguments
+  fi
+  [ "$planned" = 0 ] || say "starts to run: $planned"
+  posted=(starts sums notes)
+  while read -r -a words; do
+    case ${words[0]} in
+      input) fetch_input "${words[@]:1}" ;;
+      run) run "${words[@]:1}" >>"$work/starts" 2>/dev/null || fail "$DISK_FULL" ;;
+      send) posted+=("outputs/${words[1]}") ;;
+      compare) compare "${words[@]:1}" ;;
+      note) echo "${words[1]} ${words[2]}" >>"$work/notes" ;;
+    esac
+  done <"$work/instructions"
+  hash_outputs || fail "$DISK_FULL"
 }
 
 # exam QUERY: follows the oracle's instructions until it answers with a report.
 exam() {
-  local form name previous=
-  while form=(); for name in program starts sums notes $wanted; do [ ! -f "$work/$name" ] || form+=(-F ":$name=@\"$work/$name\""); done
-    ask "/v1/labs/$LAB/suites/$SUITE/verify?$1${REQUIRE:+&require=$REQUIRE}" "$work/answer" '[Aa]ssay-[Vv]erdict: ([a-z]+)' "${form[@]}"; do
-    verdict=${BASH_REMATCH[1]}
+  local answer previous=
+  while post "$1" "${posted[@]}"; do
     [ "$verdict" = pending ] || return 0
-    [ "$(<"$work/answer")" != "$previous" ] || fail 'the oracle repeats its instructions'
-    previous=$(<"$work/answer") wanted= new=() input=/dev/null
-    while read -r verb name rest; do
-      case $verb in input | run | send | note) check_name "$name" ;; esac
-      case $verb in
-        input) input=$work/$name; ask "/${rest#/}" "$input" application/octet-stream || exit 1 ;;
-        run) run "$name" $rest >>"$work/starts" 2>/dev/null ;;
-        send) wanted+=" $name" ;;
-        note) echo "$name $rest" >>"$work/notes" ;;
-      esac
-    done <"$work/answer"
-    [ ${#new[@]} = 0 ] || (cd "$work" && xargs $sha256 <<<"${new[*]}" && xargs wc -c <<<"${new[*]}") >>"$work/sums" || exit 1
+    answer=$(<"$work/answer")
+    [ "$answer" != "$previous" ] ||
+      fail 'the oracle repeats its instructions; update it, and copy its /post_dumps.sh again'
+    previous=$answer
+    follow_instructions
   done
-  wanted=; return 1
+  return 1
 }
 
-wanted= query=
-for report in text=- "$@"; do
-  # A server may end the search for the cause. The verdicts don't need it.
-  exam "format=${report%%=*}$query" || { [ -f "$work/starts" ] && query='&diagnosis=0' && exam "format=${report%%=*}$query"; } || exit 1
-  if [ "${report#*=}" = - ]; then cat "$work/answer"; else cat "$work/answer" >"${report#*=}"; fi || exit 1
-done
-[ "$verdict" = match ]
+# write_report FORMAT FILE
+write_report() {
+  until exam "format=$1$shortcut"; do
+    # A server may end the search for the cause. The verdicts don't need it.
+    [[ -s $work/starts && -z $shortcut && $status =~ 000|413|42.|5.. ]] ||
+      fail "$(describe_answer "$work/answer")"
+    say 'asks for the verdicts alone, without their cause'
+    shortcut='&diagnosis=0'
+    posted=(starts sums notes)
+  done
+  if [ "$2" = - ]; then
+    cat "$work/answer"
+  else
+    cat "$work/answer" 2>/dev/null >"$2" || fail "can't write $2; name another file"
+  fi
+}
+
+# ---- The job
+
+remove_work() {
+  local pid label
+  if read -r pid _ _ label <"$work/running"; then
+    kill -KILL -- "-$pid" 2>/dev/null
+    say "the job was ended in $label"
+  fi
+  rm -rf "$work"
+}
+
+start_watcher() {
+  set -m
+  watch_starts </dev/null >/dev/null &
+  watcher=$!
+  set +m
+  disown "$watcher"
+  # A signal may come while a start has standard error redirected.
+  exec 3>&2
+  trap 'clean_up 2>&3' EXIT
+  trap 'exit 1' HUP INT TERM
+}
+
+clean_up() {
+  kill -KILL -- "-$watcher"
+  remove_work
+}
+
+main() {
+  local report shortcut='' posted=(starts sums notes)
+  read_login
+  read_settings
+  read_program
+  find_tools
+  for report; do
+    check_report "$report"
+  done
+  make_work_folder
+  start_watcher
+  say "runs the suite $suite of $LAB"
+  for report in text=- "$@"; do
+    write_report "${report%%=*}" "${report#*=}"
+  done
+  [ "$verdict" = match ]
+}
+
+main "$@"

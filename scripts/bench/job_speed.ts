@@ -1,10 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { basename, dirname } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { setTimeout } from "node:timers/promises";
 import { selectCases } from "../../src/cli/exam/cases.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { runJob } from "../exam/curl_job.ts";
@@ -13,8 +9,10 @@ import { buildPlanted } from "../planted/planted_builds.ts";
 import { readPlantedBugs } from "../planted/planted_patches.ts";
 import { fullOrShort } from "./bench_size.ts";
 import { freePlanBindings } from "./free_plan.ts";
+import { benchLargeJobs } from "./large_jobs.ts";
 import { median } from "./median.ts";
-import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
+import { startMeteringProxy } from "./metering_proxy.ts";
+import { CAN_MEASURE_CPU, startMeteredOracle } from "./workerd_cpu.ts";
 
 const ROUNDS = fullOrShort(7, 1);
 const SUITE = fullOrShort("thorough", "published");
@@ -36,7 +34,7 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
   const loop =
     'for flags; do for out in "" --dump --digests; do "$0" $flags $out >/dev/null; done; done';
   const oracle = await startMeteredOracle(freePlanBindings());
-  const { server, url, cpu } = await startSlowProxy(oracle);
+  const { server, url, cpu } = await startMeteringProxy(oracle, CONNECTION_MILLISECONDS);
   console.log(
     `the curl job, ${SUITE}, ${CONNECTION_MILLISECONDS} ms a connection; medians of ${ROUNDS}`,
   );
@@ -73,28 +71,11 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
     server.close();
     await oracle.stop();
   }
+  await benchLargeJobs(lab, correct);
 }
 
 async function timeOf(work: () => unknown): Promise<number> {
   const start = performance.now();
   await work();
   return performance.now() - start;
-}
-
-/** Delays each post, and adds the oracle's CPU time for it to `cpu`. */
-async function startSlowProxy(oracle: MeteredWorker) {
-  const cpu: number[] = [];
-  const server = createServer(async (request, response) => {
-    const [body] = await Promise.all([buffer(request), setTimeout(CONNECTION_MILLISECONDS)]);
-    const headers = { "Content-Type": request.headers["content-type"] ?? "" };
-    const before = oracle.cpu().own;
-    const answer = await fetch(oracle.url + request.url, { method: "POST", headers, body });
-    const text = await answer.text();
-    cpu.push(oracle.cpu().own - before);
-    response
-      .writeHead(answer.status, { "Assay-Verdict": answer.headers.get("Assay-Verdict") ?? "" })
-      .end(text);
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return { server, cpu, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }

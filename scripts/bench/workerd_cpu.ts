@@ -71,8 +71,9 @@ async function startMetered(start: () => Promise<Oracle>): Promise<MeteredWorker
 /** Starts the built Worker in a new isolate, with the static assets: they have the cause index. */
 export function startMeteredOracle(
   bindings: Readonly<Record<string, number>>,
+  options: Parameters<typeof startOracle>[0] = {},
 ): Promise<MeteredWorker> {
-  return startMetered(() => startOracle({ bindings }));
+  return startMetered(() => startOracle({ ...options, bindings }));
 }
 
 /** Starts a Worker that does nothing. */

@@ -29,7 +29,7 @@ interface JobResult {
   readonly log: string;
 }
 
-/** Runs the curl job. `program` is relative to `cwd`, because the job splits it at spaces. */
+/** Runs the curl job. `program` is a command in `cwd`. */
 export function runJob(
   origin: string,
   lab: Pick<Lab, "id">,

@@ -1,6 +1,6 @@
-import { fileWord, shellWord } from "../../base/text/shell_word.ts";
-import { copyName } from "../../recorded/input_cases.ts";
-import type { CaseInput } from "../../recorded/read_cases.ts";
+import { fileWord, shellWord } from "../base/text/shell_word.ts";
+import { copyName } from "./input_cases.ts";
+import type { CaseInput } from "./read_cases.ts";
 
 /** The placeholder for the input's path in a command. Without it, the program gets the input on standard input. */
 const INPUT_PLACEHOLDER = "{input}";
@@ -40,7 +40,7 @@ export function commandWithInput(command: string, input: CaseInput): string {
   return `cp ${fileWord(file)} ${copy} && ${withInputFile(command, copy)}`;
 }
 
-function withInputFile(command: string, path: string): string {
+export function withInputFile(command: string, path: string): string {
   if (takesPath(command)) return withPath(command, path);
   const isCompound = /[|;&\n]/.test(command.replace(PARTS, ""));
   return `${isCompound ? `( ${command} )` : command} < ${shellWord(path)}`;

@@ -1,15 +1,15 @@
 import { chmodSync, mkdirSync, readFileSync } from "node:fs";
-import { createServer, type RequestListener, request, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { request, type ServerResponse } from "node:http";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePlanBindings } from "../../scripts/bench/free_plan.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
+import { standIn } from "./mock_oracle.ts";
 import {
   flip,
   mutantProgram,
@@ -52,15 +52,17 @@ const changing = writeLab("input: ok/*.in", FILES, "changing");
 const saved = writeLab("input: a.in\nexpected: a.out", { "a.in": "a", "a.out": "a" }, "saved");
 /** Each output differs in the order of its members, and is too long to travel with its hash. */
 const MANY = 40;
-const manyFiles = Array.from({ length: MANY }, (_, i) => [
-  [`${i}.in`, `{"n":${i},"text":"${"x".repeat(99)}"}`],
-  [`${i}.out`, `{"text":"${"x".repeat(99)}","n":${i}}`],
-]);
-const many = writeLab(
-  'input: "*.in"\nexpected: "*.out"\nignore: member order',
-  Object.fromEntries(manyFiles.flat()),
-  "many",
-);
+function reorderedLab(name: string, length: number): string {
+  const files = Array.from({ length }, (_, i) => [
+    [`${i}.in`, `{"n":${i},"text":"${"x".repeat(99)}"}`],
+    [`${i}.out`, `{"text":"${"x".repeat(99)}","n":${i}}`],
+  ]);
+  return writeLab(
+    'input: "*.in"\nexpected: "*.out"\nignore: member order',
+    Object.fromEntries(files.flat()),
+    name,
+  );
+}
 
 const hashed = writeLab("output: hash", { "cases.tsv": "1\tone\n" }, "hashed");
 const HASHER = script(folder, "hash.sh", '[ $# = 1 ] || exit 2; printf %064d "$1"');
@@ -84,7 +86,8 @@ beforeAll(async () => {
       invalid,
       changing,
       saved,
-      many,
+      reorderedLab("many", MANY),
+      reorderedLab("more", 3 * MANY),
       hashed,
       partial,
     ]),
@@ -98,21 +101,13 @@ function job(change: Record<string, string> = {}, ...reports: string[]) {
   return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB, ...reports], { env });
 }
 
-/** Starts a mock server. Returns its URL. */
-async function standIn(answer: RequestListener): Promise<string> {
-  const server = createServer(answer);
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  onTestFinished(() => void server.close());
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-}
-
 type Fault = (response: ServerResponse) => unknown;
 
 /** Starts a proxy in front of the oracle. It forwards each request unless `faultOf` returns a fault to inject. */
-function gateway(faultOf: (path: string) => Fault | undefined): Promise<string> {
+function gateway(faultOf: (path: string, size: number) => Fault | undefined): Promise<string> {
   return standIn((incoming, response) => {
     const { url = "", method, headers } = incoming;
-    const fault = faultOf(url);
+    const fault = faultOf(url, Number(headers["content-length"] ?? 0));
     if (fault !== undefined) return void fault(response);
     const forwarded = request(oracle.url + url, { method, headers }, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers)),
@@ -131,12 +126,13 @@ const hangUp: Fault = (response) => response.destroy();
 
 /** Runs the job, and counts its posts. */
 async function countedJob(change: Record<string, string> = {}) {
-  let requests = 0;
-  const ORACLE = await gateway((path) => {
+  let [requests, bytes] = [0, 0];
+  const ORACLE = await gateway((path, size) => {
+    bytes += size;
     if (path.includes("/verify")) requests++;
     return undefined;
   });
-  return { ...(await job({ ORACLE, ...change })), requests };
+  return { ...(await job({ ORACLE, ...change })), requests, bytes };
 }
 
 test("the oracle serves the script", async () => {
@@ -145,7 +141,7 @@ test("the oracle serves the script", async () => {
 
 test("a correct program passes in two requests, and is told the next suite", async () => {
   const ended = await countedJob();
-  expect(ended).toEqual({ code: 0, stdout: PASSED, stderr: "", requests: 2 });
+  expect(ended).toMatchObject({ code: 0, stdout: PASSED, requests: 2 });
   expect(ended.stdout).toContain("SUITE=thorough");
 });
 
@@ -185,24 +181,30 @@ test("digests may have other line ends, as in an exam", { tags: "deep" }, async 
   });
 });
 
-test("a copy of the released job still works", { tags: "deep" }, async () => {
-  const codeOf = async (LAB: string, PROGRAM: string) => {
-    const env = { ORACLE: oracle.url, LAB, PROGRAM };
-    return (await run("bash", [join(ROOT, "fixtures/released/post_dumps.sh")], { env })).code;
-  };
-  expect([
-    await codeOf("zab", RIGHT),
-    await codeOf("odd", ECHO),
-    await codeOf("suite", COPIER),
-    await codeOf("zab", WRONG),
-  ]).toEqual([0, 0, 0, 1]);
-});
+test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
+  "a released copy still works: %s",
+  { tags: "deep" },
+  async (name) => {
+    const codeOf = async (LAB: string, PROGRAM: string) => {
+      const env = { ORACLE: oracle.url, LAB, PROGRAM };
+      return (await run("bash", [join(ROOT, "fixtures/released", name)], { env })).code;
+    };
+    expect([
+      await codeOf("zab", RIGHT),
+      await codeOf("odd", ECHO),
+      await codeOf("suite", COPIER),
+      await codeOf("many", "cat"),
+      await codeOf("zab", WRONG),
+    ]).toEqual([0, 0, 0, 0, 1]);
+  },
+);
 
 test("{input} and {dump} are replaced, whatever the temporary folder's name", async () => {
   const TMPDIR = join(folder, "R&D, a;b");
   mkdirSync(TMPDIR);
   const saving = (PROGRAM: string) => job({ LAB: "saved", TMPDIR, PROGRAM });
   expect(await saving("cp {input} {dump}")).toMatchObject({ code: 0, stdout: totals(1) });
+  expect(await saving("sh -c 'cat {input}' > {dump}")).toMatchObject({ code: 0 });
   expect(await saving("true {dump}")).toMatchObject({ code: 1, stdout: totals(0, 0, 1) });
 });
 
@@ -227,43 +229,32 @@ test("a long suite goes in parts, and passes only if all do", { tags: "deep" }, 
     stdout: totals(MANY),
     requests: 5,
   });
-  const { code, stdout } = await job({ LAB: "many", PROGRAM: "sed s/:1,/:2,/" });
+  // The last case, so that it is compared in a part.
+  const { code, stdout } = await job({ LAB: "many", PROGRAM: "sed s/:9,/:2,/" });
   expect([code, stdout]).toEqual([1, totals(MANY - 1, 1)]);
-  expect(stdout).toContain("n is 2, expected 1");
+  expect(stdout).toContain("n is 2, expected 9");
 });
 
-const BAD_NAMES = ["../private", "a=@notes.txt;b", 'a"b', "a,b", "-a", ".."];
+test("the bytes that a job posts grow in proportion to its cases", { tags: "deep" }, async () => {
+  const PROGRAM = script(folder, "chatty.sh", "seq 1500 >&2; cat");
+  const [few, more] = [
+    await countedJob({ LAB: "many", PROGRAM }),
+    await countedJob({ LAB: "more", PROGRAM }),
+  ];
+  expect(more.stdout).toEqual(totals(3 * MANY));
+  expect(more.bytes / few.bytes).toBeLessThan(3.3);
+});
 
-test.each(["input NAME /a", "run NAME - stdout", "send NAME", "note NAME 1"])(
-  "the job takes only a plain name in the instruction %s",
-  async (instruction) => {
-    for (const name of BAD_NAMES) {
-      let requests = 0;
-      const ORACLE = await standIn((_, response) => {
-        requests++;
-        response.writeHead(202, { "Assay-Verdict": "pending" });
-        response.end(`${instruction.replace("NAME", name)}\n`);
-      });
-      expect({ ...(await job({ ORACLE })), requests }, name).toMatchObject({
-        code: 1,
-        stderr: expect.stringContaining("isn't a plain file name"),
-        requests: 1,
-      });
-    }
-  },
-);
-
-test("the manual's login reaches the oracle, and no later curl call", async () => {
-  const manual = readFileSync(join(ROOT, "docs/ci.md"), "utf8");
-  const [commands] = /^login=[^`]*/m.exec(manual);
-  const secrets = [];
-  const ORACLE = await standIn(({ headers }, response) => {
-    secrets.push(headers["cf-access-client-secret"]);
-    response.writeHead(200, { "Assay-Verdict": "match" }).end("passed\n");
+test.each([
+  ["hangs", "sleep 600", "1", "timed-out"],
+  ["prints without end", "yes", "600", "wrote too much"],
+])("a program that %s is stopped, and its start is named", async (_, body, TIMEOUT, why) => {
+  const PROGRAM = script(folder, "endless.sh", body);
+  expect(await job({ LAB: "hashed", PROGRAM, TIMEOUT })).toEqual({
+    code: 1,
+    stdout: expect.stringContaining(why),
+    stderr: expect.stringContaining(`${PROGRAM} 1\n`),
   });
-  const env = { ORACLE, LAB: "zab", PROGRAM: RIGHT, ID: "id", SECRET: "secret" };
-  const { code } = await run("bash", ["-ec", `${commands}curl "$ORACLE"`], { cwd: EXAMPLES, env });
-  expect([code, secrets]).toEqual([0, ["secret", undefined]]);
 });
 
 test("a program that reads standard input doesn't eat the suite", async () => {
@@ -309,7 +300,7 @@ test("the job waits and tries again after 429, 503 and a lost connection", async
 });
 
 test.each<[string, Fault, number]>([
-  ["503", page(503), 4],
+  ["503", page(503), 8],
   ["302", page(302, { Location: "/login" }), 1],
   ["a login page", page(200), 1],
   ["an empty answer", (response) => response.end(), 1],
@@ -323,7 +314,7 @@ test.each<[string, Fault, number]>([
 
   let requests = 0;
   const later = await job({ ORACLE: await gateway(() => (++requests > 1 ? fault : undefined)) });
-  expect([later, requests]).toEqual([unanswered, 1 + 2 * tries]);
+  expect([later, requests]).toEqual([unanswered, 1 + tries]);
 });
 
 test("verdicts are reported if every diagnosis is killed", async () => {
@@ -374,10 +365,9 @@ test.each(["rust", "go", "cpp"])(
 test.each(["", " {input}"])(
   "a lab's inputs and options reach the job: PROGRAM%s",
   async (place) => {
-    expect(await job({ LAB: "suite", PROGRAM: COPIER + place })).toEqual({
+    expect(await job({ LAB: "suite", PROGRAM: COPIER + place })).toMatchObject({
       code: 0,
       stdout: totals(4),
-      stderr: "",
     });
   },
 );

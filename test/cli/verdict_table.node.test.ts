@@ -113,7 +113,7 @@ async function serveLabs(): Promise<Oracle> {
   return startOracle({ labs: await serveLabFolders(folders) });
 }
 
-/** The column of the curl job. It has no time limit of its own, and ends with 1 for errors too, so its report has the outcome. */
+/** The column of the curl job. It ends with 1 for errors too, so its report has the outcome. */
 async function runJob(kind: LabKind, fault: string) {
   oracle ??= serveLabs();
   const env = {
@@ -127,7 +127,7 @@ async function runJob(kind: LabKind, fault: string) {
     [join(ROOT, "conformance/examples/post_dumps.sh"), `json=${file}`],
     { env },
   );
-  expect(ended.stderr).toBe("");
+  expect(ended.stderr).toMatch(/^(post_dumps.sh: .*\n)+$/);
   return { ...ended, exam: examSchema.parse(JSON.parse(readFileSync(file, "utf8"))) };
 }
 

@@ -27,6 +27,7 @@ test.each<[string, Record<string, string>, string]>([
   ["a newline after the printed hash", { "B:hash": `${B.sha256}\n` }, "trouble"],
   ["empty digests", { B: B.sha256, "B:digests": "" }, "trouble"],
   ["an empty dump beside its hash", { B: "", "B:hash": B.sha256 }, "trouble"],
+  ["the negative code of a signal", { "B:exit": "-11" }, "trouble"],
   ["an error exit", { B: B.sha256, "B:exit": "1" }, "trouble"],
   ["a sanitizer's report", { B: B.sha256, "B:stderr": "ERROR: AddressSanitizer" }, "trouble"],
 ])("the outcome of a case with %s", async (_, parts, outcome) => {
@@ -62,8 +63,64 @@ test.each<[Record<string, string>, string]>([
   [{ A: ZERO, "kv/A": A.sha256 }, "kv/A is given twice"],
   [{ "A:exit": "no" }, "A:exit"],
   [{ ":program": "p", ":starts": "0.hash\0" }, "breaks off"],
+  [{ ":program": "p", ":protocol": "99" }, "update the oracle"],
   [{ ":program": "p", ":notes": "suite older" }, "the suite changed"],
 ])("%j is refused", async (parts, words) => {
   const problem = await (await postSuite(Object.entries(parts))).json<ProblemBody>();
   expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
+});
+
+const PATH = "/v1/labs/kv/suites/published/verify?diagnosis=0";
+
+test("a part's name may be percent-encoded", async () => {
+  const parts = [A, B].map(
+    ({ id, sha256 }) =>
+      `--x\r\nContent-Disposition: form-data; name*=utf-8''kv%2F${id}\r\n\r\n${sha256}\r\n`,
+  );
+  const response = await post(PATH, `${parts.join("")}--x--\r\n`, {
+    "Content-Type": "multipart/form-data; boundary=x",
+  });
+  expect(response.headers.get("Assay-Verdict")).toBe("match");
+});
+
+test("a suite may be JSON", async () => {
+  const dump = btoa(String.fromCharCode(...(await dumpOf("kv", "scenario=B"))));
+  const verdictOf = async (members: object) => {
+    const cases = [
+      { name: "A", sha256: A.sha256, exit: 0, stderr: null },
+      { name: "B", ...members },
+    ];
+    const { headers, status } = await post(PATH, JSON.stringify({ cases }), {
+      "Content-Type": "application/json",
+    });
+    return headers.get("Assay-Verdict") ?? status;
+  };
+  const given = [
+    { dump },
+    { dump: dump.slice(4) },
+    { dump, hash: "deadbeef" },
+    {},
+    { dump: "?" },
+    { dumps: dump },
+  ];
+  expect(await Promise.all(given.map(verdictOf))).toEqual([
+    "match",
+    "mismatch",
+    "trouble",
+    "trouble",
+    400,
+    400,
+  ]);
+});
+
+test("a job's post of a part never gets a verdict", async () => {
+  const parts = {
+    ":program": "p",
+    ":protocol": "2",
+    ":part": "",
+    ":0.hash": A.sha256,
+    ":1.hash": B.sha256,
+  };
+  const response = await postSuite(Object.entries(parts));
+  expect([response.headers.get("Assay-Verdict"), await response.text()]).toEqual(["pending", ""]);
 });

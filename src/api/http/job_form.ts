@@ -1,18 +1,15 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { byteString } from "../../base/text/byte_characters.ts";
 import type { PostedResults, PostedStart } from "../../front_door/suite/posted_suite.ts";
+import { HEAD_BYTES } from "../../front_door/verdict/outputs.ts";
 import type { FormPart } from "./multipart.ts";
 
-/**
- * Reads the form that post_dumps.sh posts. Users keep copies of that script, so these parts can't change:
- *
- * - `:program`: the command;
- * - `:starts`: four fields for each start, each ended by NUL: its name, exit code, first bytes of output, and error output;
- * - `:sums`: the lines of sha256sum and of wc -c for the outputs;
- * - `:notes`: a line `NAME WORD` for each note;
- * - `:NAME`: the whole output of a start.
- */
+/** Reads the form that post_dumps.sh posts. Users keep copies of that script, so its parts can't change. api.md describes them. */
+
+/** The newest version of the job's protocol. A script that names none has version 1. */
+const PROTOCOL = 2;
 
 const DECODER = new TextDecoder();
 
@@ -20,7 +17,7 @@ export function isJobForm(parts: readonly FormPart[]): boolean {
   return parts.some(({ name }) => name === ":program");
 }
 
-export function readJobForm(parts: readonly FormPart[]): PostedResults {
+export async function readJobForm(parts: readonly FormPart[]): Promise<PostedResults> {
   const files = new Map<string, Uint8Array>();
   for (const { name, bytes } of parts) {
     if (!name.startsWith(":") || files.has(name.slice(1)))
@@ -32,11 +29,30 @@ export function readJobForm(parts: readonly FormPart[]): PostedResults {
     files.delete(name);
     return bytes;
   };
+  const protocol = readProtocol(DECODER.decode(take("protocol")) || "1");
   const program = DECODER.decode(take("program"));
   if (program.length > LIMITS.job_command)
     refuse(`PROGRAM has more than ${LIMITS.job_command} characters`);
   const notes = new Map(wordPairs(take("notes")));
-  return { program, starts: readStarts(take("starts"), take("sums")), files, notes };
+  const starts = readStarts(take("starts"), take("sums"));
+  const isPart = files.delete("part");
+  // Only the outputs of starts that ended well are compared. The post for the verdict has the real starts.
+  for (const [name, bytes] of isPart ? files : []) {
+    const output = {
+      sha256: await sha256Hex(bytes),
+      size: bytes.length,
+      head: bytes.subarray(0, HEAD_BYTES),
+    };
+    starts.set(name, { code: 0, stderr: "", output });
+  }
+  return { program, starts, files, notes, isPart, postsParts: protocol >= 2 };
+}
+
+function readProtocol(text: string): number {
+  if (!/^[1-9]\d{0,8}$/.test(text)) refuse(":protocol is no version; copy /post_dumps.sh again");
+  if (Number(text) > PROTOCOL)
+    refuse(`the script has protocol ${text}, and the oracle only ${PROTOCOL}; update the oracle`);
+  return Number(text);
 }
 
 function readStarts(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedStart> {

@@ -69,13 +69,23 @@ function readPart(part: Uint8Array, offset: number): FormPart {
   return { name, filename, bytes: part.subarray(end + 4) };
 }
 
-/** A parameter of Content-Disposition, in the form that browsers and curl use. */
+/** A parameter of Content-Disposition; null if it is missing or malformed. */
 function parameterOf(disposition: string, name: string): string | null {
+  // RFC 8187. Rust's reqwest uses it for a name with a slash.
+  const extended = new RegExp(`;\\s*${name}\\*=utf-8'[\\w-]*'([^\\s;]*)`, "i");
   const pattern = new RegExp(`;\\s*${name}=(?:"((?:\\\\.|[^"\\\\])*)"|([^\\s;]*))`, "i");
   const found = pattern.exec(disposition);
-  if (found === null) return null;
+  if (found === null) return percentDecoded(extended.exec(disposition)?.[1]);
   const text = found[1]?.replace(/\\(["\\])/g, "$1") ?? found[2] ?? "";
   return text.replaceAll("%22", '"');
+}
+
+function percentDecoded(text: string | undefined): string | null {
+  try {
+    return text === undefined ? null : decodeURIComponent(text);
+  } catch {
+    return null;
+  }
 }
 
 function malformed(detail: string, offset: number): Problem {

@@ -115,7 +115,8 @@ async function outputOf(
 
 function exitCodeOf({ name, bytes }: FormPart): number {
   const text = DECODER.decode(bytes).trim();
-  if (/^\d{1,3}$/.test(text)) return Number(text);
+  // After a signal, Python and Go report a negative code.
+  if (/^-?\d{1,3}$/.test(text)) return Number(text);
   const detail = `${name} is ${JSON.stringify(text.slice(0, 80))}; expected an exit code`;
   throw new Problem("invalid-body", [{ detail }]);
 }

@@ -260,11 +260,22 @@ function openSchema(schema: object): Json {
 
 /**
  * Rewrites a schema into an equivalent form that generated Rust clients can use. They treat a constant `number` as a string, and a
- * list of types as an empty struct.
+ * list of types as an empty struct. Python's generator refuses `items: false`.
  */
 function adaptForClientGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
     if (Number.isInteger(value?.const)) return { ...value, type: "integer" };
+    if (value?.items === false) {
+      const { prefixItems, ...rest } = value as { prefixItems: Json[] };
+      const { length } = prefixItems;
+      return {
+        ...rest,
+        prefixItems,
+        items: prefixItems.at(-1),
+        minItems: length,
+        maxItems: length,
+      };
+    }
     if (!Array.isArray(value?.type)) return value;
     const { type: types, ...rest } = value as { type: string[] };
     const oneOf = types.filter((type) => type !== "null").map((type) => ({ type }));

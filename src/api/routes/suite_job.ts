@@ -8,8 +8,11 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { visible } from "../../report/words/visible.ts";
 import type { OfferedLab } from "./offered_lab.ts";
 
-/** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script, and it skips unknown verbs. */
-export function renderInstructions(lab: string, { runs, sends, notes }: Instructions): string {
+/** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script: see "The job's protocol" in api.md. */
+export function renderInstructions(
+  lab: string,
+  { runs, sends, notes, parts }: Instructions,
+): string {
   const lines = [...notes].map(([name, word]) => `note ${name} ${word}`);
   let fetched: StartRequest["input"];
   for (const { name, flags, input, isPerturbed, readsFile } of runs.values()) {
@@ -21,7 +24,8 @@ export function renderInstructions(lab: string, { runs, sends, notes }: Instruct
     );
   }
   for (const name of sends) lines.push(`send ${name}`);
-  return `${lines.join("\n")}\n`;
+  for (const names of parts) lines.push(`compare ${names.join(" ")}`);
+  return lines.map((line) => `${line}\n`).join("");
 }
 
 /**

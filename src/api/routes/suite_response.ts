@@ -9,10 +9,12 @@ import { renderBriefExam } from "../../report/exam/brief_text.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { isJobForm, readJobForm } from "../http/job_form.ts";
+import { JSON_TYPE } from "../http/media_type.ts";
 import { readParts } from "../http/multipart.ts";
 import { originOf } from "../http/origin.ts";
 import { textResponse, verdictStatus } from "../http/respond.ts";
 import { readSuiteForm } from "../http/suite_form.ts";
+import { readSuiteJson } from "../http/suite_json.ts";
 import { readWholeBody } from "../http/whole_body.ts";
 import { findSuite } from "./documents.ts";
 import type { Call } from "./endpoint.ts";
@@ -34,7 +36,7 @@ const PARTS_PER_CASE = 6;
 
 /** Answers a posted suite with its report, or with instructions for the job. */
 export async function suiteResponse(call: SuiteCall): Promise<Response> {
-  const { c, lab, query, runContext } = call;
+  const { c, lab, query, bodyType, runContext } = call;
   const id = c.req.param("suite") ?? "";
   const required = readRequirements(query.require ?? [], lab.simulation);
   const { names, verify } = lab.simulation
@@ -42,18 +44,22 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     : await recordedSuite(call, id);
   const remedy = "send hashes instead of dumps, and less error output";
   const body = await readWholeBody(c.req.raw, LIMITS.suite_body_bytes, runContext, remedy);
-  const parts = readParts(
-    c.req.header("Content-Type"),
-    body,
-    PARTS_PER_CASE * names.length + LIMITS.suite_part,
-  );
-  const results = isJobForm(parts)
-    ? readJobForm(parts)
-    : await readSuiteForm(parts, {
-        id: lab.id,
-        names,
-        printsHash: lab.simulation !== null || lab.printsHash === true,
-      });
+  const parts =
+    bodyType === JSON_TYPE
+      ? readSuiteJson(body)
+      : readParts(
+          c.req.header("Content-Type"),
+          body,
+          PARTS_PER_CASE * names.length + LIMITS.suite_part,
+        );
+  const results =
+    bodyType !== JSON_TYPE && isJobForm(parts)
+      ? await readJobForm(parts)
+      : await readSuiteForm(parts, {
+          id: lab.id,
+          names,
+          printsHash: lab.simulation !== null || lab.printsHash === true,
+        });
 
   const hasSmallBudget = runContext.diagnosis_work !== undefined;
   const posted = new PostedSuite(results, hasSmallBudget);

@@ -1,10 +1,29 @@
+import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import { examSchema } from "../../report/exam/exam.ts";
+import { JSON_TYPE } from "../http/media_type.ts";
 import { builtDocument } from "../http/page.ts";
 import { NAME_LIST, SWITCH } from "../http/query.ts";
 import { BODY_HEADERS, json, plain, verdictResponses } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY } from "./report_response.ts";
+
+const postedCaseSchema = z
+  .strictObject({
+    name: z.string().describe("The name of a case of the suite"),
+    dump: z.string().optional().describe("The dump in base64"),
+    sha256: z.string().optional().describe("The hash of the dump, instead of the dump"),
+    hash: z.string().optional().describe("In a built-in lab: what the program printed as its hash"),
+    digests: z.string().optional().describe("The output of --digests, or its hash"),
+    events: z.string().optional().describe("In a built-in lab: the output of --events"),
+    exit: z.int().optional().describe("The exit code; negative after a signal"),
+    stderr: z.string().optional().describe("The error output"),
+  })
+  .meta({ id: "PostedCase" });
+
+const postedSuiteSchema = z
+  .strictObject({ cases: z.array(postedCaseSchema) })
+  .meta({ id: "PostedSuite" });
 
 export const SUITE_QUERY = {
   ...REPORT_QUERY,
@@ -30,8 +49,11 @@ export const verifySuite = defineEndpoint({
   requestBody: {
     description:
       "A part for each case, named like it, with the dump or its hash. Optional parts are CASE:exit, CASE:stderr and CASE:digests, " +
-      `and in a built-in lab CASE:hash and CASE:events. At most ${LIMITS.suite_body_bytes} bytes.`,
-    content: { "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" } },
+      `and in a built-in lab CASE:hash and CASE:events. JSON has the same as members. At most ${LIMITS.suite_body_bytes} bytes.`,
+    content: {
+      [JSON_TYPE]: { schema: postedSuiteSchema },
+      "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" },
+    },
   },
   headers: BODY_HEADERS,
   responses: {

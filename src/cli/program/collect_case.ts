@@ -6,7 +6,8 @@ import {
   needsValidInput,
   type SuiteVerdict,
 } from "../../front_door/verdict/decide_suite.ts";
-import type { CaseOutputs, Start } from "../../front_door/verdict/outputs.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { isEmpty } from "../../front_door/verdict/outputs.ts";
 import {
   type ReadDigests,
   readDigestList,
@@ -58,7 +59,7 @@ export async function collectCase(
     return { start, output: await (output === "hash" ? readHash(start, null) : readDump(start)) };
   };
   const { outputs, starts } = await program.collector.collect(
-    plannedCaseOf(one, wantsDigests),
+    plannedCaseOf(one, wantsDigests, program.writesFile),
     run,
     known,
   );
@@ -74,10 +75,6 @@ export async function collectCase(
 function dumpIn({ dump, hash }: CaseStarts): Uint8Array | null {
   const start = (dump ?? hash)?.start;
   return start?.kind === "output" ? start.stdout : null;
-}
-
-function isEmpty(start: Start | undefined): boolean {
-  return start?.kind === "output" && start.stdout.length === 0;
 }
 
 /** Reads digests that decide no verdict, such as those of a reference. null for an input file, or a case that seems to have no steps. */

@@ -16,10 +16,15 @@ import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { requireDump } from "../../front_door/verdict/read_outputs.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { copyName } from "../../recorded/input_cases.ts";
+import {
+  canSubstitutePath,
+  commandWithInput,
+  takesPath,
+  withPath,
+} from "../../recorded/input_command.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
-import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";
 import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
 
 /** The placeholder in a command for the file that the program writes its dump to. */

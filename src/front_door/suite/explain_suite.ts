@@ -13,10 +13,11 @@ import { type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
 import type { Offers } from "../verdict/offers.ts";
 import type { CaseOutputs } from "../verdict/outputs.ts";
 import { givenOutput } from "../verdict/outputs.ts";
+import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
 import { dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
 import { byLength, decidingDump, hashRequest, type ScenarioCase } from "./scenario_outputs.ts";
-import { isWorthRepeating, type SimulatedContext } from "./suite_exam.ts";
+import type { SimulatedContext } from "./suite_exam.ts";
 
 /** Finds where and why a posted suite fails. It adds to the reports of the cases, and never changes an outcome. */
 
@@ -131,7 +132,7 @@ function repeatSuspect(
       digests: requestFor(one, "digests"),
     };
     const request = requests[one.shownBy];
-    if (isWorthRepeating(posted, one.result, request)) return findDifferingRuns(posted, request);
+    if (mayBeUninitialised(one.result)) return findDifferingRuns(posted, request);
   }
   return {};
 }

@@ -1,4 +1,5 @@
 import { copyName } from "../../recorded/input_cases.ts";
+import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, failureOf } from "../verdict/ending.ts";
 import { badOutput, type CaseOutputs, OUTPUT_NAMES, type Start } from "../verdict/outputs.ts";
@@ -9,7 +10,6 @@ import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
 /** The starts that exams in all kinds of lab ask for, and how to read them. */
 
 const DUMP_PLACEHOLDER = "{dump}";
-const INPUT_PLACEHOLDER = "{input}";
 
 /** A case by its position in the suite. */
 export interface NumberedCase extends Pick<StartRequest, "flags" | "input"> {
@@ -25,20 +25,20 @@ export function requestFor(one: NumberedCase, output: string, flag = `--${output
   return { name: startName(index, output), flags: `${flags} ${flag}`.trim(), input };
 }
 
+export function writesFile({ program }: PostedSuite): boolean {
+  return program.includes(DUMP_PLACEHOLDER);
+}
+
 /** `--dump` is implied if the command has `{dump}` or the case has an input. */
-export function dumpRequest({ program }: PostedSuite, one: NumberedCase): StartRequest {
-  const readsFile = program.includes(DUMP_PLACEHOLDER);
+export function dumpRequest(posted: PostedSuite, one: NumberedCase): StartRequest {
+  const readsFile = writesFile(posted);
   return { ...requestFor(one, "dump", readsFile || one.input ? "" : "--dump"), readsFile };
 }
 
 /** A command that the user can paste to repeat a start. */
 export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, "name">): string {
   const command = `${program.replaceAll(DUMP_PLACEHOLDER, "dump.bin")} ${request.flags}`.trim();
-  if (request.input === undefined) return command;
-  const file = copyName(request.input);
-  return command.includes(INPUT_PLACEHOLDER)
-    ? command.replaceAll(INPUT_PLACEHOLDER, file)
-    : `${command} < ${file}`;
+  return request.input ? withInputFile(command, copyName(request.input)) : command;
 }
 
 /** `stdout` may be only the beginning of the output. */

@@ -38,6 +38,10 @@ export interface PostedResults {
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** State from earlier answers, which the job sends back. */
   readonly notes: ReadonlyMap<string, string>;
+  /** Whether the job can post some outputs alone, without all its other results. */
+  readonly postsParts?: boolean;
+  /** Whether this is such a post. Its answer is a note on each output, and never a verdict. */
+  readonly isPart?: boolean;
 }
 
 /** The steps that a job must take before it asks again. */
@@ -45,6 +49,8 @@ export interface Instructions {
   readonly runs: Map<string, StartRequest>;
   readonly sends: Set<string>;
   readonly notes: Map<string, string>;
+  /** The names of the outputs in each post of a part. */
+  readonly parts: string[][];
 }
 
 /** Stands in for an output until a later request brings it. It can't pass. */
@@ -55,7 +61,12 @@ const PENDING = uncheckedOutput("the output hasn't been compared");
  * misses becomes an instruction, and comparisons that are done travel with the job as notes.
  */
 export class PostedSuite {
-  readonly instructions: Instructions = { runs: new Map(), sends: new Set(), notes: new Map() };
+  readonly instructions: Instructions = {
+    runs: new Map(),
+    sends: new Set(),
+    notes: new Map(),
+    parts: [],
+  };
   /** Whether the exam needs another request. */
   isPending = false;
   readonly isJob: boolean;
@@ -64,9 +75,11 @@ export class PostedSuite {
   private readonly maxComparisons: number;
   private comparisons = 0;
   private wantedBytes = 0;
+  private partBytes = 0;
 
   constructor(results: PostedResults, hasSmallBudget: boolean) {
     this.results = results;
+    this.isPending = results.isPart === true;
     this.isJob = results.program !== null;
     this.program = results.program ?? "PROGRAM";
     this.maxComparisons = hasSmallBudget ? LIMITS.small_suite_part : LIMITS.suite_part;
@@ -79,7 +92,7 @@ export class PostedSuite {
   /** The result of a start. If it is missing, a job is asked for it. */
   start(request: StartRequest): PostedStart | undefined {
     const start = this.results.starts.get(request.name);
-    if (start === undefined && this.isJob) {
+    if (start === undefined && this.isJob && !this.results.isPart) {
       this.instructions.runs.set(request.name, request);
       this.isPending = true;
     }
@@ -106,6 +119,7 @@ export class PostedSuite {
   }
 
   keepNote(name: string, word: string): void {
+    if (this.results.isPart && !this.results.files.has(name)) return;
     if (this.note(name) === undefined) this.instructions.notes.set(name, word);
   }
 
@@ -116,6 +130,7 @@ export class PostedSuite {
   ): Promise<Output | undefined> {
     const note = this.note(request.name);
     if (note !== undefined) return parseNote(note);
+    if (this.results.isPart && !this.has(request)) return PENDING;
     if (++this.comparisons > this.maxComparisons) return this.postpone(request);
     const output = await compare();
     if (output !== PENDING) this.keepNote(request.name, formatNote(output));
@@ -136,8 +151,8 @@ export class PostedSuite {
       return uncheckedOutput("the hash alone can't decide; send the output itself");
     if (size > max) return uncheckedOutput(`the output has more than ${max} bytes; use assay exam`);
     const bytes = this.results.files.get(request.name) ?? this.bytes(request);
-    this.isPending ||= bytes === null;
-    return bytes === null ? PENDING : compare(bytes);
+    if (bytes !== null) return compare(bytes);
+    return this.instructions.sends.has(request.name) ? PENDING : this.postpone(request);
   }
 
   private postpone(request: StartRequest): Output {
@@ -145,10 +160,26 @@ export class PostedSuite {
       const detail = `more than ${this.maxComparisons} outputs must be compared in full; use /post_dumps.sh, which sends them in parts`;
       throw new Problem("work-limit-exceeded", [{ detail }]);
     }
-    // If this request needed files, the next one likely does too.
-    const hasRoom = this.instructions.sends.size < this.maxComparisons;
-    if (this.results.files.size > 0 && hasRoom && this.has(request)) this.bytes(request);
     this.isPending = true;
+    const { starts, files, postsParts } = this.results;
+    const size = starts.get(request.name)?.output?.size ?? null;
+    if (size === null || size > LIMITS.recorded_body_bytes) return PENDING;
+    if (postsParts) this.addToPart(request.name, size);
+    // If this request needed files, the next one likely does too.
+    else if (files.size > 0 && this.instructions.sends.size < this.maxComparisons)
+      this.bytes(request);
     return PENDING;
+  }
+
+  private addToPart(name: string, size: number): void {
+    const { parts } = this.instructions;
+    const last = parts.at(-1);
+    this.partBytes += size;
+    if (last && last.length < this.maxComparisons && this.partBytes <= LIMITS.recorded_body_bytes) {
+      last.push(name);
+    } else {
+      parts.push([name]);
+      this.partBytes = size;
+    }
   }
 }

@@ -19,6 +19,7 @@ import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { caseOf } from "../verdict/decide_case.ts";
 import { decideSuite, EMPTY_TALLY, findingsOf } from "../verdict/decide_suite.ts";
 import type { CaseOutputs, Output } from "../verdict/outputs.ts";
+import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import {
   checkDigestList,
   digestsByHash,
@@ -39,9 +40,10 @@ import {
   plannedRequest,
   requestFor,
   withPostedParts,
+  writesFile,
 } from "./posted_starts.ts";
 import type { StartRequest } from "./posted_suite.ts";
-import { isWorthRepeating, requireSameSuite, type SuiteContext } from "./suite_exam.ts";
+import { requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 
 type SuiteCase = RecordedCase & NumberedCase;
 
@@ -69,9 +71,7 @@ export async function verifyRecordedSuite(
     const dump = posted.bytes(reader.stateRequest(one));
     if (dump !== null) result.report = await reader.compare(one, dump);
   }
-  const suspect = results.find(({ one, result }) =>
-    isWorthRepeating(posted, result, reader.stateRequest(one)),
-  );
+  const suspect = results.find(({ result }) => mayBeUninitialised(result));
   // Runs may differ in ignored fields.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const differing = repeats && findDifferingRuns(posted, reader.stateRequest(suspect.one));
@@ -115,7 +115,11 @@ class CaseReader {
       const wantsDigests =
         mayHaveDigests && this.lab.manifest?.cases.get(one.name)?.digests_sha256 !== null;
       const { outputs } = await collector.collect(
-        plannedCaseOf({ ...one, printsHash: this.readsHash(one) }, wantsDigests),
+        plannedCaseOf(
+          { ...one, printsHash: this.readsHash(one) },
+          wantsDigests,
+          writesFile(posted),
+        ),
         (planned, before) => this.read(one, planned, before),
       );
       read.push(withPostedParts(posted, outputs));
@@ -231,23 +235,24 @@ class CaseReader {
     const start = given && asStart(given);
     if (start?.kind === "trouble") return readFailedStart(start, "--digests");
     if (listed && start?.sha256 === listed) return digestsByHash(listed, listed);
-    return posted.once(request, async () => {
+    const compared = await posted.once(request, async () => {
       const expected = await readGoldenDigests(this.lab, one);
       if (expected === null) return undefined;
       return posted.withStart(request, async ({ output, stderr }) => {
         const sha256 = await textSha256(digestText(expected));
         if (output?.sha256 === sha256) return digestsByHash(sha256, sha256);
         return posted.withBytes(request, async (stdout) => {
-          const isDump = dump?.kind === "given" && output?.sha256 === dump.sha256;
           const read = await readDigestList(
             { kind: "output", stdout, stderr },
-            isDump ? stdout : null,
+            null,
             expected.words.length,
           );
           return read.list === null ? read.output : checkDigestList(expected, read.list);
         });
       });
     });
+    const isDump = dump?.kind === "given" && start?.sha256 === dump.sha256;
+    return isDump && compared?.kind === "failed" ? { ...compared, isUnrelated: true } : compared;
   }
 
   private commandOf(request: StartRequest): string {

@@ -28,6 +28,7 @@ import {
   requestFor,
   startName,
   withPostedParts,
+  writesFile,
 } from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 
@@ -79,7 +80,7 @@ export async function readScenarios(
     const { flags, scenario } = one;
     const wanted = scenario.steps === 0 ? (["hash", "dump"] as const) : OUTPUT_NAMES;
     const { outputs } = await collector.collect(
-      { flags, scenario, required: "either", outputs: wanted },
+      { flags, scenario, required: "either", outputs: wanted, writesFile: writesFile(posted) },
       (planned) => reader.read(one, planned),
     );
     all[one.index] = withPostedParts(posted, outputs);

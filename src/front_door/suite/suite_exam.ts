@@ -3,10 +3,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import type { Case } from "../../report/exam/exam.ts";
-import { SHELL } from "../verdict/ending.ts";
-import { mayBeUninitialised } from "../verdict/perturbation.ts";
-import type { PostedSuite, StartRequest } from "./posted_suite.ts";
+import type { PostedSuite } from "./posted_suite.ts";
 
 /** Code shared by the exams of posted suites. */
 
@@ -30,11 +27,6 @@ export interface SimulatedContext extends SuiteContext {
 /** Starts are named by position, so those of another version of the suite would be taken for other cases. */
 export function requireSameSuite(posted: PostedSuite, version: string): void {
   posted.keepNote("suite", version);
-  if (posted.note("suite") === version) return;
+  if ((posted.note("suite") ?? version) === version) return;
   throw new Problem("invalid-body", [{ detail: "the suite changed during the job; run it again" }]);
-}
-
-/** Whether a case is worth the starts that look for differing runs. */
-export function isWorthRepeating(posted: PostedSuite, one: Case, request: StartRequest): boolean {
-  return mayBeUninitialised(one) && posted.start(request)?.code !== SHELL.timedOut;
 }

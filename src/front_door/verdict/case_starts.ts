@@ -8,6 +8,7 @@ import {
   failedOutput,
   hasState,
   isDeclined,
+  isEmpty,
   type Output,
   type Start,
   sizeOfOutput,
@@ -22,16 +23,22 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
   readonly outputs: readonly OutputName[];
   /** Missing in a user's own lab. */
   readonly scenario?: Scenario;
+  /** Whether the command has `{dump}`. It may then send all output there, as `sim > {dump}` does. */
+  readonly writesFile?: boolean;
   /** Whether the program may refuse the case for its size. */
   readonly isLarge?: boolean | undefined;
 }
 
 /** A case of a user's own lab. A program gets no flags for an input file, so it has no digests there. */
-export function plannedCaseOf(one: RecordedCase, wantsDigests: boolean): PlannedCase {
+export function plannedCaseOf(
+  one: RecordedCase,
+  wantsDigests: boolean,
+  writesFile: boolean,
+): PlannedCase {
   const required = one.printsHash ? "hash" : "dump";
   const input = one.input && (one.isRejected ? "invalid" : "valid");
   const outputs: OutputName[] = wantsDigests && !input ? [required, "digests"] : [required];
-  return { flags: one.flags, required, input, outputs };
+  return { flags: one.flags, required, input, outputs, writesFile };
 }
 
 /** Repeats of the start for the hash. Two runs of a nondeterministic program may agree by chance. */
@@ -65,7 +72,8 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
     const isUnknown =
       isDoubtful(one, starts, name) &&
       [starts, probed].some((other) => answersAsToUnknownFlag(one, starts, name, other));
-    const output = isUnknown ? declined(name, result?.output) : result?.output;
+    const isRedirected = one.writesFile && name === "digests" && isEmpty(result?.start);
+    const output = isUnknown || isRedirected ? declined(name, result?.output) : result?.output;
     return one.isLarge ? withRefusedSize(result, output) : output;
   };
   const hash = hashOf(one, starts);

@@ -58,6 +58,10 @@ export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): 
     const what = one.isRejected ? "the input" : "a valid input";
     return failure("rejected", `the program rejected ${what} (exit code ${shellCodeOf(end)})`);
   }
+  if (code === SHELL.timedOut)
+    return failure("timed-out", "the program was stopped by a time limit; expected it to end");
+  if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
+    return failure("bad-output", "the program was stopped because it wrote too much");
   const expected = one.isRejected ? describeRejection(one, stderr) : "exit code 0";
   return failure("crashed", `the program ${describeEnd(end)}; expected ${expected}`);
 }
@@ -66,13 +70,14 @@ export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): 
 export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
   if (code === null || [0, SHELL.timedOut, SHELL.notExecutable, SHELL.notFound].includes(code))
     return false;
-  const isSignal = code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL;
+  const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);
   // Many parsers reject an input with an exception.
   return !isSignal && [null, "exception"].includes(crashIn(stderr));
 }
 
 /** `was killed by SIGSEGV`, or `ended with exit code 3`. */
 export function describeEnd({ code, signal }: ProcessEnd): string {
+  if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
   const name =
     signal ?? Object.keys(SIGNALS).find((one) => shellCodeOf({ code: null, signal: one }) === code);
   return name === undefined ? `ended with exit code ${code}` : `was killed by ${name}`;

@@ -33,6 +33,11 @@ export function sizeOfOutput({ stdout, size = stdout?.length ?? 0 }: Start): num
   return size;
 }
 
+/** Whether the program ended well, and printed nothing. */
+export function isEmpty(start: Start | undefined): boolean {
+  return start?.kind === "output" && sizeOfOutput(start) === 0;
+}
+
 export function isCut(start: Start): boolean {
   return sizeOfOutput(start) !== (start.stdout?.length ?? 0);
 }

@@ -1,0 +1,54 @@
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { InputText } from "../../base/text/input_text.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import { parseJson } from "./json_body.ts";
+import { choiceOf, either, integer, listOf, membersOf, text } from "./json_shape.ts";
+import type { FormPart } from "./multipart.ts";
+
+/** A suite's form as JSON. Generated clients can't fill a form whose parts are named by the cases. */
+
+const EXPECTED = '{"cases": [{"name": "A", "sha256": "…"}, {"name": "B", "dump": "<base64>"}]}';
+
+const optionalText = either(choiceOf(null), text());
+const caseShape = membersOf(
+  {
+    name: text(),
+    dump: optionalText,
+    sha256: either(choiceOf(null), text(SHA256_DIGITS)),
+    hash: optionalText,
+    digests: optionalText,
+    events: optionalText,
+    exit: either(choiceOf(null), integer()),
+    stderr: optionalText,
+  },
+  { dump: null, sha256: null, hash: null, digests: null, events: null, exit: null, stderr: null },
+);
+const suiteShape = membersOf({ cases: listOf(caseShape, LIMITS.job_starts) });
+
+/** The parts that a form with the same results would have. */
+export function readSuiteJson(body: Uint8Array): FormPart[] {
+  const { cases } = parseJson(new InputText(body).text, suiteShape, EXPECTED);
+  return cases.flatMap(({ name, dump, ...others }, index) => {
+    const parts = Object.entries(others).flatMap(([field, value]): FormPart[] => {
+      const partName = field === "sha256" ? name : `${name}:${field}`;
+      return value === null
+        ? []
+        : [{ name: partName, filename: null, bytes: utf8Bytes(String(value)) }];
+    });
+    return dump === null
+      ? parts
+      : [{ name, filename: name, bytes: decoded(dump, index) }, ...parts];
+  });
+}
+
+function decoded(base64: string, index: number): Uint8Array {
+  try {
+    const characters = atob(base64);
+    return new Uint8Array(characters.length).map((_, at) => characters.charCodeAt(at));
+  } catch {
+    const detail = `cases.${index}.dump is not base64; expected ${EXPECTED}`;
+    throw new Problem("invalid-body", [{ pointer: `/cases/${index}/dump`, detail }]);
+  }
+}

@@ -1,0 +1,172 @@
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { expect, test } from "vitest";
+import { LABS } from "../../src/labs/index.ts";
+import { FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
+import { standIn } from "./mock_oracle.ts";
+import { expectEnded, ROOT, run, temporaryFolder, waitForPid, write } from "./support.ts";
+
+/** post_dumps.sh against a mock: what a server can make it do, and what it tells its user. */
+
+const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
+const RUN = "run a - stdout :one\nsend a\n";
+const PRINTER = `#!/bin/sh\ntouch started; printf '<%s>' $PREFIX "$@"\n`;
+
+/** Runs the job in a new folder with the program ./print. The mock gives the instructions, then a pass. */
+async function follow(instructions: string, env = {}, ...reports: string[]) {
+  const cwd = temporaryFolder();
+  mkdirSync(join(cwd, "my ports"));
+  for (const name of ["print", "my ports/print", "it's(1)"])
+    chmodSync(write(cwd, name, PRINTER), 0o755);
+  const requests = [];
+  const ORACLE = await standIn(async (request, response) => {
+    const isFirst = requests.push({ headers: request.headers, body: await text(request) }) === 1;
+    response.writeHead(isFirst ? 202 : 200, { "Assay-Verdict": isFirst ? "pending" : "match" });
+    response.end(isFirst ? instructions : "passed\n");
+  });
+  const ended = await run("bash", ["-c", 'JOB_PID=$$ exec bash "$@"', "bash", JOB, ...reports], {
+    cwd,
+    env: { ORACLE, LAB: "zab", PROGRAM: "./print", ...env },
+  });
+  return { ...ended, cwd, requests, wasStarted: existsSync(join(cwd, "started")) };
+}
+
+const BAD_NAMES = ["../print", "a=@print;b", 'a"b', "a,b", "-a", "..", "", "a\r", "é"];
+
+test.each([
+  ["input WORD /v1/lab-files?a", BAD_NAMES],
+  [
+    "input a WORD",
+    ["/healthz", "v1/lab-files?a", "/v1/lab-files?{a,b}", "/v1/lab-files?a -o b", ""],
+  ],
+  ["run WORD - stdout", BAD_NAMES],
+  ["run a WORD stdout", ["1", "$(./print)", ""]],
+  ["run a - WORD", ["print", "stdout;", ""]],
+  ["run a - stdout WORD", ["bare", ":$(./print)", ":\\c", ":\\x2", ":*"]],
+  ["send WORD", [...BAD_NAMES, "a b"]],
+  ["compare a WORD", BAD_NAMES],
+  ["note WORD 1", BAD_NAMES],
+  ["note a WORD", ["a b", "\x1b", ""]],
+  ["WORD a", ["eval", "RUN", ""]],
+])("nothing runs if a word of %s isn't allowed", async (form, words) => {
+  for (const word of words) {
+    expect(await follow(`${RUN}${form.replace("WORD", () => word)}\n`), word).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("isn't allowed; check ORACLE, or copy the script again"),
+      wasStarted: false,
+      requests: [{}],
+    });
+  }
+});
+
+test("arguments stay data", async () => {
+  const word = "$(touch made); `touch made` {dump} *";
+  const encoded = Buffer.from(word).toString("hex").replace(/../g, "\\x$&");
+  const { cwd, requests } = await follow(`run a - stdout :${encoded} :\n`);
+  expect(requests[1].body).toContain(`<${word}><>`);
+  expect(readdirSync(cwd)).not.toContain("made");
+});
+
+test("only outputs can be asked for", async () => {
+  const { requests } = await follow("send headers\nsend print\n");
+  expect(requests[1].body).not.toMatch(/name=":(headers|print)"/);
+});
+
+test.each([
+  ["PREFIX=set ./print", "<set><one>"],
+  ["'my ports/print' 'a b'", "<a b><one>"],
+  ["my ports/print", "<one>"],
+  ["cd 'my ports' && ./print", "<one>"],
+  ["./it's(1) a", "<a><one>"],
+  ["./print f(x)", "<f(x)><one>"],
+  ["./print 2>&1", "<one>"],
+  ["./print\n", "<one>"],
+  ["sleep 600 & ./print", "<one>"],
+  ["$BIN", "<one>"],
+])("PROGRAM may be %j", async (PROGRAM, output) => {
+  expect((await follow(RUN, { PROGRAM, BIN: "./print" })).requests[1].body).toContain(
+    `\0${output}\0`,
+  );
+});
+
+test.each([" \t", "true;", "A='b c'", "true && env A=b", "$NO_SUCH_VARIABLE", "> {dump}"])(
+  "the oracle's argument isn't run if PROGRAM is %j",
+  async (PROGRAM) => {
+    expect(await follow("run a - stdout :./print\n", { PROGRAM })).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("PROGRAM"),
+      wasStarted: false,
+    });
+  },
+);
+
+test("a login goes to the oracle, but is in no environment or command line", async () => {
+  const tools = temporaryFolder();
+  const spy = `#!/bin/sh\n{ echo "$@"; env; } >>${tools}/seen\nPATH='${process.env.PATH}' exec curl "$@"\n`;
+  chmodSync(write(tools, "curl", spy), 0o755);
+  const { requests, stderr } = await follow(RUN, {
+    ASSAY_HEADERS: "Client-Id: me\r\n\n  Client-Secret: open sesame\n",
+    PATH: `${tools}:${process.env.PATH}`,
+    PROGRAM: "env; true",
+  });
+  const headers = { "client-id": "me", "client-secret": "open sesame" };
+  expect(requests).toMatchObject([
+    { headers },
+    { headers, body: expect.stringContaining("PATH=") },
+  ]);
+  expect(requests[1].body + stderr + readFileSync(`${tools}/seen`)).not.toContain("sesame");
+});
+
+test.each([
+  [{ ASSAY_HEADERS: "A: b\nsesame" }, [], "ASSAY_HEADERS: line 2 is not a header"],
+  [{ TIMEOUT: "1m" }, [], "TIMEOUT is 1m"],
+  [{ LAB: "./zab" }, [], "LAB is ./zab"],
+  [{}, ["juint=a.xml"], `there is no format juint; expected one of ${FORMAT_NAMES.join(" ")}`],
+  [{}, ["junit=reports/a.xml"], "there is no folder reports"],
+])("%j %j is refused in one line, before any request", async (env, reports, words) => {
+  const { code, stderr, requests } = await follow(RUN, env, ...reports);
+  expect([code, stderr.split("\n"), requests]).toEqual([
+    1,
+    [expect.stringContaining(words), ""],
+    [],
+  ]);
+});
+
+test.each([
+  [302, { Location: "/login?token=1" }, "", "HTTP 302 leads to /login;"],
+  [200, { "Content-Type": "text/html" }, "<p>", "HTTP 200 with text/html"],
+  [200, { "Assay-Verdict": "matching" }, "", "no answer from the oracle"],
+  [400, { "Content-Type": "application/problem+json" }, 'no lab "zap"', 'says: no lab "zap"\n'],
+  [
+    404,
+    { "Content-Type": "application/problem+json" },
+    "one of the paths in /openapi.json",
+    "update the oracle",
+  ],
+])("the answer %i %j is explained", async (status, headers, detail, words) => {
+  const ORACLE = await standIn((_, response) =>
+    response.writeHead(status, headers).end(JSON.stringify({ detail })),
+  );
+  expect(await follow("", { ORACLE })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining(words),
+  });
+});
+
+test.each(["TERM", "KILL"])("after SIG%s, the running start is named and ended", async (signal) => {
+  const TMPDIR = temporaryFolder();
+  const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
+  const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
+  const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
+  expect(stderr).toContain(`the job was ended in start 1 of 1: ${PROGRAM} one`);
+  await expectEnded(await waitForPid(join(cwd, "pid")));
+  expect(readdirSync(TMPDIR)).toEqual([]);
+});
+
+test("the script has at most 100 columns, and knows the built-in labs", () => {
+  const script = readFileSync(JOB, "utf8");
+  expect(script.split("\n").filter((line) => line.length > 100)).toEqual([]);
+  const [, labs] = /^ +(.*)\) max_mib=64/m.exec(script);
+  expect(labs.split(" | ").sort()).toEqual(LABS.map(({ id }) => id).sort());
+});
