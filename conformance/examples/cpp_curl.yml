@@ -21,5 +21,5 @@ jobs:
         env:
           ORACLE: https://assay.example # such as https://assay.SUBDOMAIN.workers.dev
           LAB: zab
-          SUITE: thorough
+          SUITE: auto
           PROGRAM: ./build/zabctl

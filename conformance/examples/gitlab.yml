@@ -15,7 +15,7 @@ conformance:
       npm install --no-audit --no-fund --ignore-scripts --engine-strict --allow-remote=all
       --prefix "$CI_BUILDS_DIR/assay" "$ASSAY"
     - >-
-      "$CI_BUILDS_DIR/assay/node_modules/.bin/assay" exam --lab zab --suite thorough --program "$PROGRAM"
+      "$CI_BUILDS_DIR/assay/node_modules/.bin/assay" exam --lab zab --suite auto --program "$PROGRAM"
       --format junit --output assay.xml --format json --output assay.json --format text --output -
   artifacts:
     when: always

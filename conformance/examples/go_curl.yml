@@ -22,5 +22,5 @@ jobs:
         env:
           ORACLE: https://assay.example # such as https://assay.SUBDOMAIN.workers.dev
           LAB: zab
-          SUITE: thorough
+          SUITE: auto
           PROGRAM: ./zabctl

@@ -20,7 +20,7 @@ jobs:
         id: exam
         with:
           lab: zab
-          suite: thorough
+          suite: auto
           program: ./target/release/zabctl
           # known-failing: known-failing.txt
           # package: ./ci/assay.tgz # made by `npm pack`; installs faster than a checkout

@@ -20,5 +20,5 @@ jobs:
         env:
           ORACLE: https://assay.example # such as https://assay.SUBDOMAIN.workers.dev
           LAB: zab
-          SUITE: thorough
+          SUITE: auto
           PROGRAM: ./target/release/zabctl

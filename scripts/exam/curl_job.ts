@@ -8,6 +8,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildBroken, type Edit } from "./broken_ports.ts";
 import { type Port, programOf } from "./ports.ts";
+import { asKind } from "./program_kinds.ts";
 import { formatScore, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
@@ -67,9 +68,27 @@ async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise
       `the curl job with a wrong port ended with ${code}; expected 1, "${FIRST_DIVERGENCE}" and ${RULE}:\n${log}`,
     );
     printRow("a wrong port", [isFound ? `fails: ${FIRST_DIVERGENCE}` : "NOT FOUND"]);
+    await examineHashOnly(tally, origin, lab, program);
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** The same port with only its hash and the published flags must get its wrong tick. */
+async function examineHashOnly(
+  tally: Tally,
+  origin: string,
+  lab: Lab,
+  program: string,
+): Promise<void> {
+  const command = asKind(lab, `./${lab.program}`, "hash");
+  const { code, log } = await runJob(origin, lab, dirname(program), command, "auto");
+  const [, tick] = /^wrong +(After tick \d+ .*last_committed.*expected \d+)/m.exec(log) ?? [];
+  const isFound = tally.check(
+    code === 1 && tick !== undefined && /^passes .*\nfails /m.test(log),
+    `the curl job with only the hash ended with ${code}; expected 1, a wrong tick and its two commands:\n${log}`,
+  );
+  printRow("only its hash", [isFound ? `fails: ${tick}` : "NOT FOUND"]);
 }
 
 /** The job must pass every port in every lab, and name the first wrong field of the Go port with a bug. */

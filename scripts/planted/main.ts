@@ -3,17 +3,23 @@
  * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
  * a bug can't be built. Results are cached in build/planted.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
+ *   -- jobs: only runs the curl job, for each of the three kinds of program.
+ *   -- every N: only each Nth bug.
  *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
  */
 import { availableParallelism } from "node:os";
+import { shellWord } from "../../src/base/text/shell_word.ts";
 import { buildMutants } from "../../src/build/build_mutants.ts";
 import { randomCases } from "../../src/cli/exam/cases.ts";
 import { inParallel } from "../../src/cli/exam/examine.ts";
+import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { freePlanBindings } from "../bench/free_plan.ts";
 import { type BuiltProgram, buildSequentially } from "./planted_builds.ts";
 import { CachedEngine } from "./planted_claims.ts";
 import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
+import { plantedJobsText, runPlantedJobs } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, readPlantedBugs } from "./planted_patches.ts";
 import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
 import { plantedText } from "./planted_text.ts";
@@ -22,13 +28,19 @@ const RANDOM_SCENARIOS = 100;
 const SEED = 1;
 
 const words = process.argv.slice(2);
-const seekCount = words[0] === "seek" ? Number(words[1]) : 0;
-const patterns = seekCount > 0 ? words.slice(2) : words;
+/** Removes an option and its number from the words; 0 if it isn't there. */
+function takeNumber(option: string): number {
+  const at = words.indexOf(option);
+  return at < 0 ? 0 : Number(words.splice(at, 2)[1]);
+}
+
+const [seekCount, stride] = [takeNumber("seek"), takeNumber("every") || 1];
+const patterns = words.filter((word) => word !== "jobs");
 
 const plants = readPlantedBugs();
-const wanted = plants.filter(
-  ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
-);
+const wanted = plants
+  .filter(({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)))
+  .filter((_, i) => i % stride === 0);
 await buildMutants();
 const expectedHashes = new ExpectedHashes();
 const engine = new CachedEngine();
@@ -51,6 +63,7 @@ const trials = new Map(
   }),
 );
 const examined = new Map<PlantedBug, PlantedResult>();
+const programs = new Map<PlantedBug, string>();
 // The engine explains one program while another one runs.
 await inParallel(buildOrder, availableParallelism(), async (plant) => {
   const trial = trials.get(plant.lab) as ScenarioPlan;
@@ -60,6 +73,8 @@ await inParallel(buildOrder, availableParallelism(), async (plant) => {
     return null;
   });
   if (built === null) return;
+  programs.set(plant, shellWord(built.program));
+  if (words.includes("jobs")) return;
   examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
   // Save now, in case the script is stopped.
   expectedHashes.save();
@@ -71,8 +86,12 @@ process.stderr.write("\r\u001b[K");
 
 if (seekCount > 0) await seek(seekCount);
 else {
-  console.log(plantedText(LABS, all));
-  const unbuilt = wanted.filter((plant) => !examined.has(plant));
+  if (all.length > 0) console.log(plantedText(LABS, all));
+  const oracle = await startOracle({ bindings: freePlanBindings() });
+  console.log(
+    plantedJobsText(await runPlantedJobs(oracle.url, programs).finally(() => oracle.stop())),
+  );
+  const unbuilt = wanted.filter((plant) => !programs.has(plant));
   for (const { id } of unbuilt) console.log(`not built: ${id}`);
   const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
   process.exitCode = isWrong || unbuilt.length > 0 ? 1 : 0;

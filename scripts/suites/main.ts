@@ -4,6 +4,7 @@
  *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
  *      the hashes and results.
  *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
+ *   -- auto: only draws the further scenarios of `auto`, for data/<lab>/auto.json.
  *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
  *   -- --seconds N: ends the search for `thorough` after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
  *      the next call continues from there.
@@ -12,7 +13,7 @@
  * same files. Run `node scripts/mutants.ts classify` afterwards to measure the suites.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
@@ -21,7 +22,8 @@ import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { isBasic, type SuiteScenario } from "../../src/labs/parts/suite.ts";
-import { REGISTRY } from "../../src/labs/registry.ts";
+import { AUTO_SUITES, REGISTRY } from "../../src/labs/registry.ts";
+import { drawAutoSuite } from "./auto/auto_file.ts";
 import { basicFileBeside, writeBasic } from "./basic/basic_file.ts";
 import { searchBasic } from "./basic/search.ts";
 import { ambiguousScenarios, bugVariantsOf } from "./bug_kills.ts";
@@ -32,6 +34,7 @@ import {
   publishedDigestHashes,
   suiteFileOf,
   suiteOf,
+  writeData,
   writeSuites,
 } from "./suite_files.ts";
 import { searchSuite } from "./suite_search.ts";
@@ -49,7 +52,7 @@ const THOROUGH_CANDIDATES = 400;
 const BASIC_CANDIDATES = 8000;
 
 const USAGE =
-  "usage: npm run suites [-- [keep | catalogue | thorough | basic] [--candidates N] [--seconds N] [folder]…]";
+  "usage: npm run suites [-- [keep | catalogue | thorough | basic | auto] [--candidates N] [--seconds N] [folder]…]";
 const { values: options, positionals: words } = parseArgs({
   allowPositionals: true,
   options: {
@@ -57,7 +60,7 @@ const { values: options, positionals: words } = parseArgs({
     seconds: { type: "string", default: "3600" },
   },
 });
-const TASKS = ["keep", "catalogue", "thorough", "basic"];
+const TASKS = ["keep", "catalogue", "thorough", "basic", "auto"];
 const task = words.find((word) => TASKS.includes(word)) ?? "all";
 const given = words.filter((word) => !TASKS.includes(word)).map((word) => resolve(word));
 const unknown = given.find((folder) => !existsSync(join(folder, "index.ts")));
@@ -165,6 +168,12 @@ async function write(lab: Lab, file: string): Promise<void> {
   await writeBasic(basicFileBeside(file), lab, await suiteOf(basicBefore, basic, "B"));
 }
 
+async function writeAuto(lab: Lab, suiteFile: string): Promise<void> {
+  const before = await AUTO_SUITES[lab.id]?.();
+  if (before)
+    writeData(join(dirname(suiteFile), "auto.json"), await drawAutoSuite(lab, before.auto));
+}
+
 /** Makes a lab loadable. Returns a function that restores its files. */
 function prepareLab(folder: string): () => void {
   const file = suiteFileOf(folder);
@@ -176,11 +185,14 @@ function prepareLab(folder: string): () => void {
 
 const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
 // Loading one lab may load others, so prepare all of them first.
-const restores = new Map(folders.map((folder) => [folder, prepareLab(folder)]));
+const restores = new Map(
+  (task === "auto" ? [] : folders).map((folder) => [folder, prepareLab(folder)]),
+);
 try {
   await buildMutants();
   for (const folder of folders) {
-    await write(await importLab(folder), suiteFileOf(folder));
+    const [lab, file] = [await importLab(folder), suiteFileOf(folder)];
+    await (task === "auto" ? writeAuto(lab, file) : write(lab, file));
     restores.delete(folder);
   }
 } finally {

@@ -4,6 +4,7 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import type { AutoSuiteData } from "../../src/labs/parts/auto_data.ts";
 import {
   type Kills,
   type MutationScore,
@@ -59,7 +60,7 @@ function read(file: string): SuiteData {
   return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : EMPTY_SUITE_DATA;
 }
 
-export function writeData(file: string, data: SuiteData | BasicSuiteData): void {
+export function writeData(file: string, data: SuiteData | BasicSuiteData | AutoSuiteData): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(data, null, 2)}\n`);
 }

@@ -1,18 +1,22 @@
 import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { diagnoseSuite } from "../diagnose/check/check_program.ts";
+import { diagnoseSuite, withFirstFailureEffects } from "../diagnose/check/check_program.ts";
 import { type Diagnosis, isKnownBug, isReproducing } from "../diagnose/findings.ts";
 import { caseEvidence, coversAllSuites, type Evidence } from "../diagnose/program/evidence.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
+import { isFailure } from "../report/exam/conclusion.ts";
 import type { Case, Exam } from "../report/exam/exam.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
+import type { AutoCase } from "./auto_suite.ts";
 import type { DivergenceFinder } from "./divergence_finder.ts";
+import { findUnbegunRun } from "./shorter_runs/unbegun_run.ts";
 import { findIgnoredFlags } from "./verdict/ignored_flags.ts";
 
 /** Chooses the one cause of a program's failures, for the command line and for a CI job. */
 
 /** A runner's means to learn more about a program. */
 export interface Inquiry {
+  readonly program: string;
   /** A server's budget and cause index. */
   readonly runContext?: RunContext;
   /** Whether to stop: after Ctrl-C, or because a job must first send more. */
@@ -36,9 +40,10 @@ export interface Cause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
 export interface ScenarioOutcome {
   readonly scenario: Scenario;
   readonly result: Case;
+  readonly auto?: AutoCase | undefined;
 }
 
-/** Each cause makes the search for the next pointless: differing runs, an ignored flag, a known bug, the first divergence. */
+/** Each cause makes the search for the next pointless: differing runs, no run at all, an ignored flag, a known bug, the first divergence. */
 export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],
@@ -50,6 +55,8 @@ export async function chooseCause(
   if (inquiry.isOver()) return {};
 
   const evidence = evidenceOf(lab, results);
+  const unbegun = await findUnbegunRun(inquiry.program, evidence.cases);
+  if (unbegun !== null) return { diagnosis: null, divergence: unbegun };
   const lookUp = (seen: Evidence) => diagnoseSuite(seen, { runContext });
   const ignored = isUnexplained ? {} : await findIgnoredFlags(lab, evidence.cases);
   if (ignored.ignored_flags) {
@@ -59,7 +66,11 @@ export async function chooseCause(
     return { ...ignored, diagnosis };
   }
 
-  const diagnose = inquiry.prove ?? lookUp;
+  const diagnose = async (seen: Evidence) => {
+    if (inquiry.prove === undefined) return lookUp(seen);
+    const found = await inquiry.prove(seen);
+    return found === null || inquiry.isOver() ? found : withFirstFailureEffects(seen, found);
+  };
   let diagnosis = isUnexplained ? null : await diagnose(evidence);
   if (diagnosis === null && inquiry.isOver()) return {};
   if (isKnownBug(diagnosis)) return { diagnosis };
@@ -75,7 +86,10 @@ export async function chooseCause(
 /** The hashes of all cases with a report, failures first. */
 function evidenceOf(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
   const rank = ({ result }: ScenarioOutcome): number => Number(result.outcome === "passed");
-  const first = results.toSorted((a, b) => rank(a) - rank(b)).slice(0, LIMITS.evidence_cases);
+  // The cause index lacks the further scenarios of `auto`, so they only count if no other fails.
+  const indexed = results.filter(({ auto, scenario }) => !auto || scenario.listed !== null);
+  const used = indexed.some(({ result }) => isFailure(result.outcome)) ? indexed : results;
+  const first = used.toSorted((a, b) => rank(a) - rank(b)).slice(0, LIMITS.evidence_cases);
   const cases = first.flatMap(({ scenario, result: { report, listing } }) => {
     if (report === null) return [];
     const digests = listing && {

@@ -8,9 +8,11 @@ import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
+import { summariseStep } from "../labs/trace/step_summary.ts";
 import type { StateContext } from "../report/exam/divergence_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
+import type { Offers } from "./verdict/offers.ts";
 
 /** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
 
@@ -70,7 +72,7 @@ export function intervalBeforeEvent(
 export function findStateContext(
   scenario: Scenario,
   { first_divergence: first, after }: Report,
-  mayBeTimer: boolean,
+  offers: Offers,
 ): StateContext {
   const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
   if (after === null) return { causes: [], timer: null, silentProcedure: null, before: null };
@@ -78,7 +80,9 @@ export function findStateContext(
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
   const isUnchanged = String(first?.actual_value) === known;
-  const timer = mayBeTimer
+  const hasEvents = offers["events"] === "offered";
+  // Events would show a wrong timer directly.
+  const timer = !hasEvents
     ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
     : null;
   const silentProcedure =
@@ -97,5 +101,20 @@ export function findStateContext(
     silentProcedure,
     before: { step: after, node: row_number, state },
     role,
+    hasEvents,
+    isKept: node === undefined && keepsEarlierValue(scenario, after, first),
   };
+}
+
+/** Whether the wrong field has the value that the correct run replaces in this step. */
+function keepsEarlierValue(
+  scenario: Scenario,
+  step: number,
+  first: Report["first_divergence"],
+): boolean {
+  const { changes } = finished(summariseStep(scenario, step, "dump"));
+  return changes.some(
+    ({ before, after }) =>
+      before !== null && before === first?.actual_value && after === first.expected_value,
+  );
 }

@@ -13,7 +13,6 @@ import {
   type DivergenceDescription,
   describeWhyQuoted,
   eventDivergence,
-  type StateContext,
   stateDivergence,
 } from "../report/exam/divergence_words.ts";
 import { valuesOfRule } from "../report/exam/rule_values.ts";
@@ -27,18 +26,10 @@ import {
   intervalBeforeEvent,
   reportOnField,
 } from "./divergence_context.ts";
+import type { ProgramProbe, ReproducibleDivergence } from "./program_probe.ts";
+import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
 import { lacks, type Offers, withAnswer } from "./verdict/offers.ts";
-
-/** Gets more output of a program, by starting it or from a CI job. */
-export interface ProgramProbe {
-  readonly program: string;
-  /** The first wrong event; null if there is none, and `none` if the program has no event log. */
-  firstEvent(scenario: Scenario): Promise<EventDifferenceDocument | "none" | null>;
-  /** The output with --dump or --dump-after; null if there is none. */
-  dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
-  /** null if the dump can't be checked. */
-  check(scenario: Scenario, dump: Uint8Array, until: "place" | "bugs"): Promise<Report | null>;
-}
+import { ownFlagsOf } from "./verdict/scenario_flags.ts";
 
 /** A run that went wrong, with what is already known about it. */
 export interface WrongRun {
@@ -97,10 +88,12 @@ export class DivergenceFinder {
           Number(b.is_foundation ?? false) - Number(a.is_foundation ?? false) ||
           // A wrong layout spoils every state.
           Number(b.layoutPlaces !== undefined) - Number(a.layoutPlaces !== undefined) ||
+          Number(a.isFinal ?? false) - Number(b.isFinal ?? false) ||
           Number(b.first.size > 0) - Number(a.first.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
           b.support - a.support ||
           a.suspects - b.suspects ||
+          (a.shorter_runs?.events.length ?? 0) - (b.shorter_runs?.events.length ?? 0) ||
           b.first.size - a.first.size ||
           b.seen.size - a.seen.size ||
           a.scenario.steps - b.scenario.steps,
@@ -119,6 +112,7 @@ export class DivergenceFinder {
         command: found.command,
         is_foundation: found.is_foundation ?? false,
         scenarios: found.seen.size,
+        ...(found.shorter_runs && { shorter_runs: found.shorter_runs }),
       }));
   }
 
@@ -132,8 +126,38 @@ export class DivergenceFinder {
 
   /** Searches a failing run. Calls `onNew` for each new kind of divergence. */
   async add(one: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
-    const { scenario } = one;
-    for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
+    if (one.scenario.steps > 0) this.group(one.scenario, await this.divergencesIn(one), onNew);
+  }
+
+  /** Finds the wrong step by shorter runs, unless events or states within a run have shown it. */
+  async addShorterRuns(
+    wrong: readonly WrongRun[],
+    onNew?: (sentence: string) => void,
+  ): Promise<void> {
+    if ([...this.found.values()].some(({ isFinal }) => !isFinal)) return;
+    const failing: Scenario[] = [];
+    for (const { scenario, report, firstWrongStep } of wrong) {
+      // A run that has healed is wrong if it ends in the step that its digests name.
+      const hasHealed = report?.verdict === "match";
+      const step = hasHealed ? await firstWrongStep() : null;
+      const run = hasHealed ? step !== null && scenario.shortened(step + 1) : scenario;
+      if (
+        run &&
+        ownFlagsOf(run).every((flag) => run === scenario || this.offers[flag] === "offered")
+      )
+        failing.push(run);
+    }
+    for (const [scenario, found] of await findWrongSteps(failing, this.offers, this.probe)) {
+      this.group(scenario, [found], onNew);
+    }
+  }
+
+  private group(
+    scenario: Scenario,
+    found: readonly ReproducibleDivergence[],
+    onNew?: (sentence: string) => void,
+  ): void {
+    for (const [i, { divergence, command }] of found.entries()) {
       this.fits.push(...(divergence.timer?.fits ?? []));
       const known = this.found.get(divergence.kind);
       const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
@@ -154,7 +178,7 @@ export class DivergenceFinder {
     const { scenario, firstWrongStep, hasDigests = false, report } = run;
     const { program } = this.probe;
     const found = lacks(this.offers, "events") ? "none" : await this.probe.firstEvent(scenario);
-    if (found === "none") this.offers = withAnswer(this.offers, "events", true);
+    this.offers = withAnswer(this.offers, "events", found === "none");
     const event = found === "none" ? null : found;
     const shown: ReproducibleDivergence[] = [];
     const step = await firstWrongStep();
@@ -191,17 +215,12 @@ export class DivergenceFinder {
     return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
 
-  /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
-  private stateContext(scenario: Scenario, report: Report): StateContext {
-    return findStateContext(scenario, report, lacks(this.offers, "events"));
-  }
-
   private finalState(scenario: Scenario, report: Report): ReproducibleDivergence | null {
     const divergence = stateDivergence(
       scenario.lab,
       report,
       "",
-      this.stateContext(scenario, report),
+      findStateContext(scenario, report, this.offers),
     );
     const command = `${this.probe.program} ${scenario.flags} --dump`;
     return divergence && { divergence, command };
@@ -243,7 +262,13 @@ export class DivergenceFinder {
       const whole = await this.probe.check(scenario, printed, until);
       const report = field === undefined || whole === null ? whole : reportOnField(whole, field);
       const divergence =
-        report && stateDivergence(scenario.lab, report, place, this.stateContext(scenario, report));
+        report &&
+        stateDivergence(
+          scenario.lab,
+          report,
+          place,
+          findStateContext(scenario, report, this.offers),
+        );
       return divergence && { divergence, command };
     };
     const shown = await checked("place");
@@ -251,9 +276,4 @@ export class DivergenceFinder {
     if (shown === null || this.found.has(shown.divergence.kind)) return shown;
     return (await checked("bugs")) ?? shown;
   }
-}
-
-interface ReproducibleDivergence {
-  readonly divergence: DivergenceDescription;
-  readonly command: string;
 }

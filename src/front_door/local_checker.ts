@@ -13,7 +13,7 @@ import { versionsOf } from "../labs/version.ts";
 import type { Report } from "../report/schema.ts";
 import { localReproduceCommands, programLines } from "../report/words/local_commands.ts";
 import { expected } from "./expected.ts";
-import { hashReport, subjectOfListed } from "./suite/hash_report.ts";
+import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
 
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalChecker {
@@ -34,11 +34,7 @@ export class LocalChecker {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    const { listed, after } = scenario;
-    const isKnown = until === "place" && after === null && sha256 === listed?.sha256;
-    return isKnown
-      ? this.reportOnListed(scenario, listed)
-      : this.report(scenario, sha256, until, onPlace);
+    return this.report(scenario, sha256, until, onPlace);
   }
 
   async onDump(
@@ -58,10 +54,10 @@ export class LocalChecker {
   }
 
   /** A suite has its hashes, so a correct one needs no simulation. */
-  private async reportOnListed(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
+  async onKnownHash(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
     const own = programLines(scenario.command, null);
     const subject = {
-      ...subjectOfListed(scenario, listed),
+      ...subjectOfScenario(scenario),
       versions: await versionsOf(scenario.lab),
       reproduce: localReproduceCommands(this.assay ?? "assay", scenario, own),
     };

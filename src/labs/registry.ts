@@ -1,4 +1,5 @@
 import type { Registry } from "./lab_entry.ts";
+import type { AutoSuiteData } from "./parts/auto_data.ts";
 
 // biome-ignore format: a lab is one line.
 /** All labs. A lab is a folder beside this file and a line here. */
@@ -8,6 +9,16 @@ export const REGISTRY: Registry = [
   { id: "raft", name: "Raft", step_name: "tick", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
   { id: "paxos", name: "Multi-Paxos", step_name: "tick", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
+
+/** Loads the further scenarios of the suite `auto`, for the labs that have it. */
+export const AUTO_SUITES: Readonly<
+  Record<string, () => Promise<{ readonly auto: AutoSuiteData }>>
+> = {
+  zab: () => import("./zab/auto.ts"),
+  kv: () => import("./kv/auto.ts"),
+  raft: () => import("./raft/auto.ts"),
+  paxos: () => import("./paxos/auto.ts"),
+};
 
 /** The web UI opens on the README's example. This bug is the only cause that Assay finds for its dump. */
 export const DEFAULT_EXAMPLE = { lab: "zab", example: "A", bug: "counter-from-zero" } as const;

@@ -1,5 +1,6 @@
 import { plural } from "../base/text/plural.ts";
 import { shellWord } from "../base/text/shell_word.ts";
+import { AUTO } from "../labs/parts/auto_data.ts";
 import { isSure } from "./blocks.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
 import { stepNameOf } from "./exam/verdict_text.ts";
@@ -185,8 +186,8 @@ export function examCommand(
   return `${commandOf("exam", { ...examined, program }, [])}${more} --suite ${suite}`;
 }
 
-export function suggestThoroughExam(text: string, examined: ProgramUnderTest): SuggestedStep {
-  return { text, command: examCommand(examined, [examined.program], "thorough") };
+export function suggestFullExam(text: string, examined: ProgramUnderTest): SuggestedStep {
+  return { text, command: examCommand(examined, [examined.program], AUTO) };
 }
 
 export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {

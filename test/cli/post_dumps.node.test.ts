@@ -142,7 +142,7 @@ test("the oracle serves the script", async () => {
 test("a correct program passes in two requests, and is told the next suite", async () => {
   const ended = await countedJob();
   expect(ended).toMatchObject({ code: 0, stdout: PASSED, requests: 2 });
-  expect(ended.stdout).toContain("SUITE=thorough");
+  expect(ended.stdout).toContain("SUITE=auto");
 });
 
 test("one bug gets one cause on one screen, and in every format", { tags: "deep" }, async () => {
@@ -346,7 +346,7 @@ test.each(["rust", "go", "cpp"])(
     const withAction = workflowOf(`${language}.yml`).jobs.zab.steps;
     expect(permissions).toEqual({ contents: "read" });
     expect(build).toEqual(withAction.slice(0, build.length));
-    expect(env.SUITE).toBe("thorough");
+    expect(env.SUITE).toBe("auto");
     expect(env.PROGRAM).toBe(withAction[build.length].with.program);
 
     const cwd = temporaryFolder();

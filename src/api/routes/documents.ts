@@ -1,6 +1,8 @@
 import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
+import { AUTO, AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import {
   diagnosticSuites,
   isBasic,
@@ -218,6 +220,8 @@ export async function suiteSummary(lab: Lab, suite: Suite): Promise<SuiteDocumen
 
 /** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
 export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
+  if (id === AUTO)
+    throw new Problem("not-found", [{ parameter: "suite", detail: AUTO_NEEDS_PROGRAM }]);
   return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab} has no suite`);
 }
 

@@ -1,10 +1,16 @@
 import { LIMITS } from "../../base/limits.ts";
+import { loadAutoSuite } from "../../front_door/auto_suite.ts";
 import { PostedSuite } from "../../front_door/suite/posted_suite.ts";
-import { casesToRun, verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
+import {
+  casesToRun,
+  verifyAutoSuite,
+  verifySimulatedSuite,
+} from "../../front_door/suite/simulated_suite.ts";
 import type { SuiteContext } from "../../front_door/suite/suite_exam.ts";
 import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
 import { readRequirements } from "../../front_door/verdict/requirements.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { AUTO } from "../../labs/parts/auto_data.ts";
 import { renderBriefExam } from "../../report/exam/brief_text.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { expectedOf } from "../http/expected_store.ts";
@@ -20,7 +26,7 @@ import { findSuite } from "./documents.ts";
 import type { Call } from "./endpoint.ts";
 import { examResponse } from "./report_response.ts";
 import { renderInstructions } from "./suite_job.ts";
-import type { SUITE_QUERY } from "./verify_suite.ts";
+import type { SUITE_QUERY } from "./suite_schema.ts";
 
 type SuiteCall = Call<"lab", typeof SUITE_QUERY, true>;
 
@@ -95,9 +101,16 @@ async function simulatedSuite(
   id: string,
   required: readonly string[],
 ): Promise<OfferedSuite> {
+  const cached = async (scenario: Scenario) => (await expectedOf(c, scenario, runContext)).expected;
+  const auto = id === AUTO ? await loadAutoSuite(lab) : null;
+  if (auto !== null) {
+    return {
+      names: auto.cases.map(({ listed }) => listed.id),
+      verify: (context) => verifyAutoSuite(auto, { ...context, registry, expectedOf: cached }),
+    };
+  }
   const suite = findSuite(lab, id);
   const cases = await casesToRun(lab, suite, required);
-  const cached = async (scenario: Scenario) => (await expectedOf(c, scenario, runContext)).expected;
   return {
     names: cases.map(({ listed }) => listed.id),
     verify: (context) =>

@@ -1,39 +1,10 @@
-import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import { examSchema } from "../../report/exam/exam.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { builtDocument } from "../http/page.ts";
-import { NAME_LIST, SWITCH } from "../http/query.ts";
 import { BODY_HEADERS, json, plain, verdictResponses } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { REPORT_QUERY } from "./report_response.ts";
-
-const postedCaseSchema = z
-  .strictObject({
-    name: z.string().describe("The name of a case of the suite"),
-    dump: z.string().optional().describe("The dump in base64"),
-    sha256: z.string().optional().describe("The hash of the dump, instead of the dump"),
-    hash: z.string().optional().describe("In a built-in lab: what the program printed as its hash"),
-    digests: z.string().optional().describe("The output of --digests, or its hash"),
-    events: z.string().optional().describe("In a built-in lab: the output of --events"),
-    exit: z.int().optional().describe("The exit code; negative after a signal"),
-    stderr: z.string().optional().describe("The error output"),
-  })
-  .meta({ id: "PostedCase" });
-
-const postedSuiteSchema = z
-  .strictObject({ cases: z.array(postedCaseSchema) })
-  .meta({ id: "PostedSuite" });
-
-export const SUITE_QUERY = {
-  ...REPORT_QUERY,
-  diagnosis: { type: SWITCH, description: "With 0, the cause isn't looked for" },
-  require: {
-    type: NAME_LIST,
-    description:
-      "The outputs and optional flags that the program must have, such as dump,digests,outage",
-  },
-};
+import { postedSuiteSchema, SUITE_QUERY } from "./suite_schema.ts";
 
 export const verifySuite = defineEndpoint({
   method: "POST",

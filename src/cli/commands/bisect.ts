@@ -2,9 +2,10 @@ import type { Versions } from "../../labs/version.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { artifactOf } from "../artifact.ts";
+import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { type BisectResult, bisect } from "../bisection/bisection.ts";
-import { oracleVersions } from "../exam/examine_scenario.ts";
+import { examinationOf, oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
@@ -26,7 +27,8 @@ export const help = `assay bisect --program CMD --lab LAB (--scenario ID | param
 Finds the first tick (operation) after which your program's state is wrong. Prints which fields are wrong, and what a
 correct run does in that tick.
 
-Your program needs --dump-after. If it has --digests too, every state is compared. Without it, a long run gets a binary
+In a built-in lab, the hash is enough: this run, or another that fails, is made shorter.
+With --dump-after and --digests, every state is compared. With --dump-after alone, a long run gets a binary
 search: the tick found is wrong and the one before it correct, but earlier ones may be wrong too.
 In JSON dumps, a wrong value is reported before a different member order.
 
@@ -80,12 +82,12 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   const scenario = scenarioOf(line, lab);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
-    program,
-    timeoutMilliseconds: timeoutOf(line),
-    checker: await checkerOf(line),
+    ...examinationOf(line, program, await checkerOf(line)),
     oracle: stateOracleOf(line.text("endpoint")),
   };
-  const found = await bisect(new SimulatedSteps(target, scenario));
+  const found = (await lacksDumpAfter(target, scenario))
+    ? await bisectByShorterRuns(target, scenario)
+    : await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
   return write(line, lab.id, name, await oracleVersions([found], lab), found);
 }

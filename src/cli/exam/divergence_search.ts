@@ -1,10 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import {
-  DivergenceFinder,
-  type ProgramProbe,
-  type WrongRun,
-} from "../../front_door/divergence_finder.ts";
+import { DivergenceFinder, type WrongRun } from "../../front_door/divergence_finder.ts";
+import type { ProgramProbe } from "../../front_door/program_probe.ts";
+import { isBinary } from "../../front_door/verdict/answers.ts";
 import type { Offers } from "../../front_door/verdict/offers.ts";
+import { readHash } from "../../front_door/verdict/read_outputs.ts";
+import { lacksFlag } from "../program/collect_scenario.ts";
 import { runProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";
@@ -15,34 +15,58 @@ interface DivergenceSearchOptions {
   /** How many programs run at a time. */
   readonly jobs: number;
   readonly shouldContinue: () => boolean;
+  /** False if shorter runs would take too long, or if the program is nondeterministic, so that they show nothing. */
+  readonly shortens?: boolean;
   readonly onNew?: (sentence: string) => void;
 }
 
 /** Finds first divergences by starting the program again. */
 export class DivergenceSearch extends DivergenceFinder {
+  private readonly limit: { shouldContinue: () => boolean };
+
   constructor(examination: Examination, offers: Offers) {
-    super(probeOf(examination), offers);
+    const limit = { shouldContinue: () => true };
+    super(
+      probeOf(examination, () => limit.shouldContinue()),
+      offers,
+    );
+    this.limit = limit;
   }
 
   /** Searches failing scenarios, the shortest first. */
   async search(
     wrong: readonly WrongRun[],
-    { jobs, shouldContinue, onNew }: DivergenceSearchOptions,
+    { jobs, shouldContinue, shortens = true, onNew }: DivergenceSearchOptions,
   ): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
     await inParallel(sorted, jobs, async (one) => {
       if (shouldContinue()) await this.add(one, onNew);
     });
+    this.limit.shouldContinue = shouldContinue;
+    if (shortens) await this.addShorterRuns(sorted, onNew);
   }
 }
 
-function probeOf(examination: Examination): ProgramProbe {
+function probeOf(examination: Examination, shouldContinue: () => boolean): ProgramProbe {
+  const hashes = new Map<string, string | null>();
   return {
+    prepare: shouldContinue,
+    async hash(scenario) {
+      const { flags } = scenario;
+      if (!hashes.has(flags)) {
+        const output = await readHash(await runProgram(examination, flags), scenario);
+        hashes.set(flags, output.kind === "given" ? output.sha256 : null);
+      }
+      return hashes.get(flags) ?? null;
+    },
     program: examination.program,
     firstEvent: (scenario) => firstEventIn(examination, scenario),
     async dump({ flags }, flag) {
       const printed = await runProgram(examination, `${flags} ${flag}`);
-      return printed.kind === "trouble" ? null : printed.stdout;
+      if (printed.kind === "trouble") return null;
+      return !isBinary(printed) && (await lacksFlag(examination, flags, flag, printed))
+        ? null
+        : printed.stdout;
     },
     check: (scenario, dump, until) =>
       examination.checker.onDump(scenario, dump, until).catch((error) => {

@@ -44,6 +44,7 @@ export async function findEarlyDivergence(
     const finder = new DivergenceSearch(examination, observer.offers);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
+      shortens: false,
       shouldContinue: () => !interruption.isOver,
     });
     const [divergence] = finder.divergences;

@@ -1,4 +1,3 @@
-import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import {
   diagnoseAndConfirm,
   type RunnableProgram,
@@ -23,8 +22,6 @@ import { ProofProgress } from "./proof_progress.ts";
 
 export interface ExamContext {
   readonly lab: Lab;
-  /** As given to `--suite`. */
-  readonly suite: string;
   readonly examination: Examination;
   readonly offers: Offers;
   readonly jobs: number;
@@ -48,7 +45,7 @@ export async function findCause(
   // Every hypothesis would have to simulate the large run.
   const seen = results
     .filter(({ one, result }) => !one.is_large || result.outcome !== "passed")
-    .map(({ one: { scenario }, result }) => ({ scenario, result }));
+    .map(({ one: { scenario, auto }, result }) => ({ scenario, result, auto }));
   const { diagnosis, divergence, ...found } = await chooseCause(
     lab,
     seen,
@@ -82,6 +79,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
   };
   const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };
   return {
+    program: examination.program,
     isOver: () => interruption.isOver,
     findDifferingRuns: () => differingRunsIn(context, results),
     // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
@@ -89,9 +87,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
       interruption.unlessInterrupted(async () => {
         observer = observer.fork();
         end = Number.POSITIVE_INFINITY;
-        const found = await diagnoseAndConfirm(evidence, program, options, progress);
-        if (interruption.isOver) return found;
-        return found && withFirstFailureEffects(evidence, found, runContext);
+        return diagnoseAndConfirm(evidence, program, options, progress);
       }),
     async findDivergences() {
       resetDeadline(DIVERGENCE_SEARCH_SECONDS);
@@ -106,7 +102,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
 function wrongRunsIn(results: Results): WrongRun[] {
   return results.flatMap(({ one: { scenario }, result: { outcome, seconds, report, listing } }) => {
     const isShort = (seconds ?? 0) < MAX_RERUN_SECONDS;
-    if (scenario.steps === 0 || !isFailure(outcome) || !isShort) return [];
+    if (!isFailure(outcome) || !isShort) return [];
     return [{ scenario, firstWrongStep: async () => listing?.first_step ?? null, report }];
   });
 }

@@ -1,6 +1,8 @@
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
+import { describeChoice, loadAutoSuite, suiteOfChoice } from "../../front_door/auto_suite.ts";
 import { readRequirements, scenariosForRequired } from "../../front_door/verdict/requirements.ts";
 import type { Lab } from "../../labs/lab.ts";
+import type { Suite } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import type { Case, Score } from "../../report/exam/exam.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
@@ -8,9 +10,11 @@ import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import type { Invocation } from "../usage.ts";
+import { autoCases, openAutoExam } from "./auto_examiner.ts";
 import {
   casesOf,
   defaultSuite,
+  isAutoSuite,
   largeCaseOf,
   namedSuite,
   type SuiteCase,
@@ -18,6 +22,7 @@ import {
 } from "./cases.ts";
 import type { ExamContext, Results } from "./exam_cause.ts";
 import type { ExamFindings, ExaminedLab } from "./examine.ts";
+import { type ConcludingExaminer, inParallel } from "./examine.ts";
 import { commandOf, examinationOf, examinerOf, oracleVersions } from "./examine_scenario.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -30,12 +35,13 @@ export async function simulatedExam(
   const lab = await labOf(line);
   const suite = line.text("suite") ?? defaultSuite(lab, line.text("scenario"));
   const required = readRequirements(line.texts("require"), lab);
+  const auto = isAutoSuite(suite) && !line.has("cross") ? await loadAutoSuite(lab) : null;
   return {
     line,
     id: lab.id,
     suite,
-    cases: suiteCases(lab, suite),
-    large: lab.large && (suite === "thorough" ? largeCaseOf(lab) : null),
+    cases: auto ? autoCases(auto) : suiteCases(lab, suite),
+    large: lab.large && (auto || suite === "thorough" ? largeCaseOf(lab) : null),
     required,
     async casesForRequired(selected) {
       const scenarios = selected.map(({ scenario }) => scenario);
@@ -44,17 +50,36 @@ export async function simulatedExam(
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line),
-    async examinersOf(programs) {
+    async examinersOf(programs, interruption) {
       const checker = await checkerOf(line);
-      return programs.map((program) => {
+      const schedule = { jobs: jobsOf(line), interruption };
+      return inParallel(programs, 1, async (program): Promise<ConcludingExaminer<SuiteCase>> => {
         const examination = examinationOf(line, program, checker);
+        const context = { lab, examination, ...schedule };
+        const examiner = examinerOf(examination);
+        if (auto === null) {
+          return {
+            ...examiner,
+            conclude: (results, _, offers) =>
+              concludeExam({ ...context, offers }, results, namedSuite(lab, suite)),
+          };
+        }
+        const { offers, chosen, ...adapted } = await openAutoExam(
+          auto,
+          examiner,
+          required,
+          schedule,
+        );
         return {
-          ...examinerOf(examination),
-          conclude: (results, interruption, offers) =>
-            concludeExam(
-              { lab, suite, examination, offers, jobs: jobsOf(line), interruption },
-              results,
+          ...adapted,
+          conclude: async (results) => ({
+            ...(await concludeExam({ ...context, offers }, results, suiteOfChoice(auto, chosen))),
+            auto: describeChoice(
+              auto,
+              results.flatMap(({ one }) => one.auto ?? []),
+              offers,
             ),
+          }),
         };
       });
     },
@@ -62,8 +87,12 @@ export async function simulatedExam(
 }
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
-export async function concludeExam(context: ExamContext, results: Results): Promise<ExamFindings> {
-  const { lab, suite } = context;
+export async function concludeExam(
+  context: ExamContext,
+  results: Results,
+  suite: Suite | null = null,
+): Promise<ExamFindings> {
+  const { lab } = context;
   const cases = results.map(({ result }) => result);
   const versions = await oracleVersions(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
@@ -73,8 +102,11 @@ export async function concludeExam(context: ExamContext, results: Results): Prom
 }
 
 /** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
-async function scoreOfExam(lab: Lab, name: string, cases: readonly Case[]): Promise<Score | null> {
-  const suite = namedSuite(lab, name);
+async function scoreOfExam(
+  lab: Lab,
+  suite: Suite | null,
+  cases: readonly Case[],
+): Promise<Score | null> {
   if (suite === null) return null;
   const score = scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
   return scoreDocument(score, await suiteSha256(suite));

@@ -102,21 +102,24 @@ type ComparedOutputs = Pick<Collected, "outputs" | "dump">;
 /** Collects a scenario's outputs, and compares each with the expected one. */
 async function collectAndCompare(
   exam: Examination,
-  { scenario, is_large }: SuiteCase,
+  { scenario, is_large, plan, auto }: SuiteCase,
   collector: OutputCollector,
 ): Promise<ComparedOutputs> {
   const { checker, digestChecker } = exam;
   const reported = (output: GivenOutput, report: Report) =>
     withReport(output, withProgramCommand(report, commandOf(exam.program, scenario)));
+  const known = auto?.listed ?? scenario.listed;
   // The first report names the expected hash, so the oracle is asked only once.
   let first: Report | undefined;
   const isCorrect = async (sha256: string): Promise<boolean> => {
+    if (sha256 === known?.sha256) first ??= await checker.onKnownHash?.(scenario, known);
     first ??= await checker.onHash(scenario, sha256, "place");
     return sha256 === first.expected.sha256;
   };
   try {
     const { outputs, dump: bytes } = await collectScenario(exam, scenario, {
       outputs: digestChecker ? OUTPUT_NAMES : ["hash", "dump"],
+      ...plan,
       isLarge: is_large,
       collector,
       isCorrect,

@@ -4,6 +4,7 @@ import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { wrongRunOf } from "../../front_door/divergence_finder.ts";
+import { findUnbegunRun } from "../../front_door/shorter_runs/unbegun_run.ts";
 import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
 import { findIgnoredFlags } from "../../front_door/verdict/ignored_flags.ts";
 import { lacks, missingFlags, withAnswer } from "../../front_door/verdict/offers.ts";
@@ -12,7 +13,11 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
-import type { ExplainReport, ExplainResponse } from "../../report/explain/explain_schema.ts";
+import type {
+  ExplainReport,
+  ExplainResponse,
+  RunDivergence,
+} from "../../report/explain/explain_schema.ts";
 import type { Effort } from "../effort.ts";
 import type { Interruption } from "../interruption.ts";
 import {
@@ -30,7 +35,7 @@ import { isCrash, summariseCrashes } from "./crashes.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import { differsFromSuite, findEarlyDivergence } from "./early_divergence.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
-import { failedLargeRun, isWrong, runExtraScenarios } from "./extra_scenarios.ts";
+import { failedLargeRun, isWrong, runExtraScenarios, substitutesFor } from "./extra_scenarios.ts";
 import { shrinkFailure } from "./shrink.ts";
 
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
@@ -78,6 +83,7 @@ export class Explainer {
   private smallestMismatch: Pick<ExplainResponse, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
+  private unbegun: RunDivergence | null = null;
   private finder: DivergenceSearch | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
@@ -140,7 +146,7 @@ export class Explainer {
     // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
     const { smallest } = this;
-    const faults = [...this.finder.divergences];
+    const faults = this.unbegun ? [this.unbegun] : [...this.finder.divergences];
     const first_event = firstEventOf(faults);
     const rules = quotedSections(faults, answer);
     const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
@@ -217,7 +223,7 @@ export class Explainer {
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
     const finder = new DivergenceSearch(examination, observer.offers);
     const shouldContinue = (): boolean => !interruption.isOver;
-    await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue });
+    await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue, shortens: false });
     const dump = await this.diagnoseDump(observer);
     return {
       is_ended: false,
@@ -299,15 +305,18 @@ export class Explainer {
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
       if (isOfSuites) await observer.observe(scenarios, jobs);
       else await this.observeInTime(observer, scenarios);
+      if (i === 0)
+        await observer.observe(await substitutesFor(lab, observer.offers, "basic"), jobs);
       const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
       if (observer.observations.length === before && !hasShown) break;
       if (this.deadline === Number.POSITIVE_INFINITY) {
         const wrong = observer.observations.filter(differsFromSuite).map((one) => one.scenario);
         wrong.push(...(await this.failingUserScenario(observer)));
         if (await this.isNondeterministic(wrong)) break;
-        await this.findDivergences(observer, wrong);
+        this.unbegun = await findUnbegunRun(this.input.examination.program, listedHashes(observer));
+        if (this.unbegun === null) await this.findDivergences(observer, wrong);
         // A defect in the simulation's foundations may cause all other divergences.
-        if (this.finder?.divergences[0]?.is_foundation) break;
+        if (this.unbegun || this.finder?.divergences[0]?.is_foundation) break;
         this.deadline = this.effort.now() + 1000 * this.input.seconds;
         await this.shrink(observer, wrong);
         // Send the digests of several scenarios: in a single scenario, one bug may hide another.
@@ -427,6 +436,7 @@ export class Explainer {
       jobs,
       shouldContinue,
       first: this.failedLargeRun,
+      instead: await substitutesFor(lab, observer.offers, "short"),
     });
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;

@@ -3,9 +3,12 @@ import {
   ObservationChecker,
   UNLIMITED,
 } from "../../diagnose/explain/observations.ts";
+import { loadAutoSuite } from "../../front_door/auto_suite.ts";
 import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
+import { missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { AutoPart } from "../../report/exam/exam.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { notice } from "../usage.ts";
 import { largeCaseOf } from "./cases.ts";
@@ -28,13 +31,25 @@ interface ExtraScenarioOptions {
   readonly jobs: number;
   readonly shouldContinue: () => boolean;
   readonly first?: Scenario | null;
+  /** If there are any, these run instead of random ones. */
+  readonly instead?: readonly Scenario[];
+}
+
+/** A part of the suite `auto`, for a program that refuses flags of `thorough` and of random scenarios; none for any other. */
+export async function substitutesFor(
+  lab: Lab,
+  offers: Offers,
+  wanted: AutoPart,
+): Promise<Scenario[]> {
+  const auto = missingFlags(offers).refused_flags && (await loadAutoSuite(lab));
+  return (auto?.cases ?? []).flatMap(({ part, scenario }) => (part === wanted ? scenario : []));
 }
 
 /** Runs a program on `first`, then on random scenarios, until some fail or `shouldContinue` returns false. The seed is fixed. */
 export async function runExtraScenarios(
   lab: Lab,
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
-  { count, jobs, shouldContinue, first = null }: ExtraScenarioOptions,
+  { count, jobs, shouldContinue, first = null, instead = [] }: ExtraScenarioOptions,
 ): Promise<ExtraScenarioResults> {
   if (first !== null) {
     await observer.observe([first], jobs);
@@ -47,7 +62,10 @@ export async function runExtraScenarios(
     const draw = i % 2 === 0 ? (lab.directed ?? lab.random) : lab.random;
     return lab.scenario(draw(draws));
   });
-  const small = drawn.filter(({ steps, weight }) => steps > 0 && weight <= MAX_WEIGHT);
+  const small =
+    instead.length > 0
+      ? instead
+      : drawn.filter(({ steps, weight }) => steps > 0 && weight <= MAX_WEIGHT);
   let scenarios = 0;
   for (let i = 0; i < small.length && shouldContinue(); i += BATCH_SIZE) {
     const batch = small.slice(i, i + BATCH_SIZE);

@@ -1,6 +1,7 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { LocalChecker } from "../../front_door/local_checker.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
 import { readEndpoint } from "./http_oracle.ts";
@@ -12,6 +13,8 @@ type MismatchCallback = (report: Report) => void;
 
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
+  /** The report on a hash that a suite lists as correct. A remote oracle is always asked. */
+  onKnownHash?(scenario: Scenario, listed: SuiteScenario): Promise<Report>;
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
   onHash(
     scenario: Scenario,

@@ -30,7 +30,8 @@ export interface Collected {
 /** A line of digests is shorter than this. All lines of a run must fit into memory. */
 const MAX_DIGEST_LINE_BYTES = 80;
 
-interface CollectOptions extends Partial<Pick<PlannedCase, "outputs" | "isLarge">> {
+interface CollectOptions
+  extends Partial<Pick<PlannedCase, "outputs" | "isLarge" | "isProbe" | "dumpsIfWrong">> {
   /** Share it between a program's cases, to save starts. */
   readonly collector?: OutputCollector;
   /** Checks the hash of a final state. Without it, outputs can only be compared with each other, or with another program's. */
@@ -44,13 +45,11 @@ export async function collectScenario(
   scenario: Scenario,
   options: CollectOptions = {},
 ): Promise<Collected> {
-  const { collector = new OutputCollector(), isLarge, isCorrect, digestChecker } = options;
+  const { collector = new OutputCollector(), isCorrect, digestChecker, ...plan } = options;
   const { flags, steps } = scenario;
   const fits = digestChecker !== undefined || steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes;
-  const hasDigests = steps > 0 && fits && !isLarge;
-  const wanted = (options.outputs ?? OUTPUT_NAMES).filter(
-    (name) => name !== "digests" || hasDigests,
-  );
+  const hasDigests = steps > 0 && fits && !plan.isLarge;
+  const wanted = (plan.outputs ?? OUTPUT_NAMES).filter((name) => name !== "digests" || hasDigests);
   let digests: DigestList | null = null;
 
   const startForDigests = async (): Promise<StartResult> => {
@@ -72,7 +71,7 @@ export async function collectScenario(
     if (output.kind !== "given" || isCorrect === undefined) return { start, output };
     return { start, output: { ...output, isExpected: await isCorrect(output.sha256) } };
   };
-  const one = { flags, scenario, isLarge, required: "hash", outputs: wanted } as const;
+  const one = { ...plan, flags, scenario, required: "hash", outputs: wanted } as const;
   const { outputs, starts } = await collector.collect(one, run);
   const dump = outputs.dump?.kind === "given" ? starts.dump?.start.stdout : null;
   return { outputs, dump: dump ?? null, digests };

@@ -10,6 +10,7 @@ import {
 } from "../../front_door/verdict/decide_case.ts";
 import { lacks, type Offers, offersAfter, withAnswer } from "../../front_door/verdict/offers.ts";
 import { badOutput, givenOutput } from "../../front_door/verdict/outputs.ts";
+import { ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
@@ -101,7 +102,10 @@ export class ProgramObserver {
     });
     this.offers = offersAfter(this.offers, outputs);
     const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, offers: this.offers });
-    if (verdict.trouble)
+    // Assay's own flags are optional, so the report names them instead.
+    const lacksOwnFlag =
+      outputs.refusesFlags && ownFlagsOf(scenario).some((flag) => lacks(this.offers, flag));
+    if (verdict.trouble && !lacksOwnFlag)
       this.addFailure(scenario, commandForVerdict(flags, verdict), verdict.trouble);
     // A diagnosis needs a digest for each step.
     const printed = digests?.words.length === steps ? digests.words : null;

@@ -7,6 +7,8 @@ import { collectActions, isChanging, type WatchedValue } from "./node_actions.ts
 export interface StateCause {
   readonly cause: EventCause;
   readonly isChanging: boolean;
+  /** Whether its rule changes anything in the node's dump. */
+  readonly isActive: boolean;
 }
 
 /** The watched value before a step, and what may change it in the step. */
@@ -20,9 +22,15 @@ export function* stateCauses(scenario: Scenario, watched: WatchedValue): Work<St
   const [start, ...actions] = yield* collectActions(scenario, watched, watched.step);
   // In a lab without messages a step is one operation, which is reported after it is done.
   const isSingleOperation = scenario.lab.scope.message_types.length === 0;
+  const all =
+    actions.some(isChanging) || actions.length < 2
+      ? actions
+      : (yield* collectActions(scenario, { ...watched, column: "" }, watched.step)).slice(1);
+  const active = new Set(all.filter(isChanging).map(({ cause }) => cause.section));
   const causes = (isSingleOperation ? actions.slice(-1) : actions).map((one) => ({
     cause: one.cause,
     isChanging: isSingleOperation || isChanging(one),
+    isActive: active.has(one.cause.section),
   }));
   return { before: start?.value ?? "", causes };
 }

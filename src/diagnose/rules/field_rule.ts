@@ -1,8 +1,9 @@
 import type { Lab } from "../../labs/lab.ts";
+import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import type { StateCause } from "../events/state_cause.ts";
 import { comparesDeadline } from "./event_rule.ts";
-import { lastRuleOf, pathOf, upToCondition } from "./rule_paths.ts";
+import { lastRuleOf, pathOf, type RulePath, upToCondition } from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
 import {
   anyOf,
@@ -18,6 +19,14 @@ export interface Roles {
   readonly taken?: string | undefined;
 }
 
+/** What else the program's output shows. */
+export interface FieldEvidence {
+  /** Whether the step's events are known to be correct. If not, the node may have handled a wrong message correctly. */
+  readonly areEventsRight?: boolean;
+  /** Whether the dump breaks no invariant, such as the order of its keys. */
+  readonly isWellFormed?: boolean;
+}
+
 /**
  * The rule of a field that is wrong after a step. `causes` is what the node did in that step, and `isFirst` whether it is the first
  * step. `before` is the node's state before it, if that is known.
@@ -29,19 +38,24 @@ export function ruleOfField(
   isFirst: boolean,
   before: EventRecord = {},
   roles: Roles = {},
+  evidence: FieldEvidence = {},
 ): SuspectedRules {
   // Reduce `nodes[2].log[3].term` to `log`.
   const name = field.replace(/^(nodes|replicas)\[\d+\]\./, "").replace(/[[.].*$/, "");
   const role = before[lab.scope.state ?? ""] as string | undefined;
   const { fields = {}, sets = {}, sends = {} } = ruleStepsOf(lab);
   const fixed = fields[field.replace(/\[[^\]]*\]/g, "[]")] ?? fields[name];
-  if (fixed !== undefined) return { paths: pathOf(fixed) };
+  if (fixed !== undefined)
+    return { paths: pathOf(fixed.filter((id) => !isCleared(lab, id, evidence))) };
   if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
 
   const changing = causes.filter(({ isChanging }) => isChanging);
-  const sections = (changing.length > 0 ? changing : causes).map(({ cause }) => cause.section);
+  const activeFirst = causes.toSorted((a, b) => Number(b.isActive) - Number(a.isActive));
+  const sections = (changing.length > 0 ? changing : activeFirst).map(({ cause }) => cause.section);
   const tickRole = causes.every(({ cause }) => cause.by === "timer") ? role : undefined;
-  const pathsTo = (...effects: StepPredicate[]) => pathsToEffect(lab, sections, effects, tickRole);
+  const unrun = name === lab.scope.state ? [] : proceduresOfOtherRoles(lab, roles.due);
+  const pathsTo = (...effects: StepPredicate[]) =>
+    pathsToEffect(lab, sections, effects, tickRole, changing.length > 0 ? [] : unrun);
   const [due, taken] = [roles.due, roles.taken].map((one) =>
     one === role ? undefined : sets[`${lab.scope.state} ${one}`],
   );
@@ -52,7 +66,8 @@ export function ruleOfField(
   const entering = name === lab.scope.state ? (taken ?? due) : undefined;
   const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), mentionsField)
     .map((path) => (entering !== undefined && entering === taken ? upToCondition(path) : path))
-    .map((path) => withInputs(lab, path));
+    .map((path) => withInputs(lab, path))
+    .map((path) => (evidence.areEventsRight === false ? withSendersInputs(lab, path) : path));
   if (changing.length > 0 || entering !== undefined) return { paths };
 
   // The correct run doesn't change the field, so a procedure that sets it may not have run. Prefer rules that did run: the handler,
@@ -66,6 +81,37 @@ export function ruleOfField(
     return entered !== undefined && entered.rules.length > 1 ? entered : path;
   });
   return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
+}
+
+/** Whether the output shows that the program follows a step. */
+function isCleared(lab: Lab, id: RuleId, { areEventsRight, isWellFormed }: FieldEvidence): boolean {
+  if (ruleOf(id)?.section === lab.layout_section) return isWellFormed === true;
+  return (
+    areEventsRight === true &&
+    Object.values(ruleStepsOf(lab).events ?? {})
+      .flat()
+      .includes(id)
+  );
+}
+
+/** The procedures that can't have run, because the node would have another role after them. */
+function proceduresOfOtherRoles(lab: Lab, role: string | undefined): RuleId[] {
+  const prefix = `${lab.scope.state} `;
+  return Object.entries(ruleStepsOf(lab).sets ?? {})
+    .filter(([name]) => role !== undefined && name.startsWith(prefix) && name !== prefix + role)
+    .flatMap(([, steps]) => steps.map(ruleOfStep))
+    .filter((id) => ruleOf(id)?.kind === "procedure");
+}
+
+/** Adds the hidden values from which the sender made the message that the path handles. */
+function withSendersInputs(lab: Lab, path: RulePath): RulePath {
+  const type = path.rules[0]?.split("#")[1] ?? "";
+  const { contents = {}, hidden = [] } = ruleStepsOf(lab);
+  const sent = Object.entries(contents).flatMap(([member, { column = "" }]) =>
+    member.startsWith(`${type} `) && hidden.includes(column) ? column : [],
+  );
+  const inputs = [...(path.inputs ?? []), ...sent];
+  return { ...path, inputs: [...new Set(inputs)] };
 }
 
 /** The lines of the dump's specification for a field and the one before it: bytes may be inserted or lost between the two. */

@@ -33,17 +33,20 @@ export function anyOf(steps: readonly RuleId[] = []): StepPredicate {
 
 /**
  * The path from each running section to the nearest step with an effect, the shortest first. `effects` are tried in order until one
- * is reachable. If none is, the whole section is suspected.
+ * is reachable. If none is, the whole section is suspected. No path leads through the procedures in `unrun`.
  */
 export function pathsToEffect(
   lab: Lab,
   sections: readonly string[],
   effects: readonly StepPredicate[],
   role?: string,
+  unrun: readonly RuleId[] = [],
 ): RulePath[] {
   const running = [...new Set(sections)].flatMap((section) => ruleOfSection(section) ?? []);
   const found = running.map((rule) => {
-    const all = pathsFrom(lab, rule, role);
+    const all = pathsFrom(lab, rule, role).filter(
+      ({ rules }) => !rules.slice(1).some((id) => unrun.includes(id)),
+    );
     const reached = [...effects.map((effect) => pathsTo(all, effect)), all.slice(0, 1)];
     const rank = reached.findIndex((paths) => paths.length > 0);
     const [nearest, ...others] = reached[rank] as [RulePath, ...RulePath[]];

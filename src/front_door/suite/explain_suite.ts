@@ -5,27 +5,20 @@ import type { Lab } from "../../labs/lab.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { conclusionOf } from "../../report/exam/conclusion.ts";
-import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
 import type { Offers } from "../verdict/offers.ts";
-import type { CaseOutputs } from "../verdict/outputs.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
-import { dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
-import { byLength, decidingDump, hashRequest, type ScenarioCase } from "./scenario_outputs.ts";
+import { commandOf, dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
+import { byLength, decidingDump, hashRequest, type ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
 /** Finds where and why a posted suite fails. It adds to the reports of the cases, and never changes an outcome. */
-
-export interface ScenarioResult extends ScenarioCase {
-  readonly outputs: CaseOutputs;
-  readonly shownBy: OutputName | null;
-  readonly result: Case;
-}
 
 type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
 
@@ -40,17 +33,19 @@ export async function explainSuite(
 ): Promise<Explanation> {
   const { posted, located, diagnoses } = context;
   const sorted = results.toSorted(byLength);
-  const failed = sorted.filter(({ result }) => result.outcome === "failed");
+  // Digests show more than a short run does.
+  const failed = sorted
+    .filter(({ result }) => result.outcome === "failed")
+    .sort((a, b) => Number(!a.result.listing) - Number(!b.result.listing));
   const wrong = failed.filter(({ result }) => !isDigestsFailure(result)).slice(0, located);
   const shown = wrong[0] ?? failed[0];
-  // Ask for everything at once, and before any work that the next request would repeat.
-  for (const one of wrong) dumpOf(one, context);
   if (shown === undefined) return diagnoses ? repeatSuspect(sorted, context) : {};
   const others = results.filter((one) => one !== shown);
   const inquiry = inquiryOf(shown, sorted, offers, context);
   const { diagnosis, divergence, ...found }: Cause = diagnoses
     ? await chooseCause(lab, [shown, ...others], inquiry)
     : {};
+  for (const one of wrong) dumpOf(one, context);
   if (diagnoses && isDigestsFailure(shown.result)) {
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
     await addFirstWrongStep(shown, shown.result, context);
@@ -60,7 +55,8 @@ export async function explainSuite(
   const isOfProtocol = cause?.bugs[0]?.kind === "protocol";
   for (const one of wrong) {
     // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
-    const needsOwnCause = diagnoses && cause === undefined && one === shown;
+    const needsOwnCause =
+      diagnoses && cause === undefined && one === shown && !divergence?.shorter_runs?.step;
     const stage = isOfProtocol || !diagnoses ? "place" : "alignment";
     await locate(one, needsOwnCause ? "bugs" : stage, results, context);
   }
@@ -71,7 +67,7 @@ export async function explainSuite(
   return { ...found, conclusion: conclusionOf(lab, cases, unproven, divergence) };
 }
 
-/** A job repeats one start, and looks for the first divergence in the case `shown` alone. */
+/** A job repeats one start, and looks for wrong events and digests in the case `shown` alone. */
 function inquiryOf(
   shown: ScenarioResult,
   sorted: readonly ScenarioResult[],
@@ -80,6 +76,7 @@ function inquiryOf(
 ): Inquiry {
   const { posted, runContext } = context;
   return {
+    program: commandOf(posted, { flags: "" }),
     runContext,
     isUnexplained: posted.note(UNEXPLAINED) !== undefined,
     isOver: () => posted.isPending,
@@ -87,7 +84,7 @@ function inquiryOf(
     async findDivergences() {
       posted.keepNote(UNEXPLAINED, "1");
       const { findDivergence } = await import("./posted_divergence.ts");
-      return findDivergence(shown, shown.result, offers, context);
+      return findDivergence(shown, sorted, offers, context);
     },
   };
 }

@@ -1,5 +1,4 @@
 import type { Scenario } from "../../labs/lab.ts";
-import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { Report } from "../../report/schema.ts";
 
@@ -11,12 +10,20 @@ type Subject = Pick<
   "lab" | "scenario" | "parameters" | "step_name" | "provenance" | "versions" | "reproduce"
 >;
 
-export function subjectOfListed(
-  { lab, parameters, published }: Scenario,
-  { id }: SuiteScenario,
-): Omit<Subject, "versions" | "reproduce"> {
+export function subjectOfScenario({
+  lab,
+  parameters,
+  published,
+  listed,
+}: Scenario): Omit<Subject, "versions" | "reproduce"> {
   const provenance = published === null ? "computed" : "published";
-  return { lab: lab.id, scenario: id, parameters, step_name: lab.step_name, provenance };
+  return {
+    lab: lab.id,
+    scenario: listed?.id ?? null,
+    parameters,
+    step_name: lab.step_name,
+    provenance,
+  };
 }
 
 /** The report on a hash. It needs neither a simulation nor the expected dump. */

@@ -1,60 +1,125 @@
 import { mixHash } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
-import { DivergenceFinder, type ProgramProbe } from "../divergence_finder.ts";
+import { DivergenceFinder, type WrongRun } from "../divergence_finder.ts";
+import type { ProgramProbe } from "../program_probe.ts";
+import { isBinary } from "../verdict/answers.ts";
 import type { Offers } from "../verdict/offers.ts";
+import { lacks } from "../verdict/offers.ts";
+import { readHash, readOptionalDump } from "../verdict/read_outputs.ts";
 import { verify } from "../verify.ts";
 import { verifyDigests } from "../verify_digests.ts";
 import { verifyEvents } from "../verify_events.ts";
-import { asStart, commandOf, dumpRequest, requestFor } from "./posted_starts.ts";
-import type { StartRequest } from "./posted_suite.ts";
-import type { ScenarioCase } from "./scenario_outputs.ts";
+import { asStart, commandOf, dumpRequest, requestFor, startName } from "./posted_starts.ts";
+import type { PostedSuite, StartRequest } from "./posted_suite.ts";
+import type { ScenarioCase, ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
-/** Finds the first wrong event or state of a failed case, as an exam does. Adds the first wrong step to `result`. */
+/** Finds the first wrong event or state of the case `shown`, or a wrong step of some failed case, as an exam does. */
 export async function findDivergence(
-  one: ScenarioCase,
-  result: Case,
+  shown: ScenarioResult,
+  results: readonly ScenarioResult[],
   offers: Offers,
   context: SimulatedContext,
 ): Promise<DivergenceFinder> {
-  const { posted, runContext } = context;
-  const { scenario } = one;
-  const outputOf = (request: StartRequest): Uint8Array | null => {
-    const start = posted.start(request);
-    return start && asStart(start).kind === "trouble" ? null : posted.bytes(request);
+  const { posted } = context;
+  const events = outputOf(posted, requestFor(shown, "events"));
+  await addFirstWrongStep(shown, shown.result, context);
+  const finder = new DivergenceFinder(probeOf(shown, events, results, offers, context), offers);
+  const addShown = async () => {
+    if (!posted.isPending) await finder.add({ ...wrongRunOf(shown), report: null });
   };
-  const events = outputOf(requestFor(one, "events"));
-  await addFirstWrongStep(one, result, context);
-  const whole = { from: 0, until: scenario.steps, stride: 1 };
-  const options = { runContext, diagnoses: false };
-  const probe: ProgramProbe = {
+  // Without digests, shorter runs will likely be needed, so they begin at once.
+  const showsSteps = !lacks(offers, "digests") || events?.[0] === "{".charCodeAt(0);
+  if (showsSteps) await addShown();
+  const failed = results.filter(({ result }) => result.outcome === "failed");
+  if (posted.isJob && !(showsSteps && posted.isPending))
+    await finder.addShorterRuns(failed.map(wrongRunOf));
+  if (!showsSteps && finder.divergences.length === 0) await addShown();
+  return finder;
+}
+
+function wrongRunOf({ scenario, result }: ScenarioResult): WrongRun {
+  return {
+    scenario,
+    report: result.report,
+    firstWrongStep: async () => result.listing?.first_step ?? null,
+  };
+}
+
+function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null {
+  const start = posted.start(request);
+  return start && asStart(start).kind === "trouble" ? null : posted.bytes(request);
+}
+
+/** A word that stands for a text in the name of a start or a note. */
+function keyOf(text: string): string {
+  const bytes = utf8Bytes(text);
+  return [0, 1].map((seed) => (mixHash(seed, bytes) >>> 0).toString(36)).join("-");
+}
+
+function probeOf(
+  shown: ScenarioResult,
+  events: Uint8Array | null,
+  results: readonly ScenarioResult[],
+  offers: Offers,
+  context: SimulatedContext,
+): ProgramProbe {
+  const { posted, runContext } = context;
+  const indexes = new Map(results.map(({ flags, index }) => [flags, index]));
+  /** A case of the suite isn't run again. */
+  const requestOf = ({ flags }: Scenario, output: "hash" | "dump"): StartRequest => {
+    const one = { flags, index: indexes.get(flags) ?? 0 };
+    const request = output === "dump" ? dumpRequest(posted, one) : requestFor(one, output, "");
+    return indexes.has(flags) ? request : { ...request, name: `${keyOf(flags)}.${output}` };
+  };
+  const state = lacks(offers, "hash") ? "dump" : "hash";
+  return {
     program: commandOf(posted, { flags: "" }),
-    async firstEvent() {
+    runContext,
+    isPending: () => posted.isPending,
+    prepare: (scenarios) =>
+      !scenarios.map((one) => posted.start(requestOf(one, state))).includes(undefined),
+    async hash(scenario) {
+      const given = posted.start(requestOf(scenario, state));
+      const output =
+        given &&
+        (await (state === "hash"
+          ? readHash(asStart(given), scenario)
+          : readOptionalDump(asStart(given))));
+      return output?.kind === "given" ? output.sha256 : null;
+    },
+    async remember(key, find) {
+      const name = `${keyOf(key)}.found`;
+      const note = posted.note(name) ?? "";
+      const found = /^\d{1,4}$/.test(note) ? Number(note) : await find();
+      if (found !== null) posted.keepNote(name, String(found));
+      return found;
+    },
+    async firstEvent(scenario) {
       if (!events?.length) return "none";
+      const whole = { from: 0, until: scenario.steps, stride: 1 };
       const report = await unlessUnreadable(
-        verifyEvents(scenario, whole, (push) => push(events), options),
+        verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
       );
       return report === null ? "none" : report.first_difference;
     },
-    async dump({ flags }, flag) {
-      if (flag === "--dump") return outputOf(dumpRequest(posted, one));
-      const name = `state${mixHash(0, utf8Bytes(`${flags} ${flag}`)) >>> 0}`;
-      const request = requestFor({ ...one, flags }, name, flag);
-      const hash = posted.start(requestFor(one, "hash", ""))?.output?.sha256;
-      // A program that ignores the flag prints the same as without it.
-      return posted.start(request)?.output?.sha256 === hash ? null : outputOf(request);
+    async dump(scenario, flag) {
+      if (flag === "--dump") return outputOf(posted, requestOf(scenario, "dump"));
+      const { flags } = scenario;
+      const request = requestFor({ ...shown, flags }, `state${keyOf(`${flags} ${flag}`)}`, flag);
+      const given = posted.start(request);
+      // A program that doesn't know the flag prints a message, or the same as without it.
+      const plain = posted.find(startName(shown.index, "hash"))?.output?.sha256;
+      return given && (!isBinary(asStart(given)) || given.output?.sha256 === plain)
+        ? null
+        : outputOf(posted, request);
     },
-    check: async (state, dump) =>
-      verify(await context.expectedOf(state), dump, { ...context, until: "alignment" }),
+    check: async (scenario, dump) =>
+      verify(await context.expectedOf(scenario), dump, { ...context, until: "alignment" }),
   };
-  const finder = new DivergenceFinder(probe, offers);
-  if (posted.isPending || scenario.steps === 0) return finder;
-
-  const firstWrongStep = async () => result.listing?.first_step ?? null;
-  await finder.add({ scenario, firstWrongStep, report: null });
-  return finder;
 }
 
 /** The verdict only needed the hash of the digests. This compares their lines. */

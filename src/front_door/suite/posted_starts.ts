@@ -2,7 +2,13 @@ import { copyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, failureOf } from "../verdict/ending.ts";
-import { badOutput, type CaseOutputs, OUTPUT_NAMES, type Start } from "../verdict/outputs.ts";
+import {
+  badOutput,
+  type CaseOutputs,
+  type GivenOutput,
+  OUTPUT_NAMES,
+  type Start,
+} from "../verdict/outputs.ts";
 import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
 import type { PlannedStart } from "../verdict/start_plan.ts";
 import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
@@ -52,6 +58,19 @@ export function asStart({ code, stderr, output }: PostedStart, one: CaseKind = {
     return { kind: "trouble", trouble: badOutput(message, stderr) };
   }
   return { kind: "output", stderr, sha256: output?.sha256, ...printed };
+}
+
+/** The hash of a case whose start quietly printed just the expected one; else null. Most cases need only this look-up. */
+export function expectedHashIn(
+  posted: PostedSuite,
+  index: number,
+  sha256: string,
+): GivenOutput | null {
+  const { code, stderr, output } = posted.find(startName(index, "hash")) ?? {};
+  if (code !== 0 || stderr !== "" || output?.size !== sha256.length) return null;
+  for (let at = 0; at < sha256.length; at++)
+    if (output.head[at] !== sha256.charCodeAt(at)) return null;
+  return { kind: "given", sha256, isExpected: true, text: sha256 };
 }
 
 /** The instruction for a start of the plan. */

@@ -70,6 +70,7 @@ export class PostedSuite {
   /** Whether the exam needs another request. */
   isPending = false;
   readonly isJob: boolean;
+  readonly isPart: boolean;
   readonly program: string;
   private readonly results: PostedResults;
   private readonly maxComparisons: number;
@@ -79,7 +80,8 @@ export class PostedSuite {
 
   constructor(results: PostedResults, hasSmallBudget: boolean) {
     this.results = results;
-    this.isPending = results.isPart === true;
+    this.isPart = results.isPart === true;
+    this.isPending = this.isPart;
     this.isJob = results.program !== null;
     this.program = results.program ?? "PROGRAM";
     this.maxComparisons = hasSmallBudget ? LIMITS.small_suite_part : LIMITS.suite_part;
@@ -89,10 +91,15 @@ export class PostedSuite {
     return this.results.starts.has(name);
   }
 
+  /** The result of a start, without asking for it. */
+  find(name: string): PostedStart | undefined {
+    return this.results.starts.get(name);
+  }
+
   /** The result of a start. If it is missing, a job is asked for it. */
   start(request: StartRequest): PostedStart | undefined {
     const start = this.results.starts.get(request.name);
-    if (start === undefined && this.isJob && !this.results.isPart) {
+    if (start === undefined && this.isJob && !this.isPart) {
       this.instructions.runs.set(request.name, request);
       this.isPending = true;
     }
@@ -119,7 +126,7 @@ export class PostedSuite {
   }
 
   keepNote(name: string, word: string): void {
-    if (this.results.isPart && !this.results.files.has(name)) return;
+    if (this.isPart && !this.results.files.has(name)) return;
     if (this.note(name) === undefined) this.instructions.notes.set(name, word);
   }
 
@@ -130,7 +137,7 @@ export class PostedSuite {
   ): Promise<Output | undefined> {
     const note = this.note(request.name);
     if (note !== undefined) return parseNote(note);
-    if (this.results.isPart && !this.has(request)) return PENDING;
+    if (this.isPart && !this.has(request)) return PENDING;
     if (++this.comparisons > this.maxComparisons) return this.postpone(request);
     const output = await compare();
     if (output !== PENDING) this.keepNote(request.name, formatNote(output));

@@ -2,7 +2,10 @@ import { latin1Text } from "../../base/text/byte_characters.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
+import type { Case, OutputName } from "../../report/exam/exam.ts";
+import { type AutoCase, planOf } from "../auto_suite.ts";
 import type { StartResult } from "../verdict/case_starts.ts";
+import type { Offers } from "../verdict/offers.ts";
 import {
   badOutput,
   type CaseOutputs,
@@ -19,10 +22,12 @@ import {
   readHash,
   readOptionalDump,
 } from "../verdict/read_outputs.ts";
+import { optionalFlagsOf } from "../verdict/scenario_flags.ts";
 import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import {
   asStart,
   dumpRequest,
+  expectedHashIn,
   type NumberedCase,
   plannedRequest,
   requestFor,
@@ -37,6 +42,13 @@ import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 export interface ScenarioCase extends NumberedCase {
   readonly listed: SuiteScenario;
   readonly scenario: Scenario;
+  readonly auto?: AutoCase;
+}
+
+export interface ScenarioResult extends ScenarioCase {
+  readonly outputs: CaseOutputs;
+  readonly shownBy: OutputName | null;
+  readonly result: Case;
 }
 
 /** Parsing the parameters would take most of a passing request's time. */
@@ -65,27 +77,12 @@ export function hashRequest(one: ScenarioCase): StartRequest {
   return requestFor(one, "hash", "");
 }
 
-export async function readScenarios(
+/** The outputs of the cases, by their indexes. */
+export function readScenarios(
   posted: PostedSuite,
   cases: readonly ScenarioCase[],
 ): Promise<CaseOutputs[]> {
-  const collector = new OutputCollector({ isAtOnce: true });
-  const reader = new ScenarioReader(posted);
-  const all: CaseOutputs[] = [];
-  // The first case also gets an unknown flag, so it should be short, and have no flag that the program may refuse.
-  const sorted = cases.toSorted(
-    (a, b) => a.scenario.query.length - b.scenario.query.length || byLength(a, b),
-  );
-  for (const one of sorted) {
-    const { flags, scenario } = one;
-    const wanted = scenario.steps === 0 ? (["hash", "dump"] as const) : OUTPUT_NAMES;
-    const { outputs } = await collector.collect(
-      { flags, scenario, required: "either", outputs: wanted, writesFile: writesFile(posted) },
-      (planned) => reader.read(one, planned),
-    );
-    all[one.index] = withPostedParts(posted, outputs);
-  }
-  return all;
+  return new ScenarioReader(posted).readAll(cases);
 }
 
 /** The bytes of the dump that decided a case. */
@@ -96,7 +93,9 @@ export function decidingDump(posted: PostedSuite, one: ScenarioCase): Uint8Array
 }
 
 /** Gives posted starts to the shared readers. It asks for a whole output only if its hash and its first bytes don't decide. */
-class ScenarioReader {
+export class ScenarioReader {
+  private readonly collector = new OutputCollector({ isAtOnce: true });
+  private readonly outputs: CaseOutputs[] = [];
   private readonly posted: PostedSuite;
   /**
    * Digests with another hash may only have other line ends. So they are read in full until one output has exactly the contract's
@@ -108,7 +107,44 @@ class ScenarioReader {
     this.posted = posted;
   }
 
-  async read(one: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
+  /** Returns the outputs of all cases so far, by their indexes. `offers` chooses the outputs in the suite `auto`. */
+  async readAll(cases: readonly ScenarioCase[], offers: Offers = {}): Promise<CaseOutputs[]> {
+    const { posted } = this;
+    // The first case also gets an unknown flag, so it should be short, and have no flag that the program may refuse.
+    const sorted = cases.toSorted(
+      (a, b) => a.scenario.query.length - b.scenario.query.length || byLength(a, b),
+    );
+    for (const one of sorted) {
+      const { flags, scenario, auto, index, listed } = one;
+      const plan = auto ? planOf(auto, offers) : { outputs: OUTPUT_NAMES };
+      const hash = plan.outputs.length === 1 && expectedHashIn(posted, index, listed.sha256);
+      if (hash) {
+        this.outputs[index] = {
+          required: "either",
+          flags: optionalFlagsOf(scenario),
+          refusesFlags: false,
+          hash,
+        };
+        continue;
+      }
+      const wanted = plan.outputs.filter((name) => name !== "digests" || scenario.steps > 0);
+      const { outputs } = await this.collector.collect(
+        {
+          ...plan,
+          flags,
+          scenario,
+          required: "either",
+          outputs: wanted,
+          writesFile: writesFile(posted),
+        },
+        (planned) => this.read(one, planned),
+      );
+      this.outputs[index] = withPostedParts(posted, outputs);
+    }
+    return this.outputs;
+  }
+
+  private async read(one: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
     const request = plannedRequest(this.posted, one, planned);
     const given = this.posted.start(request);
     if (given === undefined) return null;

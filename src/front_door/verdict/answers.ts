@@ -52,6 +52,7 @@ export function headOf({ stdout }: Start): string {
 /** Whether two starts ended well, and printed the same as far as both are known. */
 export function isSameOutput(a: Start, b: Start | undefined): boolean {
   if (a.kind !== "output" || b?.kind !== "output") return false;
+  if (a.sha256 !== undefined && b.sha256 !== undefined) return a.sha256 === b.sha256;
   return sizeOfOutput(a) === sizeOfOutput(b) && headOf(a) === headOf(b);
 }
 

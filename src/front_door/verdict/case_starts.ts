@@ -21,6 +21,10 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
   readonly flags: string;
   /** The outputs to ask for, with the required one. */
   readonly outputs: readonly OutputName[];
+  /** Whether to ask for the dump too if the hash is wrong. */
+  readonly dumpsIfWrong?: boolean;
+  /** Whether the case is to show if the program has the scenario's optional flags. It may also ignore them. */
+  readonly isProbe?: boolean;
   /** Missing in a user's own lab. */
   readonly scenario?: Scenario;
   /** Whether the command has `{dump}`. It may then send all output there, as `sim > {dump}` does. */
@@ -81,7 +85,7 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
   const flags = one.scenario ? optionalFlagsOf(one.scenario) : [];
   const outputs = { required: one.required, input: one.input, flags, hash, dump };
   return hasState(outputs)
-    ? { ...outputs, digests: optional("digests") }
+    ? { ...outputs, digests: optional("digests"), refusesFlags: ignoresFlags(starts) }
     : { ...outputs, refusesFlags: refusesFlags(starts, flags) };
 }
 
@@ -115,8 +119,8 @@ function answersAsToUnknownFlag(
       isSameOutput(result.start, starts.hash?.start) && isSameOutput(unknown, probed.hash?.start)
     );
   // In a user's own lab, a program that ignores a flag may print something new in each run, such as the time.
-  const ignoresFlags = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
-  return ignoresFlags && result.output?.kind === "failed" && result.output.isUnrelated === true;
+  const acceptsUnknown = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
+  return acceptsUnknown && result.output?.kind === "failed" && result.output.isUnrelated === true;
 }
 
 function declined(name: OutputName, output: Output | undefined): Output {
@@ -145,7 +149,10 @@ function withRefusedSize(result: StartResult | null | undefined, output: Output 
 }
 
 /** Whether a program without a final state declines the scenario's optional flags, and does run without them. */
-function refusesFlags(starts: CaseStarts, flags: readonly string[]): boolean {
+function refusesFlags(starts: CaseStarts, flags: readonly string[]): boolean | undefined {
+  const bare = [starts.bare, starts["bare-dump"]].flatMap((result) => result?.start ?? []);
+  const failsAnyway = bare.length > 0 && bare.every(({ kind }) => kind === "trouble");
+  if (failsAnyway || !(starts.hash ?? starts.dump)) return undefined;
   const unknown = starts["bare-unknown"]?.start;
   const declines = (result?: StartResult | null, bare?: StartResult | null): boolean => {
     if (!result || bare?.start.kind === "trouble" || isSameOutput(result.start, bare?.start))
@@ -160,4 +167,15 @@ function refusesFlags(starts: CaseStarts, flags: readonly string[]): boolean {
     declines(starts.hash, starts.bare) ||
     (mayLackHash && declines(starts.dump, starts["bare-dump"]))
   );
+}
+
+/** Whether the scenario's optional flags have the effect of an unknown one, which is none. */
+function ignoresFlags({
+  hash,
+  dump,
+  "bare-dump": bareDump,
+  "bare-unknown": unknown,
+}: CaseStarts): boolean {
+  if (!hash || !isSameOutput(hash.start, unknown?.start)) return false;
+  return hash.output?.kind === "given" || (!!dump && isSameOutput(dump.start, bareDump?.start));
 }

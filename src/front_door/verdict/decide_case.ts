@@ -197,8 +197,19 @@ function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | nul
     : null;
 }
 
-function noteOnPass({ digests }: CaseOutputs): string | null {
-  return digests?.kind === "skipped" ? `only the final dump was compared: ${digests.why}` : null;
+/** Says why an output wasn't compared, unless the program refused its flag with exit code 2, or ignored it. */
+function noteOnPass(outputs: CaseOutputs): string | null {
+  const notes = OUTPUT_NAMES.flatMap((name) => {
+    const output = outputs[name];
+    if (output?.kind === "skipped") return `only the final dump was compared: ${output.why}`;
+    const failure = failureIn(outputs, name);
+    if (failure === null || failure.kind === "refused") return [];
+    // Only a built-in lab prescribes a form for digests, so only there is other output worth a remark.
+    const isPrescribed = name === "digests" && outputs.required !== "dump";
+    if (failure.kind === "bad-output" && !isPrescribed) return [];
+    return `the ${name} ${name === "digests" ? "were" : "was"} not compared: ${failure.message}`;
+  });
+  return notes.join("; ") || null;
 }
 
 function mismatch(shownBy: OutputName, { report }: GivenOutput, note: string | null): CaseVerdict {

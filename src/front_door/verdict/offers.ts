@@ -12,12 +12,10 @@ export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
   const note = (name: string, isMissing: boolean): void => {
     offers = withAnswer(offers, name, isMissing);
   };
+  const { flags = [], refusesFlags } = outputs;
+  if (refusesFlags !== undefined) for (const name of flags) note(name, refusesFlags);
   // Without a final state, the program may never have come to its output.
-  if (!hasState(outputs)) {
-    if (outputs.refusesFlags) for (const name of outputs.flags ?? []) note(name, true);
-    return offers;
-  }
-  for (const name of outputs.flags ?? []) note(name, false);
+  if (!hasState(outputs) || refusesFlags) return offers;
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
     if (output !== undefined && output.kind !== "skipped") note(name, isDeclined(output));

@@ -85,8 +85,8 @@ export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output 
   readonly input?: "valid" | "invalid" | undefined;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];
-  /** Whether the program gave no final state because it declined one of them. */
-  readonly refusesFlags?: boolean;
+  /** Whether the program declined one of them. Missing if the case doesn't show that, because the program fails without them too. */
+  readonly refusesFlags?: boolean | undefined;
 }
 
 /** An output of a case; undefined if the program didn't give it. */

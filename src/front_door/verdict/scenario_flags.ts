@@ -16,3 +16,11 @@ export function bareFlagsOf({ lab, query }: Scenario): string {
   });
   return pairs.join(" ");
 }
+
+/** The flags of a scenario that are Assay's own, and not the original lab's, without dashes. */
+export function ownFlagsOf({ lab, query }: Scenario): string[] {
+  return query.flatMap(([name]) => {
+    const parameter = lab.parameters[name];
+    return parameter?.extension ? parameter.flag.slice(2) : [];
+  });
+}

@@ -31,6 +31,8 @@ interface PlanOptions {
   readonly probed?: CaseStarts | undefined;
 }
 
+const BARE_STARTS = ["bare", "bare-unknown", "bare-dump"] as const;
+
 /** The starts that a case needs next, or its outputs if it needs no more. */
 export function planCase(
   one: PlannedCase,
@@ -39,10 +41,9 @@ export function planCase(
 ): PlannedStart[] | CaseOutputs {
   const unstarted = (names: readonly StartName[]) =>
     names.filter((name) => !(name in starts)).map((name) => plannedStart(one, name));
-  const isProbe = probed === undefined && one.outputs.length > 1;
-  const first = unstarted(
-    isAtOnce ? [...one.outputs, ...(isProbe ? ["unknown" as const] : [])] : one.outputs.slice(0, 1),
-  );
+  const atOnce: StartName[] = [...one.outputs, ...(one.isProbe ? BARE_STARTS : [])];
+  if (probed === undefined && one.outputs.length > 1) atOnce.push("unknown");
+  const first = unstarted(isAtOnce ? atOnce : one.outputs.slice(0, 1));
   if (first.length > 0) return first;
   const outputs = outputsOf(one, starts, probed);
   const next = unstarted([...followingStarts(one, starts, outputs)]);
@@ -56,6 +57,8 @@ function* followingStarts(
   outputs: CaseOutputs,
 ): Generator<StartName> {
   const { hash, dump, flags = [] } = outputs;
+  if (one.isProbe) yield* BARE_STARTS;
+  if (one.dumpsIfWrong && hash?.kind === "given" && !hash.isExpected) yield "dump";
   const isDue = { dump: isDumpDue(one, hash), digests: hasState(outputs) };
   for (const name of ["dump", "digests"] as const) {
     if (!isDue[name] || !one.outputs.includes(name)) continue;
@@ -69,7 +72,7 @@ function* followingStarts(
     if (hash?.kind === "given" && !hash.isExpected && !hash.varies) yield* REPEATS;
   }
   if (hash?.kind !== "failed" || hasState(outputs) || flags.length === 0 || one.isLarge) return;
-  if (!hash.isDeclined && hash.failure.kind !== "crashed") return;
+  if (["timed-out", "not-started", "oracle"].includes(hash.failure.kind)) return;
   yield* ["bare", "bare-unknown"] as const;
   if (dump !== undefined) yield "bare-dump";
 }

@@ -7,6 +7,7 @@ import {
   resolveCluster,
 } from "./cluster_parameters.ts";
 import { clusterTimerConstants } from "./fit_timing.ts";
+import { clusterShortening } from "./shorter_run.ts";
 
 /** The declarations shared by all labs that use the simulated network. A command's payload is `prefix` and a number. */
 export function clusterLab(id: string, prefix: string) {
@@ -17,6 +18,7 @@ export function clusterLab(id: string, prefix: string) {
     resolve: resolveCluster,
     normalize: normalizeCluster,
     steps: ({ rounds }: ClusterParameters) => rounds,
+    shortening: clusterShortening,
     large: OVERFLOW_SCENARIO,
     cuts: clusterCuts,
     timer_constants: clusterTimerConstants(`${id}.md`),

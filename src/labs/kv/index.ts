@@ -20,6 +20,7 @@ import { directedScenario, randomScenario } from "./random.ts";
 import { start } from "./run.ts";
 import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
+import { shortening } from "./shorter_run.ts";
 
 /** The published scenarios (docs/specification/kv.md). Their hashes only check the simulation; they never replace its result. */
 const scenarios: readonly PublishedScenario[] = [
@@ -59,6 +60,7 @@ export const kv = defineLab({
   normalize,
   steps: ({ ops }) => ops,
   start,
+  shortening,
   // Each operation needs memory for a log entry, a key and an entry of the snapshot.
   weigh: ({ ops }) => ops * 50,
   views: ({ replica }) =>

@@ -180,13 +180,6 @@ export function isKnownToPass(
   });
 }
 
-/** For each variant of a bug, the ids of the scenarios that detect it; empty if unknown. */
-function failingByVariant(suite: Suite, bug: string): readonly string[][] {
-  return rowsOf(suite, bug).map((row) =>
-    suite.scenarios.flatMap(({ id }, column) => (row[column] === SURVIVES ? [] : [id])),
-  );
-}
-
 /** The scenarios that detect all variants of a bug, and those that detect only some. */
 export interface FailingScenarios {
   readonly always: readonly string[];
@@ -216,8 +209,10 @@ export function distinguishingScenarios(suite: Suite, bugs: readonly string[]): 
 
 /** Whether a program that passes these scenarios can't have any variant of the bug. */
 export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string>): boolean {
-  const variants = failingByVariant(suite, id);
-  return variants.length > 0 && variants.every((failing) => failing.some((one) => passed.has(one)));
+  const rows = rowsOf(suite, id);
+  const isCaught = (row: string): boolean =>
+    suite.scenarios.some((one, column) => row[column] !== SURVIVES && passed.has(one.id));
+  return rows.length > 0 && rows.every(isCaught);
 }
 
 /** The first suite that detects all variants of the bug; null if there is none. */

@@ -135,7 +135,7 @@ function scenarioOf(line: string): SuiteScenario {
   };
 }
 
-function pairsOf(query: string): [name: string, value: string][] {
+export function pairsOf(query: string): [name: string, value: string][] {
   return query.split("&").map((pair) => pair.split("=") as [string, string]);
 }
 

@@ -46,6 +46,7 @@ export const paxos = defineLab({
   // Each proposal needs two table rows, and for each node a message in flight, two slots and two entries in the dump.
   weigh: (parameters) => commandsIn(parameters) * (40 + parameters.nodes * 90),
   suites: suitesOf(scenarios, suites, basic),
+  published_max: { nodes: 8 },
   random: randomScenario,
   layout,
   scope,

@@ -1,10 +1,16 @@
 import { plural } from "../../base/text/plural.ts";
+import { AUTO } from "../../labs/parts/auto_data.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { examCommand } from "../next_step.ts";
-import { isEncodingOrTransport, type ReportSummary, summarizeReport } from "../report_summary.ts";
+import {
+  isEncodingOrTransport,
+  type ReportSummary,
+  type SuggestedStep,
+  summarizeReport,
+} from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
-import type { Case, Exam } from "./exam.ts";
+import type { AutoPart, Case, Exam } from "./exam.ts";
 import { examFailures, isBad } from "./summary.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
@@ -55,27 +61,65 @@ export function describeCompared(exam: Exam): string | null {
 
 /** The notes on a whole exam, and what its pass rests on. */
 export function remarkBlocks(exam: Exam): Block[] {
-  return [block("note", ...(exam.notes ?? [])), block("compared", describeCompared(exam))];
+  const parts = isPass(exam)
+    ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
+    : null;
+  return [
+    block("note", ...(exam.notes ?? [])),
+    block("ran", parts && joinList(parts)),
+    block("compared", describeCompared(exam)),
+  ];
 }
 
-/** The built-in suites that `thorough` is stronger than. */
+const AUTO_PARTS: Readonly<Record<AutoPart, string>> = {
+  published: "of published",
+  probes: "for the optional flags",
+  basic: "of basic",
+  thorough: "more of thorough",
+  short: "short runs",
+  recovery: "that end just after a heal or an election",
+};
+
+function adviseFlag(flag: string): string {
+  if (flag === "--dump") return ADD_DUMP;
+  const gain =
+    flag === "--digests"
+      ? "compares every state, not only the last"
+      : "runs more scenarios, in which links fail and heal";
+  return `Add ${flag} to your program, and the suite auto ${gain}.`;
+}
+
+/** A step that gets more evidence from this program: a suite that it can take, or else a flag to add. null if it has all. */
+export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
+  const { auto, lacks, program } = exam;
+  const flag = lacks.includes("--dump") ? "--dump" : auto?.next_flag;
+  if (auto !== undefined) return flag ? { text: adviseFlag(flag), command: null } : null;
+  const command = program === "" ? `SUITE=${AUTO}` : examCommand(exam, [program], AUTO);
+  return { text: "Narrow it down with more scenarios:", command };
+}
+
+/** The built-in suites that `auto` is far stronger than. */
 const SMALLER_SUITES = ["published", "catalogue", "basic"];
 
-/** One line with the command that runs a stronger suite on the programs that passed a smaller one. */
+/** One line with the command that runs a stronger suite on the programs that passed a smaller one; after `auto`, the flag to add. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
+  const flag = exams.find((exam) => exam.auto?.next_flag && isPass(exam))?.auto?.next_flag;
+  if (flag) return [block("next", adviseFlag(flag))];
   const isBuiltIn = ({ score, cases }: Exam) =>
     score !== null ||
     ["published", "computed"].includes(cases[0]?.cross?.baseline?.provenance ?? "");
   const passed = exams.filter(
     (exam) =>
       isBuiltIn(exam) &&
-      SMALLER_SUITES.includes(exam.score?.suite.id ?? exam.suite) &&
+      (SMALLER_SUITES.includes(exam.score?.suite.id ?? exam.suite) ||
+        (!exam.auto && exam.lacks.includes("--digests"))) &&
       isPass(exam),
   );
   const [first] = passed;
   if (first === undefined) return [];
   // A program without --dump likely has none of our flags, and `thorough` needs some.
-  const suite = passed.some(({ compared }) => compared?.dump === 0) ? "basic" : "thorough";
+  const fixed = passed.some(({ compared }) => compared?.dump === 0) ? "basic" : "thorough";
+  const suite = first.cross ? fixed : AUTO;
   if (suite === first.suite) return [];
   const advice = "Rule out more bugs with a larger suite";
   // Without a program, the results came over HTTP.
@@ -100,7 +144,7 @@ export function describeMissingFlags(
   if (refused.length > 0) {
     const which = refused.length === 1 ? "it" : "one of them";
     lines.push(
-      `These scenarios need ${joinList(refused)}: ${who} refused every scenario with ${which}.`,
+      `${suite === undefined ? "Some" : "These"} scenarios need ${joinList(refused)}: ${who} refused every scenario with ${which}.`,
     );
   }
   if (ignored.length > 0) {
@@ -109,9 +153,15 @@ export function describeMissingFlags(
       `${who} ignores ${joinList(ignored)}: its hashes are those of the scenarios without ${which}.`,
     );
   }
-  if (lines.length === 0 || suite === "basic" || suite === "published") return lines;
-  const option = program === "" ? "SUITE=basic" : "--suite basic";
-  return [...lines, `The suite basic needs only the published flags and the hash: ${option}`];
+  if (lines.length === 0 || [undefined, "basic", "published", AUTO].includes(suite)) return lines;
+  const option = program === "" ? "SUITE=" : "--suite ";
+  // Without a program, several are compared with each other, which `auto` can't do.
+  const adapting =
+    program === undefined ? "" : `${option}${AUTO}, which adapts to your program, or `;
+  return [
+    ...lines,
+    `Run an exam with ${adapting}${option}basic, which needs only the published flags.`,
+  ];
 }
 
 /**

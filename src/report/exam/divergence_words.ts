@@ -16,7 +16,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
-import type { QuotedRule } from "../explain/explain_schema.ts";
+import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
 import { alignmentSentences } from "../files/alignment_words.ts";
 import {
   describeEventCause,
@@ -54,6 +54,9 @@ export interface DivergenceDescription {
   readonly timer?: EventDifferenceDocument["timer"];
   /** For a wrong dump layout, the number of possible locations. */
   readonly layoutPlaces?: number;
+  /** Whether only the final state is known to be wrong, which points to no rule. */
+  readonly isFinal?: boolean;
+  readonly shorter_runs?: RunDivergence["shorter_runs"];
 }
 
 const LISTED_EDITS = 4;
@@ -212,6 +215,10 @@ export interface StateContext {
   readonly before: Omit<RuleInputs, "message"> | null;
   /** The node's role after the step in a correct run. */
   readonly role?: string | undefined;
+  /** Whether the program's events were compared. */
+  readonly hasEvents?: boolean;
+  /** Whether the field has kept its value from before the step. */
+  readonly isKept?: boolean;
 }
 
 const NO_CONTEXT: StateContext = { causes: [], timer: null, silentProcedure: null, before: null };
@@ -221,7 +228,15 @@ export function stateDivergence(
   lab: Lab,
   report: Report,
   place: string = "",
-  { causes, timer, silentProcedure, before, role }: StateContext = NO_CONTEXT,
+  {
+    causes,
+    timer,
+    silentProcedure,
+    before,
+    role,
+    hasEvents = false,
+    isKept = false,
+  }: StateContext = NO_CONTEXT,
 ): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
@@ -239,12 +254,20 @@ export function stateDivergence(
   const roles = { due: role, taken };
   const rival =
     timer === null
-      ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, roles)
+      ? ruleOfField(lab, field, causes, after === 0, before?.state, roles, {
+          areEventsRight: hasEvents || isKept,
+          isWellFormed: report.violations.length === 0,
+        })
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
   const ofValue =
     silentProcedure === null ? rival : ruleOfSilentChange(lab, silentProcedure, rival);
   // A dump that ends early has no wrong value.
-  const rule = report.verdict === "truncated" ? ruleOfLayout(lab, field) : ofValue;
+  const rule =
+    report.verdict === "truncated"
+      ? ruleOfLayout(lab, field)
+      : after === null
+        ? { paths: [] }
+        : ofValue;
   const likely = changing.length > 0 ? changing : causes;
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
@@ -258,8 +281,9 @@ export function stateDivergence(
   const acts = [silentProcedure, reported].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
-    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
-    sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why || entrySuffix(report)}.`,
+    isFinal: after === null && report.verdict !== "truncated",
+    kind: `${after === null ? "final" : "state"} ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
+    sentence: `${when}${during} ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${why || entrySuffix(report)}.`,
     confirmed: null,
     section: null,
     rule,

@@ -31,7 +31,7 @@ async function outcomeOf(program: string, effort = BRIEF, before = "passed") {
     effort,
   });
   const suite = { rows: [[{ outcome: before }]], tallies: [EMPTY_TALLY] };
-  const { rows, tallies } = await examineLargeRun([examiner], suite, large);
+  const { rows, tallies } = await examineLargeRun([examiner], [large], suite, large);
   return rows[1][0]?.outcome ?? tallies[0].compared.large_run;
 }
 

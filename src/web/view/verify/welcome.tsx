@@ -95,7 +95,7 @@ export function Welcome({
           {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${scenario}&`)}
           {own ? <ServedHint lab={own} /> : <DumpScriptHint {...{ lab, onScript }} />}
         </section>
-        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? "thorough"} />
+        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? "auto"} />
       </div>
     </div>
   );

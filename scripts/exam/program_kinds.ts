@@ -1,0 +1,26 @@
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { shellWord } from "../../src/base/text/shell_word.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+
+/** What users' programs have: only the hash and the published flags; --dump and the suites' flags too; or everything, like our ports. */
+export const PROGRAM_KINDS = ["hash", "dump", "everything"] as const;
+export type ProgramKind = (typeof PROGRAM_KINDS)[number];
+
+/** The command for a program of that kind: it refuses the other flags of `command`. */
+export function asKind({ id, parameters }: Lab, command: string, kind: ProgramKind): string {
+  if (kind === "everything") return command;
+  const flags = Object.values(parameters)
+    .filter(({ extension, is_opt_in }) => (kind === "hash" ? !extension : !is_opt_in))
+    .map(({ flag }) => flag)
+    .concat(kind === "dump" ? ["--dump"] : []);
+  const folder = join(ROOT, "build/kinds");
+  const file = join(folder, `${id}_${kind}.sh`);
+  const check = `case $word in ${flags.join("|")}) ;; --*) echo "unknown flag $word" >&2; exit 2 ;; esac`;
+  mkdirSync(folder, { recursive: true });
+  // Another job may be running it.
+  writeFileSync(`${file}.${process.pid}`, `for word; do ${check}; done\nexec "$@"\n`);
+  renameSync(`${file}.${process.pid}`, file);
+  return `sh ${shellWord(file)} ${command}`;
+}

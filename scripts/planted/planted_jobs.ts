@@ -1,0 +1,70 @@
+import { availableParallelism } from "node:os";
+import { inParallel } from "../../src/cli/exam/examine.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { columnLines } from "../../src/report/words/labelled.ts";
+import { runJob } from "../exam/curl_job.ts";
+import { asKind, PROGRAM_KINDS, type ProgramKind } from "../exam/program_kinds.ts";
+import type { PlantedBug } from "./planted_patches.ts";
+
+/** Runs the curl job on planted bugs in each kind of program, and sorts the logs by whether they name what was changed. */
+
+const RESULTS = ["named", "among events", "no lead", "names another", "passes"] as const;
+
+export interface JobOutcome {
+  readonly plant: PlantedBug;
+  readonly kind: ProgramKind;
+  readonly result: (typeof RESULTS)[number];
+  readonly log: string;
+}
+
+export function runPlantedJobs(
+  origin: string,
+  programs: ReadonlyMap<PlantedBug, string>,
+  suiteOf: (kind: ProgramKind) => string = () => "auto",
+): Promise<JobOutcome[]> {
+  const jobs = [...programs].flatMap(([plant, program]) =>
+    PROGRAM_KINDS.map((kind) => ({ plant, program, kind })),
+  );
+  return inParallel(jobs, availableParallelism(), async ({ plant, program, kind }) => {
+    const lab = findLab(plant.lab);
+    const { code, log } = await runJob(
+      origin,
+      lab,
+      ROOT,
+      asKind(lab, program, kind),
+      suiteOf(kind),
+    );
+    if (!/^\d+ passed/m.test(log))
+      throw new Error(`the job for ${plant.id} has no report:\n${log}`);
+    return { plant, kind, log, result: code === 0 ? "passes" : classifyLog(plant, log) };
+  });
+}
+
+/** A log names a bug if a cause or a quoted rule has one of the names in its header. A cause in other words counts as another. */
+function classifyLog({ rules, is }: PlantedBug, log: string): JobOutcome["result"] {
+  const textOf = (labels: string): string =>
+    log.match(new RegExp(`^ {0,2}(${labels}) +(?! |not found).*(\\n {10}.*)*`, "gm"))?.join("\n") ??
+    "";
+  const isNamedIn = (text: string): boolean =>
+    [...rules, ...is].some((name) => text.includes(name));
+  const blamed = textOf("cause|rule|or|if so|check|fix");
+  if (isNamedIn(blamed)) return "named";
+  if (blamed !== "") return "names another";
+  return isNamedIn(textOf("wrong|events")) ? "among events" : "no lead";
+}
+
+export function plantedJobsText(outcomes: readonly JobOutcome[]): string {
+  const rows = PROGRAM_KINDS.map((kind) => {
+    const own = outcomes.filter((one) => one.kind === kind);
+    return [
+      kind,
+      ...RESULTS.map((wanted) => String(own.filter(({ result }) => result === wanted).length)),
+    ];
+  });
+  const others = outcomes.filter(({ result }) => result === "names another");
+  return [
+    ...others.map(({ plant, kind }) => `names another: ${plant.id}, with ${kind}`),
+    ...columnLines([["the job, for a program with", ...RESULTS], ...rows]),
+  ].join("\n");
+}

@@ -1,0 +1,114 @@
+import { hash } from "node:crypto";
+import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { basicScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { runOf, simulate, workOf } from "../../../src/labs/expected.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import type { AutoSuiteData } from "../../../src/labs/parts/auto_data.ts";
+import { pairsOf } from "../../../src/labs/parts/suite_data.ts";
+import { candidateScenario, isCluster } from "../basic/scenarios.ts";
+import { targetsOf } from "../basic/targets.ts";
+import { Trial } from "../basic/trial.ts";
+import { queryOf } from "../suite_files.ts";
+import { CLUSTER_RUNS } from "./cluster_runs.ts";
+import { STORE_RUNS } from "./store_runs.ts";
+
+/** Draws the scenarios of `auto`. They are random, and not chosen by the bugs that they catch, so that they also catch unknown ones. */
+
+export interface RunDrawer {
+  /** As queries. */
+  readonly probes: readonly string[];
+  short(lab: Lab, draws: Draws): Scenario;
+  recovery(lab: Lab, draws: Draws): Scenario;
+}
+
+const SHORT_RUNS = 200;
+const RECOVERY_RUNS = 60;
+/** Larger runs would slow down programs, and exceed the free plan's budget in a search. */
+const MAX_WORK = 6_000;
+const MAX_DUMP_BYTES = 48 * 1024;
+const SUBSTITUTE_CANDIDATES = 4_000;
+
+export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<AutoSuiteData> {
+  const drawer = isCluster(lab) ? CLUSTER_RUNS : STORE_RUNS;
+  const basic = basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const kept = basic.filter(isWithinRanges);
+  const short = drawRuns(SHORT_RUNS, (draws) => drawer.short(lab, draws));
+  short.push(
+    ...(await findSubstitutes(
+      lab,
+      basic.filter((one) => !kept.includes(one)),
+      [...kept, ...short],
+    )),
+  );
+  const drawn = {
+    version: before.version,
+    basic: kept.map(({ listed }) => listed?.id).join(" "),
+    probes: linesOf(
+      "P",
+      drawer.probes.map((query) => lab.scenario(new Map(pairsOf(query)))),
+    ),
+    short: linesOf("S", short),
+    recovery: linesOf(
+      "R",
+      drawRuns(RECOVERY_RUNS, (draws) => drawer.recovery(lab, draws)),
+    ),
+  };
+  const isSame = JSON.stringify(drawn) === JSON.stringify(before);
+  return isSame ? before : { ...drawn, version: String(Number(before.version) + 1) };
+}
+
+function isWithinRanges({ lab, parameters }: Scenario): boolean {
+  return Object.entries(lab.published_max ?? {}).every(
+    ([name, max]) => Number(parameters[name]) <= max,
+  );
+}
+
+function drawRuns(count: number, draw: (draws: Draws) => Scenario): Scenario[] {
+  const draws = new Draws({ hi: 2, lo: count });
+  const found = new Map<string, Scenario>();
+  while (found.size < count) {
+    const scenario = draw(draws);
+    const run = runOf(scenario);
+    const isSmall = workOf(run) <= MAX_WORK && run.dump().length <= MAX_DUMP_BYTES;
+    if (isSmall && scenario.listed === null && isWithinRanges(scenario))
+      found.set(scenario.flags, scenario);
+  }
+  return [...found.values()].sort((a, b) => a.steps - b.steps);
+}
+
+/** Scenarios within the published ranges that catch what only the `dropped` ones of `basic` do. */
+async function findSubstitutes(
+  lab: Lab,
+  dropped: readonly Scenario[],
+  kept: readonly Scenario[],
+): Promise<Scenario[]> {
+  if (dropped.length === 0) return [];
+  const runs = await ChangedRuns.of(lab);
+  const [old, own] = [dropped, kept].map((some) => some.map((one) => new Trial(runs, one))) as [
+    Trial[],
+    Trial[],
+  ];
+  let open = (await targetsOf(runs)).filter(
+    (target) =>
+      old.some((trial) => trial.catches(target)) && !own.some((trial) => trial.catches(target)),
+  );
+  const draws = new Draws({ hi: 2, lo: 0 });
+  const found: Scenario[] = [];
+  for (let i = 0; i < SUBSTITUTE_CANDIDATES && open.length > 0; i++) {
+    const trial = new Trial(runs, candidateScenario(lab, draws, found));
+    if (!isWithinRanges(trial.scenario) || !open.some((target) => trial.catches(target))) continue;
+    found.push(trial.scenario);
+    open = open.filter((target) => !trial.catches(target));
+  }
+  for (const { id } of open) console.log(`${lab.id}: basic catches ${id}, but auto doesn't`);
+  return found;
+}
+
+function linesOf(letter: string, scenarios: readonly Scenario[]): string[] {
+  return scenarios.map((scenario, i) => {
+    const dump = simulate(scenario);
+    const id = `${letter}${String(i + 1).padStart(3, "0")}`;
+    return `${id} ${dump.length} ${hash("sha256", dump)} ${queryOf(Object.fromEntries(scenario.query))}`;
+  });
+}

@@ -1,0 +1,63 @@
+import { isBinary } from "../../front_door/verdict/answers.ts";
+import { offersAfter } from "../../front_door/verdict/offers.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { diagnosisBlocks } from "../../report/blocks.ts";
+import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
+import { textOf } from "../../report/words/block.ts";
+import type { Paint } from "../../report/words/labelled.ts";
+import { DivergenceSearch } from "../exam/divergence_search.ts";
+import { caseOfRun } from "../exam/examine.ts";
+import { type Examination, examinerOf } from "../exam/examine_scenario.ts";
+import { lacksFlag } from "../program/collect_scenario.ts";
+import { findDifferingHashes } from "../program/differing_runs.ts";
+import { runProgram } from "../program/program.ts";
+import { type BisectResult, matchResult } from "./bisection.ts";
+
+/** `assay bisect` for a program without --dump-after. */
+
+export async function lacksDumpAfter(
+  examination: Examination,
+  { flags }: Scenario,
+): Promise<boolean> {
+  const flag = "--dump-after 0";
+  const start = await runProgram(examination, `${flags} ${flag}`);
+  return !isBinary(start) && lacksFlag(examination, flags, flag, start);
+}
+
+export async function bisectByShorterRuns(
+  examination: Examination,
+  scenario: Scenario,
+): Promise<BisectResult> {
+  const run = await examinerOf(examination).run({ name: "", scenario });
+  const { name: _name, seconds: _seconds, ...result } = caseOfRun("", run);
+  const { outcome, listing, report } = result;
+  const { step_name } = scenario.lab;
+  if (outcome === "passed") {
+    const note = listing
+      ? `the states after all ${scenario.steps} ${step_name}s are correct`
+      : "the final state is correct; without --digests no other was compared";
+    return matchResult(result, note);
+  }
+  if (outcome !== "failed") return result;
+  const differing = await findDifferingHashes(examination, scenario);
+  if (differing !== null) return { ...result, note: differing.message };
+
+  const finder = new DivergenceSearch(examination, offersAfter({}, run.outputs));
+  const firstWrongStep = async () => listing?.first_step ?? null;
+  await finder.addShorterRuns([{ scenario, report, firstWrongStep }]);
+  const [wrong] = finder.divergences;
+  if (wrong === undefined) {
+    const known =
+      listing?.first_step == null
+        ? ""
+        : `the first wrong ${step_name} is ${listing.first_step}, but `;
+    return {
+      ...result,
+      note: `${known}no failing run could be shortened; add --dump-after to your program`,
+    };
+  }
+  const blocks = diagnosisBlocks({ ...EMPTY_SUMMARY, wrong, rule: wrong.rule });
+  const text = (paint: Paint) =>
+    `${paint("bad", "MISMATCH")}  the program has no --dump-after, so this run or another that fails was made shorter\n${textOf([blocks], { paint })}`;
+  return { ...result, note: `with ${wrong.command}: ${wrong.sentence}`, text };
+}

@@ -1,0 +1,180 @@
+import { areEqual, mixHash } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import type { FieldMap, Leaf } from "../../formats/dump/field_map.ts";
+import type { ObservedStep } from "../events/observed_step.ts";
+
+/** Finds the dump behind a hash that turned wrong in one step, among dumps close to the correct one. Only an equal hash counts. */
+
+/** Hashing a short dump takes as long as this many more bytes would. */
+const BYTES_PER_CALL = 2_000;
+
+/** null if no dump that was tried has the hash. */
+export async function findDumpOfHash(
+  map: FieldMap,
+  step: ObservedStep,
+  sha256: string,
+): Promise<Uint8Array | null> {
+  let left = LIMITS.guessed_bytes;
+  for (const dump of nearbyDumps(map, step)) {
+    left -= dump.length + BYTES_PER_CALL;
+    if (left < 0) return null;
+    if ((await sha256Hex(dump)) === sha256) return dump;
+  }
+  return null;
+}
+
+/**
+ * The state before; then one change to a node, or the same change to all nodes that follow one rule in this step. The node or one of
+ * its members may be as it is earlier or later, which is an event's effect lost or too early. Or a number may have another value.
+ */
+function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
+  const { before, after, later } = step;
+  yield before;
+  const own = partsOf(map, after);
+  const groups = nodeGroups(step, own);
+  const tried = new Set<string>();
+  function* changed(edits: readonly Edit[]): Generator<Uint8Array> {
+    const real = edits.filter(
+      ({ start, end, bytes }) => !areEqual(bytes, after.subarray(start, end)),
+    );
+    const key = real
+      .map(({ start, bytes }) => `${start} ${bytes.length} ${mixHash(0, bytes)}`)
+      .join();
+    if (real.length === 0 || tried.has(key)) return;
+    tried.add(key);
+    yield real.reduceRight(replaced, after);
+  }
+  for (const donor of [before, ...later]) {
+    const other = partsOf(map, donor);
+    for (const nodes of groups)
+      for (const edits of memberEdits(nodes, own, other, donor)) yield* changed(edits);
+  }
+  for (const valuesOf of [nearValues, farValues]) {
+    for (const nodes of groups) {
+      const fields = Map.groupBy(
+        own.numbers.filter(({ node }) => nodes.includes(node)),
+        ({ leaf }) => leaf,
+      );
+      for (const same of fields.values()) {
+        for (const value of valuesOf(same[0] as NumberField, own)) {
+          yield* changed(same.map((field) => ({ ...field, bytes: littleEndian(value, field) })));
+        }
+      }
+    }
+  }
+}
+
+/** The nodes that share a rule, then each acting node, then each other. Fields outside the nodes count as node -1. */
+function nodeGroups({ actions }: ObservedStep, { members }: Parts): number[][] {
+  const byRule = [...Map.groupBy(actions, ({ section }) => section).values()].map((some) =>
+    [...new Set(some.map(({ node }) => node))].sort((a, b) => a - b),
+  );
+  const all = new Set([...byRule.flat(), ...members.keys()]);
+  return [...byRule.filter(({ length }) => length > 1), ...[...all].map((node) => [node])];
+}
+
+function memberEdits(
+  nodes: readonly number[],
+  own: Parts,
+  other: Parts,
+  donor: Uint8Array,
+): Edit[][] {
+  return [...(own.members.get(nodes[0] as number)?.keys() ?? [])].map((name) =>
+    nodes.flatMap((node) => {
+      const [span, source] = [own, other].map(({ members }) => members.get(node)?.get(name));
+      return span && source ? { ...span, bytes: donor.subarray(source.start, source.end) } : [];
+    }),
+  );
+}
+
+function nearValues({ value }: NumberField): number[] {
+  return [value + 1, value - 1];
+}
+
+/** Includes the node's other numbers, and this one in other nodes. */
+function farValues({ value, node, leaf }: NumberField, { numbers }: Parts): Set<number> {
+  const related = numbers.filter((one) => one.node === node || one.leaf === leaf);
+  return new Set([0, value + 2, value - 2, -1, ...related.map((one) => one.value)]);
+}
+
+interface Edit extends Span {
+  readonly bytes: Uint8Array;
+}
+
+interface Parts {
+  /** By node and name. The empty name stands for the whole node. */
+  readonly members: ReadonlyMap<number, ReadonlyMap<string, Span>>;
+  /** Of a list, only those of the last element: a step mostly appends. */
+  readonly numbers: readonly NumberField[];
+}
+
+interface Span {
+  readonly start: number;
+  end: number;
+}
+
+interface NumberField extends Span {
+  readonly node: number;
+  readonly leaf: Leaf;
+  readonly value: number;
+}
+
+function partsOf(map: FieldMap, dump: Uint8Array): Parts {
+  const names = map.leaves.map((leaf) => memberOf(map, leaf));
+  const firstOfNode = map.leaves.find(({ inNode }) => inNode);
+  const places: Omit<NumberField, "value">[] = [];
+  let node = -1;
+  let spans = new Map<string, Span>();
+  const members = new Map([[node, spans]]);
+  for (const cursor = map.cursor(dump); cursor.next(); ) {
+    const leaf = cursor.leaf as Leaf;
+    if (leaf === firstOfNode) {
+      spans = new Map();
+      members.set(++node, spans);
+    }
+    const place = { node, leaf, start: cursor.offset, end: cursor.offset + cursor.size };
+    extend(spans, "", place);
+    extend(spans, names[leaf.index] as string, place);
+    places[(node + 1) * names.length + leaf.index] = place;
+  }
+  const numbers = places
+    .filter(({ leaf }) => /^[ui]\d/.test(leaf.type) && !isCount(map, leaf) && leaf !== firstOfNode)
+    .map(
+      (one): NumberField => ({
+        ...one,
+        value: dump.subarray(one.start, one.end).reduceRight((sum, byte) => sum * 256 + byte, 0),
+      }),
+    );
+  return { members, numbers };
+}
+
+function extend(spans: Map<string, Span>, name: string, { start, end }: Span): void {
+  const span = spans.get(name);
+  if (span === undefined) spans.set(name, { start, end });
+  else span.end = end;
+}
+
+/** Whether a field is the length of the list or the bytes that follow it. */
+function isCount({ leaves }: FieldMap, { index, repeats }: Leaf): boolean {
+  const next = leaves[index + 1];
+  return next !== undefined && (next.repeats.length > repeats.length || next.sizeFrom !== null);
+}
+
+/** `history` for `nodes[].history[].zxid.epoch`, and for the count before that list. */
+function memberOf(map: FieldMap, leaf: Leaf): string {
+  const { kind, inNode } = isCount(map, leaf) ? (map.leaves[leaf.index + 1] as Leaf) : leaf;
+  return kind.split(".")[inNode && leaf.inNode ? 1 : 0] as string;
+}
+
+function littleEndian(value: number, { start, end }: Span): Uint8Array {
+  return new Uint8Array(BigInt64Array.of(BigInt(value)).buffer, 0, end - start);
+}
+
+function replaced(dump: Uint8Array, { start, end, bytes }: Edit): Uint8Array {
+  const changed = new Uint8Array(dump.length - (end - start) + bytes.length);
+  changed.set(dump.subarray(0, start));
+  changed.set(bytes, start);
+  changed.set(dump.subarray(end), start + bytes.length);
+  return changed;
+}

@@ -1,0 +1,61 @@
+import type { Work } from "../../base/work.ts";
+import { advance } from "../../labs/expected.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { CauseTracker } from "./event_cause.ts";
+import { type EventRecord, eventRecord } from "./event_lines.ts";
+import { observeAll } from "./events_of_run.ts";
+
+/** Something that a node acts on or does unprompted, and the section of the specification for it. */
+export interface StepAction {
+  readonly event: EventRecord;
+  readonly section: string;
+  readonly node: number;
+}
+
+/** A step of a correct run, and the dumps around it. */
+export interface ObservedStep {
+  readonly actions: readonly StepAction[];
+  readonly before: Uint8Array;
+  readonly after: Uint8Array;
+  /** The dumps of the next steps. */
+  readonly later: readonly Uint8Array[];
+}
+
+/** A reply arrives within this many steps. */
+const LATER_STEPS = 3;
+
+/** The last step of a run that is `length` steps long, taken from `scenario`, which may go on. With 0, all dumps are the initial one. */
+export function* observeStep(scenario: Scenario, length: number): Work<ObservedStep> {
+  const { lab } = scenario;
+  const run = scenario.start();
+  try {
+    yield* advance(run, length - 1);
+    const before = run.dump().slice();
+    const tracker = new CauseTracker(lab);
+    const actions: StepAction[] = [];
+    let isObserved = true;
+    observeAll(run, (raw) => {
+      if (!isObserved) return;
+      const event = eventRecord(lab, raw);
+      const isSent = event["kind"] === "sent";
+      tracker.follow(event);
+      const from = isSent ? event["from"] : (event["to"] ?? event["node"]);
+      const { by, section } = tracker.causeOf({ kind: "sent", tick: length - 1, from });
+      const isAction = tracker.isAction(event) || lab.scope.message_types.length === 0;
+      if (isAction || (isSent && by === "tick"))
+        actions.push({ event, section, node: Number(from) });
+    });
+    yield* advance(run, length);
+    isObserved = false;
+    const after = run.dump().slice();
+    const later: Uint8Array[] = [];
+    // A run allows one step after its end.
+    while (length > 0 && later.length < LATER_STEPS && run.step_index <= run.steps) {
+      run.step();
+      later.push(run.dump().slice());
+    }
+    return { actions, before, after, later };
+  } finally {
+    run.release?.();
+  }
+}

@@ -1,0 +1,23 @@
+import type { Scenario } from "../labs/lab.ts";
+import type { DivergenceDescription } from "../report/exam/divergence_words.ts";
+import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
+import type { Report } from "../report/schema.ts";
+import type { HashProbe } from "./shorter_runs/wrong_length.ts";
+
+/** Gets more output of a program, by starting it or from a CI job. */
+export interface ProgramProbe extends HashProbe {
+  readonly program: string;
+  /** Whether a job must first send more, so that results would be thrown away. */
+  isPending?(): boolean;
+  /** The first wrong event; null if there is none, and `none` if the program has no event log. */
+  firstEvent(scenario: Scenario): Promise<EventDifferenceDocument | "none" | null>;
+  /** The output with --dump or --dump-after; null if there is none. */
+  dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
+  /** null if the dump can't be checked. */
+  check(scenario: Scenario, dump: Uint8Array, until: "place" | "bugs"): Promise<Report | null>;
+}
+
+export interface ReproducibleDivergence {
+  readonly divergence: DivergenceDescription;
+  readonly command: string;
+}

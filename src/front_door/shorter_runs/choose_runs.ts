@@ -1,0 +1,106 @@
+import type { Scenario } from "../../labs/lab.ts";
+import { loadAutoSuite } from "../auto_suite.ts";
+import { expectedHash } from "../expected.ts";
+import { lacks, type Offers } from "../verdict/offers.ts";
+import { ownFlagsOf } from "../verdict/scenario_flags.ts";
+import type { HashProbe } from "./wrong_length.ts";
+
+/** Chooses failing runs that can be shortened. */
+
+/** Several runs tell apart the events that share a wrong step. More than this many add little. */
+const MAX_RUNS = 4;
+/** The {@link sizeOf} of all runs together, unless the first alone is larger. It keeps a job within the free plan's CPU time. */
+const MAX_TOTAL_SIZE = 1_500;
+/** How many failing runs lend their faults to similar ones, and the longest that gets a command in each step. */
+const VARIED_RUNS = 3;
+const MAX_VARIED_STEPS = 1_000;
+
+/** The smallest of `failing` that can be shortened; else one other run that fails and can be. */
+export async function chooseRuns(
+  failing: readonly Scenario[],
+  offers: Offers,
+  probe: HashProbe,
+): Promise<Scenario[]> {
+  const sorted = failing.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const chosen: Scenario[] = [];
+  let total = 0;
+  for (const scenario of sorted) {
+    if (chosen.length === MAX_RUNS || (total > 0 && total + sizeOf(scenario) > MAX_TOTAL_SIZE))
+      break;
+    if (!canShorten(scenario, offers)) continue;
+    chosen.push(scenario);
+    total += sizeOf(scenario);
+  }
+  return chosen.length > 0 ? chosen : findOtherRun(sorted, offers, probe);
+}
+
+/** Steps times nodes: few of both make a step easy to read. */
+function sizeOf({ steps, parameters }: Scenario): number {
+  return steps * Number(parameters["nodes"] ?? 1);
+}
+
+function canShorten(scenario: Scenario, offers: Offers): boolean {
+  const own = ownFlagsOf(scenario);
+  const isUsable = (flag: string) => own.includes(flag) || offers[flag] === "offered";
+  // One length may keep the commands' ticks by chance.
+  return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
+    const shorter = scenario.shortened(Math.max(0, steps));
+    return shorter !== null && ownFlagsOf(shorter).every(isUsable);
+  });
+}
+
+/** A run that may fail. If it has flags that the program wasn't seen to take, it must give the same hash as `original`. */
+interface Candidate {
+  readonly scenario: Scenario;
+  readonly expected?: string;
+  readonly original?: Scenario;
+}
+
+async function findOtherRun(
+  failing: readonly Scenario[],
+  offers: Offers,
+  probe: HashProbe,
+): Promise<Scenario[]> {
+  const candidates = await candidatesFor(failing.slice(0, VARIED_RUNS), offers);
+  const find = async (): Promise<number | null> => {
+    const needed = candidates.flatMap(({ scenario, original }) =>
+      original ? [scenario, original] : scenario,
+    );
+    if (!probe.prepare(needed)) return null;
+    for (const [index, one] of candidates.entries()) {
+      if (!probe.prepare([])) return null;
+      if ((await fails(one, probe)) && canShorten(one.scenario, offers)) return index;
+    }
+    return candidates.length;
+  };
+  const found = candidates[(await (probe.remember?.("other run", find) ?? find())) ?? -1];
+  return found === undefined ? [] : [found.scenario];
+}
+
+async function fails(
+  { scenario, expected, original }: Candidate,
+  probe: HashProbe,
+): Promise<boolean> {
+  const actual = await probe.hash(scenario);
+  if (actual === null) return false;
+  if (original !== undefined) return actual === (await probe.hash(original));
+  return actual !== (expected ?? (await expectedHash(scenario)) ?? actual);
+}
+
+/** The same runs with their schedule spelled out, similar runs with a steady one, and the short runs of `auto`; the smallest first. */
+async function candidatesFor(failing: readonly Scenario[], offers: Offers): Promise<Candidate[]> {
+  const pinned = failing.flatMap((original) => {
+    const scenario = original.pinned();
+    const isUsable = scenario !== null && !ownFlagsOf(scenario).some((flag) => lacks(offers, flag));
+    return isUsable ? { scenario, original } : [];
+  });
+  const similar = failing
+    .filter(({ steps }) => steps <= MAX_VARIED_STEPS)
+    .flatMap((one) => one.steadyVariants().map((scenario) => ({ scenario })));
+  const auto = failing[0] && (await loadAutoSuite(failing[0].lab));
+  const short = (auto?.cases ?? [])
+    .filter(({ part }) => part === "short" || part === "recovery")
+    .filter(({ needs }) => needs.every((flag) => offers[flag] === "offered"))
+    .map(({ scenario, listed }) => ({ scenario, expected: listed.sha256 }));
+  return [...pinned, ...similar, ...short].sort((a, b) => sizeOf(a.scenario) - sizeOf(b.scenario));
+}

@@ -1,0 +1,34 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import type { RunDivergence } from "../../report/explain/explain_schema.ts";
+import type { HashedScenario } from "../verdict/ignored_flags.ts";
+
+/**
+ * The finding for a program that ends every run in its initial state; null for any other. Some bugs do that too, but an unfinished
+ * program is far likelier. A single case says too little.
+ */
+export async function findUnbegunRun(
+  program: string,
+  seen: readonly HashedScenario[],
+): Promise<RunDivergence | null> {
+  const wrong = seen.filter(({ final }) => final?.agrees === false).map(({ scenario }) => scenario);
+  const [shortest] = wrong.sort((a, b) => a.steps - b.steps);
+  if (shortest === undefined || seen.length < 2) return null;
+  for (const { scenario, final } of seen) {
+    const run = scenario.start();
+    const initial = await sha256Hex(run.dump());
+    run.release?.();
+    if (initial !== final?.sha256) return null;
+  }
+  const step = shortest.lab.step_name;
+  return {
+    sentence: `No run seems to have begun: each ends in the state before ${step} 0, correctly encoded. Check that your program runs its ${step}s.`,
+    section: null,
+    rule: null,
+    values: [],
+    lines: [],
+    around: [],
+    command: `${program} ${shortest.flags}`,
+    is_foundation: true,
+    scenarios: wrong.length,
+  };
+}

@@ -1,0 +1,76 @@
+import { runInSlices } from "../../base/run_context.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { findDumpOfHash } from "../../diagnose/dump/dump_of_hash.ts";
+import { observeStep } from "../../diagnose/events/observed_step.ts";
+import { afterStep } from "../../labs/define.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { stateDivergence } from "../../report/exam/divergence_words.ts";
+import { describeActions, hashDivergence } from "../../report/exam/shorter_run_words.ts";
+import { findStateContext } from "../divergence_context.ts";
+import type { ProgramProbe, ReproducibleDivergence } from "../program_probe.ts";
+import { lacks, type Offers } from "../verdict/offers.ts";
+import { chooseRuns } from "./choose_runs.ts";
+import { findWrongLength, type WrongLength } from "./wrong_length.ts";
+
+/** The step in which each of a few failing runs turns wrong, found by running it shorter. */
+export async function findWrongSteps(
+  failing: readonly Scenario[],
+  offers: Offers,
+  probe: ProgramProbe,
+): Promise<Map<Scenario, ReproducibleDivergence>> {
+  const runs: WrongRun[] = [];
+  for (const scenario of await chooseRuns(failing, offers, probe)) {
+    const found = await findWrongLength(scenario, probe);
+    if (found === null) continue;
+    const printed = lacks(offers, "dump") ? null : await probe.dump(found.wrong, "--dump");
+    runs.push({ ...found, scenario, printed });
+  }
+  const steps = new Map<Scenario, ReproducibleDivergence>();
+  for (const run of probe.isPending?.() ? [] : runs)
+    steps.set(run.wrong, await describeStep(run, offers, probe));
+  return steps;
+}
+
+interface WrongRun extends WrongLength {
+  /** The run at its full length. */
+  readonly scenario: Scenario;
+  /** The program's dump at the wrong length. */
+  readonly printed: Uint8Array | null;
+}
+
+async function describeStep(
+  run: WrongRun,
+  offers: Offers,
+  probe: ProgramProbe,
+): Promise<ReproducibleDivergence> {
+  const { scenario, wrong, right, printed, sha256 } = run;
+  const { lab, steps } = wrong;
+  const step = await runInSlices(observeStep(scenario, steps), probe.runContext);
+  const isPrinted = printed !== null && (await sha256Hex(printed)) === sha256;
+  const dump = isPrinted ? printed : await findDumpOfHash(lab.field_map, step, sha256);
+  const state = steps === 0 ? wrong : afterStep(wrong, String(steps - 1));
+  const report = dump && (await probe.check(state, dump, "bugs"));
+  const ofField =
+    report && stateDivergence(lab, report, "", findStateContext(state, report, offers));
+  const described = ofField ?? hashDivergence(wrong, step);
+  const source = ofField && !isPrinted ? " A dump with this value has your hash." : "";
+  const commandOf = ({ flags }: Scenario) =>
+    `${probe.program} ${flags}${lacks(offers, "hash") ? " --dump" : ""}`;
+  const shorter_runs = {
+    step: steps === 0 ? null : steps - 1,
+    step_name: lab.step_name,
+    is_first: run.isFirst,
+    right: right && commandOf(right),
+    wrong: commandOf(wrong),
+    expected_sha256: await sha256Hex(step.after),
+    events:
+      steps === 0 ? [] : describeActions(lab, step.actions, report?.first_divergence?.node ?? null),
+  };
+  const divergence = {
+    ...described,
+    sentence: described.sentence + source,
+    shorter_runs,
+    isFinal: false,
+  };
+  return { divergence, command: shorter_runs.wrong };
+}

@@ -1,0 +1,1 @@
+export { default as auto } from "../../../data/kv/auto.json" with { type: "json" };

@@ -1,0 +1,17 @@
+/** The contents of data/<lab>/auto.json. Each scenario is a line `id size_bytes sha256 parameters`, the parameters as in a query. */
+export interface AutoSuiteData {
+  readonly version: string;
+  /** The ids of the scenarios of `basic` that keep to the published ranges. */
+  readonly basic: string;
+  /** Show whether a program has Assay's own flags: one scenario for each, and one whose hash depends on them. */
+  readonly probes: readonly string[];
+  /** Short, varied runs within the published flags and ranges. */
+  readonly short: readonly string[];
+  /** Runs that end just after a heal or an election, before a wrong state can recover. */
+  readonly recovery: readonly string[];
+}
+
+export const AUTO = "auto";
+
+/** The error of a route that can only list or compare fixed scenarios. */
+export const AUTO_NEEDS_PROGRAM = `the suite ${AUTO} adapts to one program, so only assay exam without --cross and the current post_dumps.sh can run it; here, use basic or thorough`;

@@ -1,0 +1,1 @@
+export { default as auto } from "../../../data/raft/auto.json" with { type: "json" };

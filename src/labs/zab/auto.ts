@@ -1,0 +1,1 @@
+export { default as auto } from "../../../data/zab/auto.json" with { type: "json" };

@@ -1,0 +1,57 @@
+import { areEqual } from "../../base/bytes.ts";
+import { plural } from "../../base/text/plural.ts";
+import type { ObservedStep, StepAction } from "../../diagnose/events/observed_step.ts";
+import { pathsToEffect } from "../../diagnose/rules/suspect.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { describeEventBriefly } from "../runs/event_words.ts";
+import type { DivergenceDescription } from "./divergence_words.ts";
+
+/** Describes the step in which shorter runs turn wrong. */
+
+const LISTED_ACTIONS = 4;
+
+/** For a hash whose dump is unknown. The rules of the step's events are only rivals: nothing shows which of them is broken, if any. */
+export function hashDivergence(
+  { lab, steps }: Scenario,
+  { actions, before, after }: ObservedStep,
+): DivergenceDescription {
+  const sections = [...new Set(actions.map(({ section }) => section))];
+  const unchanged = areEqual(before, after) ? ", in which the correct dump doesn't change" : "";
+  return {
+    kind: `hash ${sections.toSorted()}`,
+    sentence:
+      steps === 0
+        ? `The hash is wrong even without any ${lab.step_name}, so check the initial state, the dump's encoding and its SHA-256.`
+        : `The hash turns wrong in ${lab.step_name} ${steps - 1}${unchanged}.`,
+    confirmed: null,
+    section: null,
+    rule: { paths: [], rivals: pathsToEffect(lab, sections, []) },
+    lines: [],
+    around: [],
+    inputs: null,
+  };
+}
+
+/** A line for each rule that runs in a step, with its first event. Those of the wrong node come first. */
+export function describeActions(
+  lab: Lab,
+  actions: readonly StepAction[],
+  node: number | null,
+): string[] {
+  const isOwn = (action: StepAction) => Number(action.node === node);
+  const groups = Map.groupBy(
+    actions.toSorted((a, b) => isOwn(b) - isOwn(a)),
+    ({ section }) => section,
+  );
+  const lines = [...groups].map(([section, [first, ...others]]) => {
+    const more = others.length === 0 ? "" : `, and ${others.length} more`;
+    return `${describeEventBriefly(lab, (first as StepAction).event)}${more}: ${section}`;
+  });
+  if (lines.length === 0) return ["no message arrives, and no timer runs out"];
+  if (lines.length <= LISTED_ACTIONS) return lines;
+  const rest = [...groups.keys()].slice(LISTED_ACTIONS - 1);
+  return [
+    ...lines.slice(0, LISTED_ACTIONS - 1),
+    `and ${plural(rest.length, "more rule")}: ${rest.join("; ")}`,
+  ];
+}

@@ -1,0 +1,172 @@
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { freePlanBindings } from "../../../scripts/bench/free_plan.ts";
+import { buildBroken } from "../../../scripts/exam/broken_ports.ts";
+import { PORTS } from "../../../scripts/exam/ports.ts";
+import { asKind, PROGRAM_KINDS } from "../../../scripts/exam/program_kinds.ts";
+import { splitWords } from "../../../src/base/text/split_words.ts";
+import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import { BRIEF } from "../efforts.ts";
+import { BIN_COMMAND, ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
+
+/** The suite `auto`, shorter runs and the printed commands, for each kind of program, by an exam and by the job. */
+
+/** A Put keeps a value with that remainder modulo 4. No known bug or mutation does that; with 4, the program is correct. */
+const EDIT = {
+  file: "internal/kv/replica.go",
+  from: "\t\tr.stateMachine[op.Key] = op.Value\n",
+  to: "\t\tif old := r.stateMachine[op.Key]; old == nil || old[0]%4 != REMAINDER {\n\t\t\tr.stateMachine[op.Key] = op.Value\n\t\t}\n",
+};
+
+const cwd = temporaryFolder();
+let oracle: Oracle;
+let right: string;
+let wrong: string;
+beforeAll(async () => {
+  const go = PORTS.find(({ name }) => name === "go");
+  const build = (remainder: string) =>
+    buildBroken(go, kv, temporaryFolder(), {
+      ...EDIT,
+      to: EDIT.to.replace("REMAINDER", remainder),
+    });
+  [right, wrong, oracle] = await Promise.all([
+    build("4"),
+    build("3"),
+    startOracle({ bindings: freePlanBindings() }),
+  ]);
+});
+afterAll(() => oracle.stop());
+
+const assay = (...args: string[]) => runCli(args, { effort: BRIEF, cwd });
+const shell = (line: string) =>
+  run("sh", ["-ec", `assay() { ${BIN_COMMAND} "$@"; }\n${line}`], { cwd });
+
+const ROUTES = {
+  exam: (program: string, suite: string, ...more: string[]) =>
+    assay(
+      "exam",
+      "--lab=kv",
+      "--suite",
+      suite,
+      "--program",
+      program,
+      ...more.map((name) => `--require=${name}`),
+    ),
+  job: (PROGRAM: string, SUITE: string, REQUIRE = "") =>
+    run("bash", [join(ROOT, "conformance/examples/post_dumps.sh")], {
+      env: { ORACLE: oracle.url, LAB: "kv", PROGRAM, SUITE, REQUIRE },
+    }),
+};
+
+/** The lines of a report under a label. */
+function linesAt(label: string, report: string): string[] {
+  const [, text] = new RegExp(`^ {0,2}${label} +(.*(\\n {10}.*)*)`, "m").exec(report) ?? [];
+  return text?.split(/\n +/) ?? [];
+}
+
+async function expectedHashOf(command: string): Promise<string> {
+  const flags = splitWords(command.slice(command.indexOf("--seed")));
+  return (await assay("expected", "--lab=kv", ...flags)).stdout.trim();
+}
+
+/** Runs the commands of a report on a wrong program. */
+async function expectFollowable(report: string): Promise<void> {
+  const [[passes], [fails, expected], rerun] = ["passes", "fails", "rerun"].map((label) =>
+    linesAt(label, report),
+  );
+  if (passes) expect((await shell(passes)).stdout).toBe(await expectedHashOf(passes));
+  if (fails) {
+    expect(expected).toBe(`expected ${await expectedHashOf(fails)}`);
+    expect(expected).not.toContain((await shell(fails)).stdout);
+  }
+  if (rerun.length > 1) expect((await shell(rerun.join("\n"))).stdout).toMatch(/^MISMATCH/);
+  else if (rerun.length > 0) expect((await shell(rerun[0])).code).toBe(0);
+}
+
+describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
+  const next = { hash: "Add --replica", dump: "Add --digests", everything: "" }[kind];
+
+  test.each(Object.keys(ROUTES))("passes auto by %s", async (route) => {
+    const { code, stdout } = await ROUTES[route](asKind(kv, right, kind), "auto");
+    expect([code, linesAt("ran", stdout), linesAt("next", stdout).join()]).toEqual([
+      0,
+      [expect.stringContaining("200 short runs")],
+      expect.stringContaining(next),
+    ]);
+  });
+
+  test.each(Object.keys(ROUTES))("and a bug gets its operation and rule by %s", async (route) => {
+    const { code, stdout, stderr } = await ROUTES[route](
+      asKind(kv, wrong, kind),
+      route === "job" ? "auto" : "published",
+    );
+    expect([code, linesAt("wrong", stdout)[0], linesAt("rule", stdout).join()], stdout).toEqual([
+      1,
+      expect.stringMatching(/^After operation \d+ \(.*Put .*\.value /),
+      expect.stringContaining("commit_to"),
+    ]);
+    expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
+    expect(stdout.split("\n").length).toBeLessThanOrEqual(45);
+    // Each request but the last asks for starts.
+    expect(stderr.split("starts to run").length).toBeLessThanOrEqual(8);
+    await expectFollowable(stdout);
+  });
+
+  test.each([["bisect", "--scenario=A"], ["explain"]])(
+    "can follow the advice of %s",
+    async (...args) => {
+      const { code, stdout } = await assay(
+        ...args,
+        "--lab=kv",
+        "--program",
+        asKind(kv, wrong, kind),
+      );
+      expect([code, stdout]).toEqual([1, expect.stringMatching(/after operation \d+/i)]);
+      await expectFollowable(stdout);
+      const command = linesAt("next", stdout).find((line) => line.startsWith("assay "));
+      if (command) expect((await assay(...splitWords(command).slice(1))).code).not.toBe(2);
+    },
+  );
+});
+
+describe.each(Object.keys(ROUTES))("auto by %s", (route) => {
+  const withOwnFlags = (answer: string) =>
+    script(
+      cwd,
+      "flags.sh",
+      `if [ $# != 8 ]; then ${answer}; fi; exec ${right} "$1" "$2" "$3" "$4" "$5" "$6" "$7" "$8"`,
+    );
+
+  test("leaves out flags that are ignored like any unknown one, unless they are required", async () => {
+    expect((await ROUTES[route](withOwnFlags(":"), "auto")).code).toBe(0);
+    expect((await ROUTES[route](withOwnFlags(":"), "auto", "replica")).code).toBe(1);
+  });
+
+  test("doesn't leave out a flag with which the program crashes", async () => {
+    const program = withOwnFlags(`[ "$9" != --replica ] || kill -SEGV $$; exit 2`);
+    expect(await ROUTES[route](program, "auto")).toMatchObject({
+      code: route === "job" ? 1 : 2,
+      stdout: expect.stringContaining("SIGSEGV"),
+    });
+  });
+});
+
+test("the job finds the operation for a program that has only a dump", async () => {
+  const program = script(cwd, "dump.sh", `[ "$9" = --dump ] || exit 2; exec ${wrong} "$@"`);
+  expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(/ --dump$/);
+});
+
+test("a route that can't run auto says so", async () => {
+  const url = `${oracle.url}/v1/labs/kv/suites/auto`;
+  const form = new FormData();
+  form.set("A", kv.scenarios[0].sha256);
+  const answers = [
+    (await assay("exam", "--cross", "--lab=kv", "--suite=auto", "--program=a", "--program=b"))
+      .stderr,
+    (await assay("export", "--lab=kv", "--suite=auto", "exported")).stderr,
+    await (await fetch(url)).text(),
+    await (await fetch(`${url}/verify`, { method: "POST", body: form })).text(),
+  ];
+  for (const answer of answers) expect(answer).toContain("the suite auto adapts to one program");
+});

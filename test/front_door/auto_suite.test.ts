@@ -1,0 +1,70 @@
+import { describe, expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import {
+  chooseCases,
+  describeChoice,
+  loadAutoSuite,
+  suiteOfChoice,
+} from "../../src/front_door/auto_suite.ts";
+import { ownFlagsOf } from "../../src/front_door/verdict/scenario_flags.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
+
+describe.each(LABS)("the suite auto of $id", async (lab) => {
+  const auto = await loadAutoSuite(lab);
+  const own = [...new Set(auto.cases.flatMap(({ needs }) => needs))];
+  const offering = (...names: string[]) =>
+    Object.fromEntries(
+      ["hash", "dump", "digests", ...own].map((name) => [
+        name,
+        names.includes(name) ? "offered" : "missing",
+      ]),
+    );
+  const plain = chooseCases(auto.cases, offering("hash"), []);
+
+  test("has the engine's hashes", async () => {
+    for (const { listed, scenario } of auto.cases.filter((one) => one.scenario.listed === null)) {
+      const dump = simulate(scenario);
+      expect([await sha256Hex(dump), dump.length], listed.id).toEqual([
+        listed.sha256,
+        listed.size_bytes,
+      ]);
+    }
+  });
+
+  test("keeps to the published flags and ranges for a program that has no more", () => {
+    const max = lab.published_max?.nodes ?? Number.POSITIVE_INFINITY;
+    expect(
+      plain.filter(({ needs, scenario }) => needs.length > 0 || scenario.parameters.nodes > max),
+    ).toEqual([]);
+    const shortened = plain.flatMap(
+      ({ scenario }) => scenario.shortened(Math.max(0, scenario.steps - 3)) ?? [],
+    );
+    expect(shortened.filter((one) => ownFlagsOf(one).length === 0).length).toBeGreaterThan(120);
+  });
+
+  test("rules out the known bugs that basic does", () => {
+    const ruledOut = (suite) =>
+      lab.bugs
+        .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
+        .map(({ id }) => id);
+    expect(ruledOut(suiteOfChoice(auto, plain))).toEqual(
+      expect.arrayContaining(ruledOut(lab.suites.find(isBasic))),
+    );
+  });
+
+  test.each([
+    [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
+    [["hash", ...own], "published probes basic thorough short recovery", "--dump"],
+    [["dump", ...own], "published probes basic thorough short recovery", "--digests"],
+    [["hash", "dump", "digests", ...own], "published probes basic thorough short", null],
+  ])("gives a program with %j the parts %s", (names, parts, flag) => {
+    const offers = offering(...names);
+    const choice = describeChoice(auto, chooseCases(auto.cases, offers, []), offers);
+    expect([choice.parts.map(({ part }) => part).join(" "), choice.next_flag]).toEqual([
+      parts,
+      flag,
+    ]);
+  });
+});
