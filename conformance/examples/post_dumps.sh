@@ -191,7 +191,7 @@ stop_start() {
 watch_starts() {
   local pid began name label shown=$SECONDS
   while kill -0 $$ 2>/dev/null; do
-    command sleep 0.05 2>/dev/null || command sleep 1
+    sleep 0.05 2>/dev/null || sleep 1
     read -r pid began name label <"$work/running" || continue
     if ((SECONDS - began > max_seconds)); then
       stop_start "$pid" $TIMED_OUT "no end after $max_seconds s (TIMEOUT sets that) in $label"
@@ -414,7 +414,7 @@ follow_instructions() {
   if grep -q '^run .* :' "$work/instructions"; then
     check_takes_arguments
   fi
-  [ "$planned" = 0 ] || say "starts to run: $planned"
+  ((planned < 100)) || say "starts the program $planned times"
   posted=(starts sums notes)
   while read -r -a words; do
     case ${words[0]} in

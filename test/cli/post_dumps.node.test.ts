@@ -95,10 +95,19 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** Runs the job with -e, as CI runs a pasted script; it must still reach every scenario. Sleeps are printed and skipped. */
+/** Runs the job with -e, as CI runs a pasted script; it must still reach every scenario. Long sleeps are printed and skipped. */
 function job(change: Record<string, string> = {}, ...reports: string[]) {
   const env = { ORACLE: oracle.url, LAB: "zab", SUITE: "", PROGRAM: RIGHT, ...change };
-  return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB, ...reports], { env });
+  return run(
+    "bash",
+    [
+      "-ec",
+      'sleep() { case $1 in 0.*) env sleep $1 ;; *) echo "sleep $1" >&2 ;; esac; }; . "$0"',
+      JOB,
+      ...reports,
+    ],
+    { env },
+  );
 }
 
 type Fault = (response: ServerResponse) => unknown;

@@ -64,6 +64,13 @@ export function ruleOfField(
   const mentionsField: StepPredicate = (step) =>
     step.names?.includes(changed) === true && !isSending(step);
   const entering = name === lab.scope.state ? (taken ?? due) : undefined;
+  // If no rule of this step leads to the program's role, it took that role in its tick.
+  if (
+    name === lab.scope.state &&
+    taken &&
+    pathsTo(anyOf(taken)).every(({ steps }) => steps.length === 0)
+  )
+    return ruleOfIdleNode(lab, name, false, role);
   const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), mentionsField)
     .map((path) => (entering !== undefined && entering === taken ? upToCondition(path) : path))
     .map((path) => withInputs(lab, path))

@@ -54,6 +54,14 @@ async function describeStep(
     report && stateDivergence(lab, report, "", findStateContext(state, report, offers));
   const described = ofField ?? hashDivergence(wrong, step);
   const source = ofField && !isPrinted ? " A dump with this value has your hash." : "";
+  const node = report?.first_divergence?.node ?? null;
+  const hasMessage = step.actions.some(
+    (one) => one.node === node && one.event["kind"] === "delivered",
+  );
+  const caveat =
+    hasMessage && offers["events"] !== "offered"
+      ? " The bug may also be in a message's sender."
+      : "";
   const commandOf = ({ flags }: Scenario) =>
     `${probe.program} ${flags}${lacks(offers, "hash") ? " --dump" : ""}`;
   const shorter_runs = {
@@ -63,12 +71,11 @@ async function describeStep(
     right: right && commandOf(right),
     wrong: commandOf(wrong),
     expected_sha256: await sha256Hex(step.after),
-    events:
-      steps === 0 ? [] : describeActions(lab, step.actions, report?.first_divergence?.node ?? null),
+    events: steps === 0 ? [] : describeActions(lab, step.actions, node),
   };
   const divergence = {
     ...described,
-    sentence: described.sentence + source,
+    sentence: described.sentence + source + caveat,
     shorter_runs,
     isFinal: false,
   };

@@ -14,11 +14,14 @@ export function renderBriefExam(exam: Exam, isDetailed = false): string {
   const needsDump =
     lacksDump(exam.cases) &&
     !hasOneCause(exam.conclusion) &&
+    !exam.conclusion?.first_fault?.is_foundation &&
     !exam.ignored_flags &&
     !exam.differing_runs;
+  // The wrong step says more than the bytes of a final state, and both don't fit on one screen.
+  const hidesBytes = Boolean(exam.conclusion?.first_fault?.shorter_runs?.step);
   return paragraphs([
     badCaseLines(exam),
-    ...renderFullCases(exam, "failed", {}, false),
+    ...renderFullCases(exam, "failed", { hidesBytes }, false),
     ...renderFullCases(exam, "trouble", {}, false),
     [
       ...caveatLines(exam),

@@ -16,6 +16,8 @@ export interface Block {
 export interface RenderOptions {
   readonly paint?: Paint;
   readonly isDetailed?: boolean | undefined;
+  /** Whether a case leaves out the bytes around its first difference. */
+  readonly hidesBytes?: boolean;
 }
 
 /** Creates a block, skipping null and undefined lines. */

@@ -54,9 +54,17 @@ const ROUTES = {
       ...more.map((name) => `--require=${name}`),
     ),
   job: (PROGRAM: string, SUITE: string, REQUIRE = "") =>
-    run("bash", [join(ROOT, "conformance/examples/post_dumps.sh")], {
-      env: { ORACLE: oracle.url, LAB: "kv", PROGRAM, SUITE, REQUIRE },
-    }),
+    run(
+      "bash",
+      [
+        "-c",
+        'curl() { echo request >&3; env curl "$@"; }; . "$0"',
+        join(ROOT, "conformance/examples/post_dumps.sh"),
+      ],
+      {
+        env: { ORACLE: oracle.url, LAB: "kv", PROGRAM, SUITE, REQUIRE },
+      },
+    ),
 };
 
 /** The lines of a report under a label. */
@@ -108,8 +116,7 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
     ]);
     expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
     expect(stdout.split("\n").length).toBeLessThanOrEqual(45);
-    // Each request but the last asks for starts.
-    expect(stderr.split("starts to run").length).toBeLessThanOrEqual(8);
+    expect(stderr.match(/^request$/gm)?.length ?? 0).toBeLessThanOrEqual(8);
     await expectFollowable(stdout);
   });
 
