@@ -46,7 +46,7 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     app.all(path, methodNotAllowed(accessOf(path)));
   }
 
-  app.notFound(notFound);
+  app.notFound((c) => notFound(c, registry));
   app.onError(errorResponse);
   return app;
 }

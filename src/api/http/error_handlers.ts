@@ -1,6 +1,8 @@
 import { CLIENT_GONE, Problem } from "../../base/errors.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
 import type { AppContext } from "./app_env.ts";
 import type { PathAccess } from "./cors.ts";
+import { exampleHashUrl } from "./example_url.ts";
 import { problemResponse } from "./respond.ts";
 
 export function methodNotAllowed({ methods }: PathAccess) {
@@ -11,11 +13,14 @@ export function methodNotAllowed({ methods }: PathAccess) {
   };
 }
 
-export function notFound(c: AppContext): Response {
+export async function notFound(c: AppContext, [first]: Registry): Promise<Response> {
   const { path } = c.req;
   const slash = path.endsWith("/") ? "trailing" : path.includes("//") && "doubled";
   const advice = slash ? `, without the ${slash} slash` : "";
-  const detail = `there is no ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}`;
+  const url = first && exampleHashUrl(new URL(c.req.url).origin, await first.load());
+  const example = url ? `. For an expected hash, try ${url}&format=text` : "";
+  // post_dumps.sh looks for "paths in /openapi.json".
+  const detail = `there is no ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}${example}`;
   return problemResponse(new Problem("not-found", [{ detail }]));
 }
 

@@ -2,6 +2,7 @@ import { listedScenarios } from "../../labs/define.ts";
 import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
+import { exampleHashUrl } from "../http/example_url.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { hasWebUi, pageFile } from "../http/page.ts";
@@ -59,9 +60,6 @@ function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string
   const [lab] = labs;
   const url = `${origin}/v1/labs/${lab.id}`;
   const id = listedScenarios(lab)[0]?.id;
-  const parameters = Object.entries(lab.parameters)
-    .filter(([, parameter]) => parameter.required)
-    .map(([name, parameter]) => `${name}=${parameter.example}`);
   const own =
     served[0] &&
     `\nThe examples ask the built-in ${lab.id}. For your own lab, write /v1/labs/${served[0].id}.\n`;
@@ -92,7 +90,7 @@ The same in a CI job, which must fail if the dump is wrong
   curl -sS --fail-with-body --data-binary @dump.bin '${url}/verify?scenario=${id}&format=text&fail=1'
 
 Any other scenario, by its parameters
-  curl -s '${url}/expected?${parameters.join("&")}'
+  curl -s '${exampleHashUrl(origin, lab)}'
 
 To see both dumps side by side, open ${origin}/ in a browser.
 
