@@ -65,14 +65,15 @@ test("a guessed scenario stays a guess in a link and on other tabs, until somebo
   const linkOf = async (of: Page) =>
     new URL(await copiedBy(of.getByRole("button", { name: "Copy link" }))).hash;
   const other = await open(await linkOf(page));
-  await other.getByText("Checked as Raft, probably scenario K02").waitFor();
+  await other.getByText("Scenario K02 is a guess").waitFor();
   await other.getByRole("link", { name: "Suites" }).click();
   await other.getByRole("heading", { name: "Suites", exact: true }).waitFor();
   await other.getByRole("link", { name: "Verify", exact: true }).first().click();
-  await other.getByRole("heading", { name: "if this is scenario K02" }).waitFor();
+  await other.getByText("Scenario K02 is a guess").waitFor();
+  const said = await other.locator(".verify").innerText();
+  expect(said.match(/guess|probably|if this is/gi)).toEqual(["guess"]);
   await confirm(other, "K02");
-  await other.getByText("Checked as Raft, scenario K02").waitFor();
-  expect(await other.locator(".result").textContent()).not.toMatch(/is a guess|if this is/);
+  await other.getByText("is a guess").waitFor({ state: "detached" });
   expect(await linkOf(other)).not.toContain("guess");
 });
 

@@ -235,7 +235,7 @@ describe("a dropped file", () => {
     await page.getByText("Your file is kept until the page is ready.").waitFor();
     const results = await recordTexts(page, ".result");
     run();
-    await page.getByText("Recognised: Raft, probably scenario B").waitFor();
+    await page.getByText("Checked as Raft, scenario B").waitFor();
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
     // The id is what `assay bugs` and `assay mutant` take.
     await page.locator(".finding").getByText("heartbeat-no-commit").waitFor();
@@ -342,7 +342,7 @@ describe("a dropped file", () => {
     const page = await open();
     const events = await fetch(`${ORACLE}/v1/labs/paxos/events?scenario=B&until=300`);
     await dropFile(page, "events.txt", new Uint8Array(await events.arrayBuffer()));
-    await page.getByText("Recognised: Multi-Paxos, probably scenario B").waitFor();
+    await page.getByText("Checked as Multi-Paxos, scenario B").waitFor();
     await page.locator(".verdict").waitFor();
   });
 
@@ -358,7 +358,7 @@ describe("a dropped file", () => {
     const text = `\ufeff${String.fromCharCode(...WRONG).replaceAll("\n", "\r\n")}\r\n`;
     const page = await open();
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
-    await page.getByText("Raft, probably scenario B").waitFor();
+    await page.getByText("Raft, scenario B").waitFor();
     await page.getByText("The dump was written by PowerShell's >").first().waitFor();
     await page
       .getByText(/cmd \/c "raftctl .* --dump > dump.bin"/)

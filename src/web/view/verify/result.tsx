@@ -70,7 +70,6 @@ export function ResultHead({
           {wrong !== null && (
             <span class="place">
               byte {wrong.offset} ({hexOffset(wrong.offset)})
-              {question !== null && `, if this is scenario ${subject.scenario}`}
             </span>
           )}
         </Verdict>
