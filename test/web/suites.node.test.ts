@@ -1,5 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { zab } from "../../src/labs/zab/index.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { open as openPage } from "./pages.ts";
 
@@ -78,4 +79,18 @@ test("a failed job is reported, without the suites of the previous lab", {
   await page.locator(".suites select").selectOption("raft");
   await page.getByRole("alert").getByText("The suites could not be loaded").waitFor();
   expect(await page.locator(".suite").count()).toBe(0);
+});
+
+test("auto comes first, and a fixed suite has its figures without and with digests", async () => {
+  const page = await open("zab");
+  expect(await page.locator(".copy code").first().innerText()).toBe(
+    "assay exam --lab zab --suite auto --program ./zabctl",
+  );
+  const { mutation } = zab.suites[0];
+  const figures = (await page.locator(".suite > summary").first().innerText()).match(/\d+/g);
+  expect(figures?.slice(-3).map(Number)).toEqual([
+    mutation?.by_dump,
+    mutation?.seen,
+    mutation?.by_listing,
+  ]);
 });

@@ -83,8 +83,7 @@ export function suitesOf(
       earlier: Object.entries(thorough.earlier ?? {}).map(([version, size]) => {
         return { version, size: known.length + small.length + size };
       }),
-      title:
-        "The scenarios of the other suites and more, chosen to detect mutations of the simulation",
+      title: `The scenarios of ${known.length === 0 ? "" : "published and "}catalogue, and more that were chosen to detect mutations of the simulation`,
       scenarios: all,
     },
     0,

@@ -1,8 +1,10 @@
 import { useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
+import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { capitalise } from "../../../labs/parts/narration.ts";
 import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
+import { examLine } from "../../model/exam_line.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
@@ -14,7 +16,7 @@ import { KnownBugs, linkTo } from "./suites_bugs.tsx";
 const MAX_OPEN = 12;
 
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */
-export function SuitesView({ labs, subject, change }: ViewProps) {
+export function SuitesView({ labs, lab: { program }, subject, change }: ViewProps) {
   const { lab } = subject;
   const loaded = useAsyncResult(lab, () => runJob("suites", { lab }));
   const { result: suites, error } = loaded.key === lab ? loaded : { result: null, error: null };
@@ -32,17 +34,25 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
           The suites could not be loaded: {error}
         </p>
       )}
-      {suites?.map((suite, i) => (
-        <Suite key={`${lab} ${suite.id}`} {...{ lab, suite }} isFirst={i === 0} />
+      <section class="recommended" aria-labelledby="recommended">
+        <h2 id="recommended">{capitalise(AUTO)} (recommended)</h2>
+        <p>
+          The strongest exam that your program can take. It finds out which flags your program has,
+          and chooses the scenarios to fit. So it has no fixed list, and only{" "}
+          <code>assay exam</code> and the CI job (<code>SUITE={AUTO}</code>) can run it.
+        </p>
+        <CopyLine text={examLine(lab, AUTO, program)} label={`the command for ${AUTO}`} isPrimary />
+      </section>
+      {suites?.map((suite) => (
+        <Suite key={`${lab} ${suite.id}`} {...{ lab, suite, program }} />
       ))}
     </div>
   );
 }
 
-function Suite({ lab, suite, isFirst }: { lab: string; suite: SuiteSummary; isFirst: boolean }) {
+function Suite({ lab, suite, program }: { lab: string; suite: SuiteSummary; program: string }) {
   const { id, version, title, scenarios, is_published, sha256, mutation } = suite;
   const [isOpen, setOpen] = useState(scenarios.length <= MAX_OPEN);
-  const program = scenarios[0]?.command.split(" ")[0] ?? "program";
   return (
     <details
       class="suite"
@@ -54,16 +64,12 @@ function Suite({ lab, suite, isFirst }: { lab: string; suite: SuiteSummary; isFi
         <span class="hint">
           version {version}. {plural(scenarios.length, "scenario")}. {title}
           {mutation !== null &&
-            `. Catches ${mutation.by_listing} of ${mutation.seen} mutations (small mistakes)`}
+            `. Catches ${mutation.by_dump} of ${mutation.seen} mutations (small mistakes), or ${mutation.by_listing} with --digests`}
         </span>
       </summary>
       {isOpen && (
         <>
-          <CopyLine
-            text={`assay exam --lab ${lab} --suite ${id} --program './${program}'`}
-            label="the command"
-            isPrimary={isFirst}
-          />
+          <CopyLine text={examLine(lab, id, program)} label="the command" />
           <section aria-label={`Scenarios of ${id}`}>
             <ul class="scenarios">{scenarios.map((one) => scenarioEntry(lab, one))}</ul>
           </section>
