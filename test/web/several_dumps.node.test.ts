@@ -221,3 +221,20 @@ test("three dumps of one scenario are compared with each other", { tags: "deep" 
   await dropFiles(page, { a: old, b: old, c: old });
   await page.getByRole("heading", { name: "a, b and c agree" }).waitFor();
 });
+
+test("a program that writes nothing in every run with a flag is told about that flag", async () => {
+  const page = await open();
+  const empty = new Uint8Array();
+  const refused = { "raft-K02.bin": empty, "raft-K03.bin": empty };
+  const named = () => page.locator(".missing-flags code").allInnerTexts();
+  await dropFiles(page, { "raft-A.bin": dumpOf("A"), "raft-B.bin": dumpOf("B"), ...refused });
+  await page.locator(".verdict.match").waitFor();
+  expect(await named()).toEqual(["--outage"]);
+  expect(await page.locator(".dump-set button").count()).toBe(0);
+  expect(await page.locator(".next-step code").innerText()).toContain("--suite auto");
+  // B doesn't need the flag.
+  await dropFiles(page, { "raft-A.bin": dumpOf("A"), "raft-B.bin": empty, ...refused });
+  await expect.poll(() => page.locator(".dump-set button").allInnerTexts()).toEqual(["B (empty)"]);
+  await dropFiles(page, { "raft-A.bin": empty, ...refused });
+  await expect.poll(named).toEqual(["--dump"]);
+});

@@ -1,5 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import { offeredScenarios } from "../../labs/define.ts";
+import { ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
+import { offeredScenarios, scenarioById } from "../../labs/define.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
@@ -38,5 +39,12 @@ export async function recogniseDumpSet(input: {
   // Two dumps that may be from one run are meant to be compared with each other.
   const isPair =
     found.length === 2 && found.some((one, i) => one.possible.includes(ids[1 - i] ?? ""));
-  return isPair || ids.length < 2 || new Set(ids).size < ids.length ? null : found;
+  if (isPair || ids.length < 2 || new Set(ids).size < ids.length) return null;
+  const flagsOf = ({ scenario }: SetDump) =>
+    scenario === null ? [] : ownFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
+  const written = found.filter((_, i) => input.files[i]?.bytes.length !== 0);
+  // A program that writes nothing at all has another problem.
+  if (written.length === 0) return found;
+  const taken = new Set(written.flatMap(flagsOf));
+  return found.map((one) => ({ ...one, lacks: flagsOf(one).filter((flag) => !taken.has(flag)) }));
 }

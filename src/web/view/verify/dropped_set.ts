@@ -73,11 +73,14 @@ async function readDumpSet(
     const one = found?.[i];
     return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
   });
-  if (!set.every(({ isCorrect }) => isCorrect)) return set;
+  if (!set.filter(hasRun).every(({ isCorrect }) => isCorrect)) return set;
   // A run can go wrong and recover, which only its events show.
   const checked: DumpInSet[] = [];
   for (const one of set) {
-    checked.push({ ...one, hasWrongEvents: !(await areEventsCorrect(one).catch(() => false)) });
+    checked.push({
+      ...one,
+      hasWrongEvents: hasRun(one) && !(await areEventsCorrect(one).catch(() => false)),
+    });
   }
   return checked;
 }
@@ -96,8 +99,14 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
   return "runLog" in (await readSubmittedFile(beginning)) ? file : null;
 }
 
+/** False if the program seems to have refused a flag of the dump's scenario. */
+export function hasRun({ lacks = [] }: SetDump): boolean {
+  return lacks.length === 0;
+}
+
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
-export function dumpToOpenFirst(set: readonly DumpInSet[]): DumpInSet | undefined {
+export function dumpToOpenFirst(all: readonly DumpInSet[]): DumpInSet | undefined {
+  const set = all.filter(hasRun);
   const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
   return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];

@@ -5,7 +5,11 @@ import { decodeValue } from "../../../formats/dump/value.ts";
 import { describeLaterEntry } from "../../../report/diagnosis/entry_words.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_words.ts";
-import { nextStepAfterMatch, suggestRandomRuns } from "../../../report/next_step.ts";
+import {
+  nextStepAfterMatch,
+  suggestFullExam,
+  suggestRandomRuns,
+} from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import { isExplained, summarizeReport } from "../../../report/report_summary.ts";
@@ -33,6 +37,7 @@ export function ResultHead({
   question,
   dumpSetNote,
   isAllCorrect,
+  lacksFlags,
   onEvents,
   onSubject,
   children,
@@ -52,6 +57,8 @@ export function ResultHead({
   dumpSetNote: string | null;
   /** Whether dumps of all listed scenarios were submitted, and all are correct. */
   isAllCorrect: boolean;
+  /** Whether the program seems to lack flags, which the next scenario may need. */
+  lacksFlags: boolean;
   onSubject(subject: Subject): void;
   /** The buttons that share the result. */
   children: ComponentChild;
@@ -59,7 +66,10 @@ export function ResultHead({
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
   const isUnexplained = !isDiagnosing && !isExplained(summarizeReport(report));
   const entry = isUnexplained ? describeLaterEntry(report) : null;
-  const random = suggestRandomRuns({ lab: lab.id, program: `./${lab.program}` });
+  const examined = { lab: lab.id, program: `./${lab.program}` };
+  const afterMatch = lacksFlags
+    ? suggestFullExam("Run the exam that adapts to your program's flags:", examined)
+    : ((isAllCorrect ? null : nextStepAfterMatch(report)) ?? suggestRandomRuns(examined));
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -81,10 +91,7 @@ export function ResultHead({
             This is the dump of{" "}
             {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
           </p>
-          <NextStep
-            next={isAllCorrect ? random : (nextStepAfterMatch(report) ?? random)}
-            lab={lab}
-          />
+          <NextStep next={afterMatch} lab={lab} />
         </>
       ) : (
         <WhyWrong

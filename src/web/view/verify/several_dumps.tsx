@@ -1,8 +1,9 @@
 import { plural } from "../../../base/text/plural.ts";
+import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
-import type { DumpInSet } from "./dropped_set.ts";
+import { type DumpInSet, hasRun } from "./dropped_set.ts";
 import type { SubmissionState } from "./submission.ts";
 
 export function saveScript(lab: LabSummary): void {
@@ -11,7 +12,7 @@ export function saveScript(lab: LabSummary): void {
 
 /** Says how many of the submitted dumps are correct, with a button to open each of the others. */
 export function DumpSet({
-  set,
+  set: all,
   open,
   shown,
   checksEvents = true,
@@ -19,6 +20,7 @@ export function DumpSet({
   shown: DumpInSet | undefined;
   checksEvents?: boolean;
 }) {
+  const set = all.filter(hasRun);
   if (set.length === 0) return null;
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
@@ -31,24 +33,55 @@ export function DumpSet({
       ? "Wrong:"
       : "The others:";
   return (
-    <p class="actions dump-set">
-      <b>
-        {isAllCorrect ? `All ${correctCount}` : `${correctCount} of ${set.length}`} dumps{" "}
-        {correctCount === 1 ? "is" : "are"} correct
-        {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
-      </b>
-      {others.length > 0 && label}
-      {isAllCorrect && checksEvents && eventLogCount === 0 && "No events came with them."}
-      {isAllCorrect &&
-        eventLogCount > 0 &&
-        others.length === 0 &&
-        `So are the events of ${plural(eventLogCount, "run")}.`}
-      {others.map((one) => (
-        <button key={one.name} type="button" aria-pressed={one === shown} onClick={() => open(one)}>
-          {one.isSure ? one.scenario : one.name}
-          {one.dump.length === 0 && " (empty)"}
-        </button>
-      ))}
+    <>
+      <p class="actions dump-set">
+        <b>
+          {isAllCorrect ? `All ${correctCount}` : `${correctCount} of ${set.length}`} dumps{" "}
+          {correctCount === 1 ? "is" : "are"} correct
+          {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
+        </b>
+        {others.length > 0 && label}
+        {isAllCorrect && checksEvents && eventLogCount === 0 && "No events came with them."}
+        {isAllCorrect &&
+          eventLogCount > 0 &&
+          others.length === 0 &&
+          `So are the events of ${plural(eventLogCount, "run")}.`}
+        {others.map((one) => (
+          <button
+            key={one.name}
+            type="button"
+            aria-pressed={one === shown}
+            onClick={() => open(one)}
+          >
+            {one.isSure ? one.scenario : one.name}
+            {one.dump.length === 0 && " (empty)"}
+          </button>
+        ))}
+      </p>
+      <MissingFlags set={all} />
+    </>
+  );
+}
+
+/** Names the flags that would explain the empty dumps. */
+function MissingFlags({ set }: Pick<SubmissionState, "set">) {
+  if (set.every(({ dump }) => dump.length === 0)) {
+    return (
+      <p class="missing-flags">
+        Every file is empty. Check that your program starts, and that it has <code>--dump</code>.
+      </p>
+    );
+  }
+  const empty = set.filter((one) => !hasRun(one));
+  const [first] = empty;
+  if (first === undefined) return null;
+  const flags = [...new Set(empty.flatMap(({ lacks = [] }) => lacks))];
+  const it = flags.length === 1 ? "it" : "them";
+  return (
+    <p class="missing-flags">
+      <b>Not checked: {plural(empty.length, "empty file")}.</b> Your program seems to lack{" "}
+      <code>{flags.join(", ")}</code>: it wrote nothing in any run with {it}. Assay adds {it} to the
+      original lab; see <a href={specificationOf(first.lab)}>the specification</a>.
     </p>
   );
 }
