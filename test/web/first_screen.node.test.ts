@@ -1,4 +1,4 @@
-import { execSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -131,7 +131,7 @@ describe("the first screen", () => {
     await page.getByText(`${published(paxos, "B").command} --dump > dump.bin`).waitFor();
   });
 
-  test("has curl commands that give the same answers as its examples and its list", async () => {
+  test("has curl commands that give the same answers as its examples and its list, and fail on a mismatch", async () => {
     const cwd = mkdtempSync(join(tmpdir(), "assay-curl-"));
     onTestFinished(() => rmSync(cwd, { recursive: true }));
     const { files, layouts } = exampleFiles();
@@ -141,13 +141,45 @@ describe("the first screen", () => {
     writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
     const page = await open();
     await page.getByText(ORACLE).first().waitFor();
-    const commands = await page.locator(".door:not(.ci) .copy code").allInnerTexts();
-    const answers = commands.map((line) => execSync(line, { cwd, stdio: "pipe" }).toString());
-    expect(answers).toEqual([
-      expect.stringContaining(bug),
-      expect.stringContaining("accounts[1].interest"),
-      expect.stringContaining(await seen(page.locator(".hashes code").first())),
+    const commands = await page
+      .locator(".door:not(.ci) .copy code", { hasText: "curl" })
+      .allInnerTexts();
+    const answers = commands.map((line) =>
+      spawnSync("sh", ["-c", line], { cwd, encoding: "utf8" }),
+    );
+    expect(answers).toMatchObject([
+      { status: 0, stdout: await seen(page.locator(".hashes code").first()) },
+      { status: 22, stdout: expect.stringContaining(bug) },
+      { status: 22, stdout: expect.stringContaining("accounts[1].interest") },
     ]);
+  });
+
+  test("shows the three uses in order, without scrolling at 1280 by 800, and recommends auto", async () => {
+    const page = await open();
+    await page.setViewportSize({ width: 1280, height: 800 });
+    expect(await page.locator(".door h2").allInnerTexts()).toEqual([
+      "Test in CI",
+      "Ask for an expected hash",
+      "Test locally",
+    ]);
+    await page.getByLabel("Paste your flags").fill(published(zab, "A").flags);
+    for (const part of [
+      page.getByText("SUITE=auto"),
+      page.locator(".expected-hash"),
+      page.getByText("--suite auto"),
+      page.locator(".dropzone"),
+    ]) {
+      const bottom = await part.evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
+      expect(bottom).toBeLessThan(800);
+    }
+  });
+
+  test("gives the hash for flags that were pasted before the scripts ran", async () => {
+    const { page, run } = await openWaiting();
+    const { command, listed } = published(raft, "B");
+    await page.getByLabel("Paste your flags").fill(command);
+    run();
+    expect(await seen(page.locator(".expected-hash code"))).toBe(listed?.sha256);
   });
 
   test("has commands for CI, which fail a wrong program of the chosen lab", {
@@ -511,5 +543,5 @@ test("axe finds nothing on the first screen of a dark phone", { tags: "deep" }, 
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await violations(page)).toEqual([]);
-  expect((await page.locator(".dropzone").boundingBox())?.y).toBeLessThan(844 / 2);
+  expect((await page.locator(".ci").boundingBox())?.y).toBeLessThan(844 / 2);
 });

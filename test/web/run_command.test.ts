@@ -4,7 +4,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { labPreviews } from "../../src/report/exam/lab_previews.ts";
-import { labOfCommand, parseRunCommand } from "../../src/web/model/run_command.ts";
+import { casesOfCommand, labOfCommand, parseRunCommand } from "../../src/web/model/run_command.ts";
 
 const read = (text: string, lab: Lab = raft) => {
   const parameters = Object.entries(lab.parameters).map(([name, { flag }]) => ({ name, flag }));
@@ -67,4 +67,20 @@ test("the lab is recognised by the name of the program", () => {
   const labs = labPreviews(LABS);
   expect(labOfCommand("C:\\bin\\raftctl.exe --seed 5", labs)?.id).toBe("raft");
   expect(labOfCommand("./mine --seed 5", labs)).toBeUndefined();
+});
+
+test.each([
+  ["./tool put --b=2 --a 1 --dump > x.bin", ["put --a 1 --b 2"]],
+  ["cargo run --release -- get --a 1 --b 2", ["get --a 1 --b 2"]],
+  ["--a 1 --b 2", ["put --a 1 --b 2", "get --a 1 --b 2"]],
+  ["tool scan --a 1 --b 2", []],
+  ["tool put --a 2 --b 1", []],
+  ["tool --a 1", ["--a 1"]],
+  ["tool get --a 1", ["get --a 1"]],
+  ["tool 7 8", ["7 8"]],
+  ["tool 17 8", []],
+])("a recorded case is found by its flags: %s", (text, found) => {
+  const all = ["put --a 1 --b 2", "get --a 1 --b 2", "--a 1", "get --a 1", "7 8", ""];
+  const cases = all.map((one) => ({ flags: one }));
+  expect(casesOfCommand(text, cases).map((one) => one.flags)).toEqual(found);
 });

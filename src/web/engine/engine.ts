@@ -74,6 +74,10 @@ function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCa
 export const HANDLERS = {
   lab: async ({ lab }: { readonly lab: string }) => labSummary(await labOf(lab)),
 
+  hash_of_run: lazyHandler(async () => (await import("./run_hash.ts")).hashOfRun),
+
+  hash_of_flags: lazyHandler(async () => (await import("./run_hash.ts")).hashOfFlags),
+
   recognise: lazyHandler(async () => (await import("./recognised_run.ts")).recogniseRun),
 
   dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),

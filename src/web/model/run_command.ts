@@ -78,6 +78,38 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   return { scenario: null, parameters: Object.fromEntries(given), after, errors };
 }
 
+export const NO_FLAGS = "This has no flags; expected the command that ran your program.";
+
+/** The cases of a recorded lab that a command may run. Flags may be in any order, and the words in front of them may be left out. */
+export function casesOfCommand<C extends { readonly flags: string }>(
+  text: string,
+  cases: readonly C[],
+): C[] {
+  const commands = splitCommands(text).map(callOf);
+  const same = cases.flatMap((one) => {
+    const { front, flags } = callOf(splitCommands(one.flags)[0] ?? []);
+    const given = commands.find((command) => command.flags === flags);
+    const isSame = given?.front.endsWith(front) || (given?.front === "" && flags !== "");
+    return isSame && front + flags !== "" ? { one, words: given?.front ? front.length : 0 } : [];
+  });
+  // `tool dump --n 1` runs the case `dump --n 1`, not the case `--n 1`.
+  const most = Math.max(...same.map(({ words }) => words));
+  return same.flatMap(({ one, words }) => (words === most ? [one] : []));
+}
+
+/** A command's words before its first flag, and its sorted flags with their values, each as one text to compare. */
+function callOf(command: readonly string[]): { front: string; flags: string } {
+  const words = command
+    .slice(command.lastIndexOf("--") + 1)
+    .flatMap(splitFlag)
+    .filter((word) => word !== "--dump");
+  const [front = "", ...flags] = words
+    .map((word) => `\n${word}`)
+    .join("")
+    .split("\n--");
+  return { front, flags: flags.sort().join("\n--") };
+}
+
 /** Splits a text into commands and their words, without redirections. */
 function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];

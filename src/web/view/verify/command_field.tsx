@@ -4,9 +4,7 @@ import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { labOfCommand, parseRunCommand } from "../../model/run_command.ts";
-
-const NO_FLAGS = "This has no flags; expected the command that ran your program.";
+import { labOfCommand, NO_FLAGS, parseRunCommand } from "../../model/run_command.ts";
 
 /** Parses a command into the run that it names; `subject` is null on any error. `lab` is the default lab. */
 export async function readCommand(

@@ -10,6 +10,7 @@ import { setFilesToCompare } from "../compare/linked_files.ts";
 import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
 import { CopyLine } from "../parts/copy.tsx";
 import type { DumpFile, ViewProps } from "../parts/props.ts";
+import { ExpectedHash } from "./expected_hash.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
@@ -68,6 +69,9 @@ export function ServedView({
               {lab.total > lab.scenarios.length &&
                 ` These are the first of ${lab.total}; Compare has all.`}
             </label>
+            {listed && given === null && (
+              <ExpectedHash sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
+            )}
             {listed?.flags && (
               <CopyLine
                 text={lab.printsHash ? command : dumpToFileCommand(command)}

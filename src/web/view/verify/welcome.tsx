@@ -1,13 +1,16 @@
 import type { ComponentChildren, ComponentProps } from "preact";
+import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { CURL, postCommand } from "../../../report/words/curl_command.ts";
+import { examLine } from "../../model/exam_line.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
 /** A button that copies a text. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 
-/** The first screen: a place for files, the expected hashes, and the CI job. It has no state, because the build writes it into the HTML. */
+/** The first screen: test in CI, ask for an expected hash, test locally. It has no state, because the build writes it into the HTML. */
 export function Welcome({
   labs,
   served,
@@ -15,6 +18,7 @@ export function Welcome({
   origin,
   error,
   Copy,
+  flagsField,
   onLab,
   onFiles,
   onExample,
@@ -28,6 +32,8 @@ export function Welcome({
   /** The address of the oracle, for the curl commands. */
   origin: string;
   Copy: CopyButton;
+  /** Renders the field that gives the hash for any flags. The real one has state. */
+  flagsField(lab: LabPreview | ServedPreview): ComponentChildren;
   onLab(id: string): void;
   onExample(): void;
   /** Saves the script that writes the dumps of all scenarios of the chosen lab. */
@@ -38,16 +44,12 @@ export function Welcome({
   const own = served.find(({ id }) => id === chosen);
   const lab = own ?? (labs.find(({ id }) => id === chosen) as LabPreview);
   const scenario = encodeURIComponent(lab.scenarios[0]?.id ?? "").replaceAll("'", "%27");
-  const example = own ? { lab: own.id, scenario } : exampleOf(labs);
-  const curl = (label: string, options: string, path: string) => {
-    const text = `curl ${options}'${origin}/v1/${path}format=text'`;
-    return (
-      <div class="copy">
-        <code>{text}</code>
-        <Copy text={text} label={`the curl command ${label}`} />
-      </div>
-    );
-  };
+  const line = (label: string, text: string) => (
+    <div class="copy">
+      <code>{text}</code>
+      <Copy {...{ text, label }} />
+    </div>
+  );
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
@@ -55,47 +57,58 @@ export function Welcome({
         Assay checks your ZAB, Raft, Multi-Paxos or key/value store against its own simulation, and
         names the first wrong byte, its field and often the bug.
       </p>
+      <p class="actions labs">
+        {[...served, ...labs].map(({ id, name }) => (
+          <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
+            {name}
+          </button>
+        ))}
+        {!own && <a href={specificationOf(lab.id)}>Specification</a>}
+      </p>
       <div class="doors">
+        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? AUTO} />
+        <section class="door" aria-labelledby="hashes">
+          <h2 id="hashes">Ask for an expected hash</h2>
+          {(!own || own.scenarios.some(({ flags }) => flags !== "")) && flagsField(lab)}
+          <Hashes {...{ lab, Copy }} />
+          {line(
+            "the curl command for a hash",
+            `${CURL} '${origin}/v1/labs/${lab.id}/expected?scenario=${scenario}&format=text'`,
+          )}
+          {own && <ServedHint lab={own} />}
+        </section>
         <FileDropPanel
           {...{ error, onFiles }}
-          title="Check what your program wrote"
+          title="Test locally"
           what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
+          before={
+            !own && (
+              <div>
+                <p>With Assay installed, this runs the exam without a server:</p>
+                {line("the command for an exam", examLine(lab.id, AUTO, lab.program))}
+              </div>
+            )
+          }
         >
+          {!own && <DumpScriptHint {...{ lab, onScript }} />}
           <div>
             <Example onClick={onExample} title="A ZAB with a bug">
               <b>node 0, last_zxid.counter is 4, expected 5</b>
               Cause: <span>Counters begin at 0 instead of 1</span>.
             </Example>
-            {curl(
-              "for a dump",
-              "--data-binary @dump.bin ",
-              `labs/${example.lab}/verify?scenario=${example.scenario}&`,
+            {line(
+              "the curl command for a dump",
+              postCommand("dump.bin", `${origin}/v1/labs/${lab.id}/verify?scenario=${scenario}`),
             )}
           </div>
           <div>
             <TwoFilesExample onClick={onTwoFiles} />
-            {curl(
-              "for two files",
-              "-F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy ",
-              "diff?",
+            {line(
+              "the curl command for two files",
+              `${CURL} -F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy '${origin}/v1/diff?format=text&fail=1'`,
             )}
           </div>
         </FileDropPanel>
-        <section class="door" aria-labelledby="hashes">
-          <h2 id="hashes">Get an expected hash</h2>
-          <p class="actions labs">
-            {[...served, ...labs].map(({ id, name }) => (
-              <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
-                {name}
-              </button>
-            ))}
-            {!own && <a href={specificationOf(lab.id)}>Specification</a>}
-          </p>
-          <Hashes {...{ lab, Copy }} />
-          {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${scenario}&`)}
-          {own ? <ServedHint lab={own} /> : <DumpScriptHint {...{ lab, onScript }} />}
-        </section>
-        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? "auto"} />
       </div>
     </div>
   );

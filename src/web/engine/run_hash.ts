@@ -1,0 +1,61 @@
+import { expected } from "../../front_door/expected.ts";
+import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import type { ServedPreview } from "../../report/exam/lab_previews.ts";
+import { describeRun } from "../../report/runs/scenario_words.ts";
+import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
+import type { RunHash, RunInput } from "./protocol.ts";
+import { labOf, scenarioOfSubject } from "./subject.ts";
+import { labSummary } from "./summaries.ts";
+
+/** The expected hash of a run, and the command that writes its dump. */
+export async function hashOfRun({
+  subject,
+}: RunInput): Promise<RunHash & { readonly command: string }> {
+  const scenario = await scenarioOfSubject(subject);
+  const { lab, after, command } = scenario;
+  const step = after === null ? "" : `, after ${lab.step_name} ${after}`;
+  return {
+    sha256: (await expected(scenario)).sha256,
+    run: `${lab.name}, ${describeRun(scenario)}${step}`,
+    command: dumpToFileCommand(command, after),
+  };
+}
+
+/** The expected hash for pasted flags. `lab` is a built-in lab's id, or a served lab. Throws an error that says what is wrong with them. */
+export async function hashOfFlags({
+  lab,
+  text,
+}: {
+  readonly lab: string | ServedPreview;
+  readonly text: string;
+}): Promise<RunHash> {
+  if (typeof lab !== "string") return recordedHash(lab, text);
+  const parse = async (id: string) => parseRunCommand(text, labSummary(await labOf(id)));
+  const command = await parse(lab);
+  if (command === null) throw new Error(NO_FLAGS);
+  const { errors, ...run } = command;
+  if (errors.length === 0) return hashOfRun({ subject: { lab, ...run } });
+  const fitting: string[] = [];
+  for (const { id, name } of REGISTRY) {
+    const other = await parse(id);
+    // One flag says too little: in some labs, --scenario is an ordinary parameter.
+    if (other?.errors.length === 0 && Object.keys(other.parameters).length > 1) fitting.push(name);
+  }
+  if (fitting.length === 0) throw new Error(errors.join(" "));
+  throw new Error(`${errors[0]} If you mean the lab ${fitting.join(" or ")}, choose it above.`);
+}
+
+function recordedHash({ id, scenarios, total }: ServedPreview, text: string): RunHash {
+  const [one, other] = casesOfCommand(text, scenarios);
+  if (one === undefined) {
+    const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
+    throw new Error(
+      `None of the ${which} of ${id} has these flags. This lab has no simulation, so Assay can't compute other hashes.`,
+    );
+  }
+  if (other !== undefined) {
+    throw new Error(`These flags fit several cases of ${id}, such as ${one.id} and ${other.id}.`);
+  }
+  return { sha256: one.sha256, run: `${id}, case ${one.id}: ${one.flags}` };
+}

@@ -1,0 +1,38 @@
+import type { ComponentChildren, Ref } from "preact";
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+
+/** The first screen's field for flags, with the answer below it. It has no state, because the build writes it into the HTML. */
+export function FlagsField({
+  lab,
+  field = null,
+  isInvalid = false,
+  children = null,
+  onText,
+}: {
+  lab: Pick<LabPreview, "scenarios">;
+  field?: Ref<HTMLTextAreaElement>;
+  isInvalid?: boolean;
+  children?: ComponentChildren;
+  onText(text: string): void;
+}) {
+  return (
+    <div class="own-flags">
+      <label for="own-flags">Paste your flags, or the whole command</label>
+      <textarea
+        id="own-flags"
+        ref={field}
+        rows={2}
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck={false}
+        placeholder={lab.scenarios[0]?.flags}
+        aria-invalid={isInvalid}
+        aria-describedby="own-hash"
+        onInput={({ currentTarget }) => onText(currentTarget.value)}
+      />
+      <div id="own-hash" aria-live="polite">
+        {children}
+      </div>
+    </div>
+  );
+}

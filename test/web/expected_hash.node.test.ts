@@ -1,0 +1,65 @@
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { dropFile } from "../../scripts/support/browser.ts";
+import { overflowsWindow, violations } from "./axe.ts";
+import { copiedBy } from "./page_clock.ts";
+import { ORACLE, open } from "./pages.ts";
+
+/** Asking the web UI for an expected hash, in a real browser. */
+
+const FLAGS = "--seed 5 --nodes 3 --rounds 700 --proposals 4";
+const QUERY = "seed=5&nodes=3&rounds=700&proposals=4";
+
+const ofApi = async (lab: string, query: string) =>
+  (await fetch(`${ORACLE}/v1/labs/${lab}/expected?${query}&format=text`)).text();
+const copiedHash = (page: Page) =>
+  copiedBy(page.getByRole("button", { name: "the expected hash" }));
+
+test("pasted flags give the API's hash, with or without a program in front", async () => {
+  const page = await open();
+  const field = page.getByLabel("Paste your flags");
+  for (const [text, lab, query] of [
+    [FLAGS, "zab", QUERY],
+    [`./mine run \\\n ${FLAGS} --dump-after 200 > dump.bin`, "zab", `${QUERY}&after=200`],
+    [`target/release/raftctl ${FLAGS}`, "raft", QUERY],
+  ] as const) {
+    await field.fill(text);
+    expect(await copiedHash(page)).toBe(await ofApi(lab, query));
+  }
+  await field.fill("clusterctl workload --seed 5 --ops 90 --keys 7 --scenario partition");
+  await page.locator(".error", { hasText: "Key/value store" }).waitFor();
+  await page.getByRole("button", { name: "Key/value store" }).click();
+  expect(await copiedHash(page)).toBe(await ofApi("kv", "seed=5&ops=90&keys=7&workload=partition"));
+});
+
+test("wrong flags get a message in place of the hash", async () => {
+  const page = await open();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const field = page.getByLabel("Paste your flags");
+  await field.fill(FLAGS);
+  await copiedHash(page);
+  for (const [text, said] of [
+    ["hello", "no flags"],
+    [FLAGS.replace("rounds", "rouds"), "did you mean --rounds?"],
+    ["--seed 5 --nodes 3 --rounds 700", "proposals"],
+    [FLAGS.replace("5", "'<b>5'"), 'seed is "<b>5"'],
+  ] as const) {
+    await field.fill(text);
+    expect(await page.locator(".expected-hash").count()).toBe(0);
+    expect(await page.locator(".own-flags .error").innerText()).toContain(said);
+  }
+  expect(await overflowsWindow(page)).toBe(false);
+  expect(await violations(page)).toEqual([]);
+});
+
+test("a run's page shows its hash, also on the way back from a verdict", async () => {
+  const page = await open();
+  await page.locator(".hashes a").first().click();
+  expect(await copiedHash(page)).toBe(await ofApi("zab", "scenario=A"));
+  const own = await open(`#verify?lab=raft&${QUERY}&after=300`);
+  await own.getByText(`raftctl ${FLAGS} --dump-after 300 > dump.bin`).waitFor();
+  await dropFile(own, "hash.txt", Buffer.from(await copiedHash(own)));
+  await own.locator(".verdict.match").waitFor();
+  await own.goBack();
+  expect(await copiedHash(own)).toBe(await ofApi("raft", `${QUERY}&after=300`));
+});
