@@ -3,7 +3,6 @@ import { runnableBugId } from "../../../report/diagnosis/findings.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
-import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
@@ -54,9 +53,7 @@ export function RunLogResult({
     of === "events" && command ? suggestDigestsUpload(command, lab.step_name) : CHECK_COMMAND;
   return (
     <>
-      <Verdict verdict={verdict}>
-        {verdict === "match" && question !== null ? `${sentence} ${RECOGNISED_SCENARIO}` : sentence}
-      </Verdict>
+      <Verdict verdict={verdict}>{sentence}</Verdict>
       <div class="note meaning">
         {divergence !== null && <p>{divergence.sentence}</p>}
         {question}
