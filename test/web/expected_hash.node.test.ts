@@ -41,7 +41,7 @@ test("wrong flags get a message in place of the hash", async () => {
   for (const [text, said] of [
     ["hello", "no flags"],
     [FLAGS.replace("rounds", "rouds"), "did you mean --rounds?"],
-    ["--seed 5 --nodes 3 --rounds 700", "proposals"],
+    ["--seed 5 --nodes 3 --rounds 700", "--proposals"],
     [FLAGS.replace("5", "'<b>5'"), 'seed is "<b>5"'],
   ] as const) {
     await field.fill(text);

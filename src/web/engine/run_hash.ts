@@ -1,4 +1,5 @@
 import { expected } from "../../front_door/expected.ts";
+import type { Lab } from "../../labs/lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
@@ -35,7 +36,10 @@ export async function hashOfFlags({
   const command = await parse(lab);
   if (command === null) throw new Error(NO_FLAGS);
   const { errors, ...run } = command;
-  if (errors.length === 0) return hashOfRun({ subject: { lab, ...run } });
+  if (errors.length === 0) {
+    if (run.scenario === null) requireFlags(await labOf(lab), run.parameters);
+    return hashOfRun({ subject: { lab, ...run } });
+  }
   const fitting: string[] = [];
   for (const { id, name } of REGISTRY) {
     const other = await parse(id);
@@ -44,6 +48,14 @@ export async function hashOfFlags({
   }
   if (fitting.length === 0) throw new Error(errors.join(" "));
   throw new Error(`${errors[0]} If you mean the lab ${fitting.join(" or ")}, choose it above.`);
+}
+
+/** The lab's own error would name parameters, not flags, with the range of each. */
+function requireFlags(lab: Lab, given: Readonly<Record<string, string>>): void {
+  const missing = Object.entries(lab.parameters)
+    .filter(([name, { required }]) => required && given[name] === undefined)
+    .map(([, { flag, example }]) => `${flag} (such as ${example})`);
+  if (missing.length > 0) throw new Error(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
 function recordedHash({ id, scenarios, total }: ServedPreview, text: string): RunHash {
