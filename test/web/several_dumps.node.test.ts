@@ -230,6 +230,7 @@ test("a program that writes nothing in every run with a flag is told about that 
   await dropFiles(page, { "raft-A.bin": dumpOf("A"), "raft-B.bin": dumpOf("B"), ...refused });
   await page.locator(".verdict.match").waitFor();
   expect(await named()).toEqual(["--outage"]);
+  expect(await page.locator(".dump-set b").innerText()).toContain("2 of 4");
   expect(await page.locator(".dump-set button").count()).toBe(0);
   expect(await page.locator(".next-step code").innerText()).toContain("--suite auto");
   // B doesn't need the flag.

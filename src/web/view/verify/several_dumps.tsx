@@ -36,8 +36,8 @@ export function DumpSet({
     <>
       <p class="actions dump-set">
         <b>
-          {isAllCorrect ? `All ${correctCount}` : `${correctCount} of ${set.length}`} dumps{" "}
-          {correctCount === 1 ? "is" : "are"} correct
+          {correctCount === all.length ? `All ${correctCount}` : `${correctCount} of ${all.length}`}{" "}
+          dumps {correctCount === 1 ? "is" : "are"} correct
           {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
         </b>
         {others.length > 0 && label}
