@@ -133,7 +133,7 @@ function argumentsIn(words: readonly string[], program: string): string[] {
 
 /** Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that chat apps substitute for `--`. */
 function splitFlag(word: string): string[] {
-  const [, name, value] = /^(?:--?|[–—])([a-z][\w-]+)(?:=(.*))?$/is.exec(word) ?? [];
+  const [, name, value] = /^(?:--|-(?=[\w-]{2})|[–—])([a-z][\w-]*)(?:=(.*))?$/is.exec(word) ?? [];
   if (name === undefined) return [word];
   return value === undefined ? [`--${name}`] : [`--${name}`, value];
 }
