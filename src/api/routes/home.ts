@@ -2,6 +2,7 @@ import { listedScenarios } from "../../labs/define.ts";
 import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
+import { postCommand } from "../../report/words/curl_command.ts";
 import { exampleHashUrl } from "../http/example_url.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
@@ -78,16 +79,13 @@ What must the dump be, field by field?
   curl -s '${url}/expected/annotated?scenario=${id}'
 
 Where does my dump differ?
-  curl -s --data-binary @dump.bin '${url}/verify?scenario=${id}&format=text'
+  ${postCommand("dump.bin", `${url}/verify?scenario=${id}`)}
 
 In which ${lab.step_name} does my run go wrong? (what the program prints with --digests)
-  curl -s --data-binary @digests.txt '${url}/digests/verify?scenario=${id}&format=text'
+  ${postCommand("digests.txt", `${url}/digests/verify?scenario=${id}`)}
 
 What does a correct run do?
   curl -s '${url}/trace?scenario=${id}&changes=1&events=1'   (and trace.svg draws it)
-
-The same in a CI job, which must fail if the dump is wrong
-  curl -sS --fail-with-body --data-binary @dump.bin '${url}/verify?scenario=${id}&format=text&fail=1'
 
 Any other scenario, by its parameters
   curl -s '${exampleHashUrl(origin, lab)}'
