@@ -209,14 +209,17 @@ watch_starts() {
 
 # launch PERTURBATION ARGUMENT...: becomes the program. The arguments are data to its shell.
 launch() {
-  local input_mark='{input}' dump_mark='{dump}' line=$program stdin=$input
+  local input_mark='{input}' dump_mark='{dump}' line=$program stdin=$input word words=(sh)
   [ "$1" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$1}
   shift
   [[ $line != *"$input_mark"* ]] || stdin=/dev/null
   line=${line//$input_mark/$input}
   line=${line//$dump_mark/$work/dump.bin}
   [ $# = 0 ] || line+=' "$@"'
-  exec sh -c "$line" sh "$@" <"$stdin" 3>&-
+  for word; do
+    words+=("${word//$dump_mark/$work/dump.bin}")
+  done
+  exec sh -c "$line" "${words[@]}" <"$stdin" 3>&-
 }
 
 # start_program NAME PERTURBATION ARGUMENT...: returns the program's exit code.

@@ -8,6 +8,7 @@ import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
+import { printedHashOf } from "../recorded/case_output.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
@@ -31,12 +32,18 @@ export async function checkRecorded(
   runContext?: RunContext,
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<Report> {
-  if (expected.isHash)
+  const printed =
+    expected.isHash && testCase.printsHash
+      ? hashInFile(dump)
+      : expected.after == null
+        ? printedHashOf(testCase, dump)
+        : null;
+  if (expected.isHash || printed !== null)
     return checkRecordedHash(
       lab,
       testCase,
       expected,
-      hashInFile(dump) ?? (await sha256Hex(dump)),
+      printed ?? (await sha256Hex(dump)),
       reproduce,
     );
   const { layout, layout_sha256 } = lab;

@@ -2,6 +2,7 @@ import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
 import type { ExpectedDump } from "../labs/any_lab.ts";
 import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
+import { needsDumpFlag, withDumpPath, writesFile } from "../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import type { RecordedLab } from "../recorded/recorded_lab.ts";
@@ -18,7 +19,7 @@ export interface ServedCase {
 }
 
 export function commandOf({ flags, input }: RecordedCase): string {
-  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${flags}`.trimEnd();
+  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(flags)}`.trimEnd();
 }
 
 /** The URL of a case's endpoint, such as `verify`. */
@@ -57,7 +58,8 @@ export async function checkServed(
 function commandsFor(served: ServedCase): Report["reproduce"] {
   const { origin, lab, one } = served;
   const command = commandOf(one);
-  const toFile = one.printsHash ? `${command} > dump.bin` : dumpToFileCommand(command);
+  const unasked = writesFile("", one) ? command : `${command} > dump.bin`;
+  const toFile = needsDumpFlag("", one) ? dumpToFileCommand(command) : unasked;
   return {
     program: one.input
       ? `curl -fsS -o ${copyName(one.input)} '${origin}${inputHref(lab.id, one.input)}' && ${command} > dump.bin`

@@ -14,6 +14,7 @@ import {
   textOf,
   type YamlNode,
 } from "../formats/kaitai/layout/yaml_node.ts";
+import type { OutputTraits } from "./case_output.ts";
 import { FilePattern } from "./file_pattern.ts";
 import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
 
@@ -46,7 +47,8 @@ export interface LabConfig {
   /** null if the cases are in `cases.tsv`. */
   readonly patterns: CasePatterns | null;
   readonly rejectionCodes?: readonly number[] | undefined;
-  readonly printsHash?: boolean;
+  /** Missing if the file doesn't say how programs give their state. */
+  readonly output?: OutputTraits | undefined;
   /** A file is given by its path in the lab's folder. */
   readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
 }
@@ -59,7 +61,7 @@ export function readConfig(text: string | null): LabConfig {
     return {
       patterns: readPatterns(entries),
       rejectionCodes: readRejectionCodes(entries),
-      printsHash: readOutput(entries) === "hash",
+      output: readOutput(entries),
       options: readOptions(entries),
     };
   } catch (error) {
@@ -147,14 +149,18 @@ function readPatternList(entries: Entries, key: string): FilePattern[] {
   });
 }
 
-function readOutput(entries: Entries): "dump" | "hash" {
+function readOutput(entries: Entries): OutputTraits | undefined {
   const node = entries.get("output");
-  if (node === undefined) return "dump";
+  if (node === undefined) return undefined;
   const output = textOf(node, "output");
-  if (output === "dump") return output;
-  if (output !== "hash") refuse(node, `output is ${JSON.stringify(output)}; expected dump or hash`);
+  if (output === "dump") return {};
+  if (output === "stdout") return { printsDump: true };
+  if (output !== "hash")
+    refuse(node, `output is ${JSON.stringify(output)}; expected dump, stdout or hash`);
   const other = [...entries.keys()].find((key) => !["assay", "output", "layout"].includes(key));
-  return other === undefined ? output : refuse(node, `output is hash, but ${other} needs dumps`);
+  return other === undefined
+    ? { printsHash: true }
+    : refuse(node, `output is hash, but ${other} needs dumps`);
 }
 
 /** `timeout` and shells end with these codes if a program hangs or can't be started. */

@@ -60,11 +60,13 @@ test.each([
   }
 });
 
-test("arguments stay data", async () => {
+test("arguments stay data, and only {dump} is replaced", async () => {
   const word = "$(touch made); `touch made` {dump} *";
   const encoded = Buffer.from(word).toString("hex").replace(/../g, "\\x$&");
   const { cwd, requests } = await follow(`run a - stdout :${encoded} :\n`);
-  expect(requests[1].body).toContain(`<${word}><>`);
+  expect(requests[1].body.replace(/\/\S+\/dump\.bin/, "PATH")).toContain(
+    `<${word.replace("{dump}", "PATH")}><>`,
+  );
   expect(readdirSync(cwd)).not.toContain("made");
 });
 

@@ -116,7 +116,7 @@ test("cases have names and flags", () => {
     { name: "days-9-wet", flags: "--days 9 --wet" },
     { name: "map", flags: '"my map" x' },
     { name: "aligned", flags: "--days 1" },
-    { name: "served", flags: "--days 2" },
+    { name: "served", flags: "--days 2", sha256: "ab".repeat(32) },
   ]);
 });
 

@@ -45,7 +45,15 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
     };
     starts.set(name, { code: 0, stderr: "", output });
   }
-  return { program, starts, files, notes, isPart, postsParts: protocol >= 2 };
+  return {
+    program,
+    starts,
+    files,
+    notes,
+    isPart,
+    postsParts: protocol >= 2,
+    replacesInArguments: protocol >= 2,
+  };
 }
 
 function readProtocol(text: string): number {

@@ -228,7 +228,7 @@ function recordedRun(
       const isBytes = typeof body !== "string";
       if (isBytes) await runContext.queue();
       const expected = await dump();
-      const sha256 = isBytes && kind === "untyped" ? hashInsteadOf(expected.dump, body) : null;
+      const sha256 = isBytes && kind === "untyped" ? hashInsteadOf(expected, body) : null;
       const report = await withLabFileErrors(
         id,
         checkServed(served, expected, sha256 ?? body, runContext),

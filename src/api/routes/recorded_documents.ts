@@ -6,7 +6,7 @@ import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { commandOf } from "../../front_door/check_served.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
 import { inputHref, queryValue } from "../../recorded/input_cases.ts";
-import { type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
+import { expectationOf, type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
   LabDocument,
@@ -25,7 +25,9 @@ export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySche
   const cases = lab.cases.filter(({ isRejected }) => !isRejected);
   const scenarios = recordedScenarios(lab).map((one) => one.id);
   const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
-  const summary = `Recorded ${lab.printsHash ? "hashes" : "dumps"} of ${part}${plural(cases.length, "case")}.`;
+  const hasHashes =
+    lab.printsHash || cases.some((one) => expectationOf(lab, one)?.size_bytes === null);
+  const summary = `Recorded ${hasHashes ? "hashes" : "dumps"} of ${part}${plural(cases.length, "case")}.`;
   return summaryOf(id, summary, scenarios);
 }
 
@@ -37,14 +39,13 @@ export function summaryOf(
   return { id, title: id, summary, kind: "recorded", scenarios, href: `/v1/labs/${id}` };
 }
 
-/** The cases that have a recorded dump. */
-export function recordedScenarios({ id: lab, cases, manifest }: RecordedLab): ScenarioDocument[] {
+/** The cases that have an expected dump or hash. */
+export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
+  const { id: lab, cases } = recorded;
   return cases.flatMap((one) => {
-    const { name, flags, input, expected } = one;
-    const recorded = manifest?.cases.get(name);
-    const isCurrent = recorded?.flags === flags && recorded.input_sha256 === input?.sha256;
-    const known = expected ?? (isCurrent ? recorded : undefined);
-    if (known === undefined || one.isRejected) return [];
+    const { name, input } = one;
+    const known = expectationOf(recorded, one);
+    if (known === undefined) return [];
     const { size_bytes, sha256 } = known;
     return {
       id: name,
@@ -120,7 +121,7 @@ export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument
 
 /** The kinds of fields in the first recorded dump; empty without a layout. */
 async function leavesOf(lab: RecordedLab) {
-  const [first] = recordedScenarios(lab);
+  const first = recordedScenarios(lab).find(({ size_bytes }) => size_bytes !== null);
   const one = lab.cases.find(({ name }) => name === first?.id);
   if (lab.layout === null || one === undefined) return [];
   const { dump } = await readGoldenDump(lab, one);

@@ -3,6 +3,7 @@ import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import type { Instructions, StartRequest } from "../../front_door/suite/posted_suite.ts";
 import { PERTURBATION } from "../../front_door/verdict/perturbation.ts";
+import { DUMP_PLACEHOLDER, needsDumpFlag } from "../../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { visible } from "../../report/words/visible.ts";
@@ -34,9 +35,11 @@ export function renderInstructions(
  */
 export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
   if (lab.inputs !== undefined) return renderInputs(lab, lab.inputs);
+  requireNoPlaceholder(lab);
+  const dumpFlag = needsDumpFlag("", { flags: "", ...lab.recorded?.output }) ? ["--dump"] : [];
   const cases = ids.map((id) => ({
     id,
-    words: [...wordsOf(lab.id, id, lab.flagsOf(id)), ...(lab.printsHash ? [] : ["--dump"])],
+    words: [...wordsOf(lab.id, id, lab.flagsOf(id)), ...dumpFlag],
   }));
   const used = new Set(cases.flatMap(({ words }) => words));
   const optional = Object.values(lab.simulation?.parameters ?? {})
@@ -51,6 +54,13 @@ export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
     ...cases.map(({ id, words }) => `case ${id} ${words.map(encodeWord).join(" ")}`),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** Older copies of the script would pass `{dump}` on as it is, and miss the file. */
+export function requireNoPlaceholder({ id, recorded }: OfferedLab): void {
+  if (!recorded?.cases.some(({ flags }) => flags.includes(DUMP_PLACEHOLDER))) return;
+  const detail = `${id} has ${DUMP_PLACEHOLDER} in its flags, which this copy of the script can't replace; copy the script again from the oracle's /post_dumps.sh`;
+  throw new Problem("invalid-parameters", [{ detail }]);
 }
 
 /** Input files use separate line kinds, so that a script without support for them falls short of the total. */

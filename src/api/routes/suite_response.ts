@@ -24,8 +24,9 @@ import { readSuiteJson } from "../http/suite_json.ts";
 import { readWholeBody } from "../http/whole_body.ts";
 import { findSuite } from "./documents.ts";
 import type { Call } from "./endpoint.ts";
+import { notesOnReplacement } from "./replaced_lab.ts";
 import { examResponse } from "./report_response.ts";
-import { renderInstructions } from "./suite_job.ts";
+import { renderInstructions, requireNoPlaceholder } from "./suite_job.ts";
 import type { SUITE_QUERY } from "./suite_schema.ts";
 
 type SuiteCall = Call<"lab", typeof SUITE_QUERY, true>;
@@ -64,8 +65,12 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
       : await readSuiteForm(parts, {
           id: lab.id,
           names,
-          printsHash: lab.simulation !== null || lab.printsHash === true,
+          printsHash:
+            lab.simulation !== null ||
+            lab.printsHash === true ||
+            lab.recorded?.output.mayPrintHash === true,
         });
+  if (results.program !== null && !results.replacesInArguments) requireNoPlaceholder(lab);
 
   const hasSmallBudget = runContext.diagnosis_work !== undefined;
   const posted = new PostedSuite(results, hasSmallBudget);
@@ -86,6 +91,8 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
       headers,
     );
   }
+  const replaced = lab.simulation ? await notesOnReplacement(c, call.registry, lab.id) : [];
+  if (replaced.length > 0) exam.notes = [...replaced, ...(exam.notes ?? [])];
   const { status, headers } = verdictStatus(
     { verdict: VERDICTS[suiteOutcome(exam.totals)] },
     query.fail,

@@ -6,8 +6,21 @@ export interface FlagRow {
   readonly line: number;
   /** Flags and name, or the four columns of a suite: flags, size, hash, name. */
   readonly cells: readonly string[];
+  /** All cells, in the order of the file. */
+  readonly written: readonly string[];
   /** Whether the line has several cells. If not, it may use a separator that wasn't recognised. */
   readonly isDivided: boolean;
+}
+
+/** The titles of all columns, and the indexes of the known ones; -1 for a missing one. */
+export interface Heading extends Readonly<Record<keyof typeof COLUMNS, number>> {
+  readonly titles: readonly string[];
+}
+
+export interface FlagTable {
+  readonly rows: readonly FlagRow[];
+  readonly heading: Heading | null;
+  readonly separator: Separator;
 }
 
 type Separator = "\t" | ";" | ",";
@@ -29,18 +42,18 @@ const COLUMNS = {
 export function readFlagTable(
   given: string,
   refuse: (line: number, why: string) => never,
-): FlagRow[] {
+): FlagTable {
   const text = given.replaceAll("\r\n", "\n").replace(SEPARATOR, "\n");
   const [, declared] = SEPARATOR.exec(given) ?? [];
   const separator = (declared as Separator | undefined) ?? separatorOf(text);
   const rows = rowsOf(text, separator ?? "\t");
-  const at = rows.findIndex(({ cells }) => columnOrder(cells) !== null);
+  const at = rows.findIndex(({ cells }) => headingOf(cells) !== null);
   const hasHeading = at >= 0 && rows.slice(0, at).every(isTitle);
-  const heading = hasHeading ? (rows[at]?.cells ?? []) : null;
+  const heading = hasHeading ? headingOf(rows[at]?.cells ?? []) : null;
   const found = heading && columnOrder(heading);
   // Names may be aligned with several tabs, so their column index can differ from the heading's.
   const order = separator === "\t" && found?.join() === "0,1" ? null : found;
-  return rows.slice(hasHeading ? at + 1 : 0).map(({ line, cells }) => {
+  const body = rows.slice(hasHeading ? at + 1 : 0).map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
     if (FORMULA_ERROR.test(flags)) {
       const name = others.find((cell) => cell !== "");
@@ -50,13 +63,26 @@ export function readFlagTable(
     if (flags.includes("\0"))
       refuse(line, "the flags have a NUL, which no program can get; remove it");
     const isSuite = others.some((cell) => HASH.test(cell));
-    const max = heading?.length ?? (isSuite ? cells.length : 2);
+    const max = heading
+      ? heading.titles.length + Number(heading.name < 0)
+      : isSuite
+        ? cells.length
+        : 2;
     if (separator !== null && separator !== "\t" && cells.findLastIndex(Boolean) >= max) {
       const what = separator === "," ? "comma" : "semicolon";
       refuse(line, `more cells than expected; put quotes around a cell that has a ${what}`);
     }
-    return { line, cells: [flags, ...others], isDivided: cells.length > 1 };
+    return { line, cells: [flags, ...others], written: cells, isDivided: cells.length > 1 };
   });
+  return { rows: body, heading, separator: separator ?? "\t" };
+}
+
+/** A further line for a table, with its separator and its order of columns. */
+export function lineFor({ heading, separator }: FlagTable, flags: string, name: string): string {
+  const cells = (heading?.titles ?? []).map(() => "");
+  cells[heading?.flags ?? 0] = separator === "\t" ? flags : `"${flags.replaceAll('"', '""')}"`;
+  cells[heading === null || heading.name < 0 ? cells.length : heading.name] = name;
+  return cells.join(separator);
 }
 
 /** Whether a row is a title, the only kind of row allowed above the heading. */
@@ -64,12 +90,16 @@ function isTitle({ cells }: Row): boolean {
   return cells.filter(Boolean).length === 1 && !cells.some((cell) => cell.startsWith("-"));
 }
 
-/** The column indexes in the order of {@link FlagRow.cells}; null if the cells aren't a heading. */
-function columnOrder(cells: readonly string[]): number[] | null {
+/** null if the cells aren't a heading. */
+function headingOf(cells: readonly string[]): Heading | null {
   const [flags, name, size, hash] = [COLUMNS.flags, COLUMNS.name, COLUMNS.size, COLUMNS.hash].map(
     (names) => cells.findIndex((cell) => names.test(cell)),
   ) as [number, number, number, number];
-  if (flags < 0 || name < 0) return null;
+  return flags < 0 || (name < 0 && hash < 0) ? null : { titles: cells, flags, name, size, hash };
+}
+
+/** The column indexes in the order of {@link FlagRow.cells}. */
+function columnOrder({ flags, name, size, hash }: Heading): number[] {
   return hash < 0 ? [flags, name] : [flags, size, hash, name];
 }
 
@@ -81,7 +111,7 @@ function separatorOf(text: string): Separator | null {
   const lines = text.split("\n").filter((line) => !/^\s*("?#|$)/.test(line));
   for (const separator of ["\t", ";", ","] as const) {
     const isHeading = (line: string): boolean =>
-      columnOrder(line.split(separator).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"))) !==
+      headingOf(line.split(separator).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"))) !==
       null;
     if (lines.some(isHeading)) return separator;
   }
@@ -104,10 +134,10 @@ interface Row {
 /** A quoted cell up to the next separator. It may have line ends. */
 const QUOTED = String.raw`[^\S\n\t]*"((?:[^"]|"")*)"[^\S\n\t]*(?=`;
 /**
- * Flags that a spreadsheet has put in quotes: they begin with `-`, or their own quotes are doubled. Other quotes in a table with tabs
- * belong to the flags.
+ * Flags that a spreadsheet has put in quotes: they have an option among several words, doubled quotes or a line end. In a table with
+ * tabs, other quotes keep a word together, unless a second cell of the row is quoted too.
  */
-const QUOTED_FLAGS = /^\s*-.* |""/s;
+const QUOTED_FLAGS = /^\s*-.* | --\w|""|\n/s;
 
 function rowsOf(text: string, separator: Separator): Row[] {
   const quoted = new RegExp(`${QUOTED}${separator}|\n|$)`, "y");
@@ -127,16 +157,13 @@ function rowsOf(text: string, separator: Separator): Row[] {
       continue;
     }
     const start = line;
-    const cells: string[] = [];
+    const read: { whole: string; content: string | undefined }[] = [];
     for (;;) {
       quoted.lastIndex = at;
       const found = quoted.exec(text);
       plain.lastIndex = at;
       const [whole, content] = found ?? (plain.exec(text) as RegExpExecArray);
-      const isQuoted =
-        content !== undefined &&
-        (separator !== "\t" || content.includes("\n") || QUOTED_FLAGS.test(content));
-      cells.push(isQuoted ? content.replaceAll('""', '"').trim() : whole.trim());
+      read.push({ whole, content });
       line += whole.split("\n").length - 1;
       at += whole.length;
       if (text[at] !== separator) break;
@@ -144,6 +171,13 @@ function rowsOf(text: string, separator: Separator): Row[] {
     }
     at++;
     line++;
+    const isCsv =
+      separator !== "\t" || read.filter(({ content }) => content !== undefined).length > 1;
+    const cells = read.map(({ whole, content }) =>
+      content !== undefined && (isCsv || QUOTED_FLAGS.test(content))
+        ? content.replaceAll('""', '"').trim()
+        : whole.trim(),
+    );
     if (cells.some((cell) => cell !== "")) rows.push({ line: start, cells });
   }
   return rows;

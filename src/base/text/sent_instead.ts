@@ -16,9 +16,12 @@ export function hashInFile(file: Uint8Array): string | null {
 }
 
 /** Like {@link hashInFile}, for a user's own lab. If its program prints checksums, a hash may be the dump itself. */
-export function hashInsteadOf(expected: Uint8Array, file: Uint8Array): string | null {
+export function hashInsteadOf(
+  expected: { readonly dump: Uint8Array; readonly isHash?: true },
+  file: Uint8Array,
+): string | null {
   const hash = hashInFile(file);
-  return hash === null || /[0-9a-f]{16}/i.test(beginningOf(expected)) ? null : hash;
+  return !expected.isHash && /[0-9a-f]{16}/i.test(beginningOf(expected.dump)) ? null : hash;
 }
 
 /** A name with an extension or a folder, or `-` for standard input. */

@@ -39,7 +39,9 @@ FOLDER has cases.tsv, a case a line: the program's flags, a tab, a name. layout.
 Quotes keep a word of the flags together, and nothing is expanded. The program takes the flags and --dump, and writes its
 dump to standard output. Each case runs twice, to find fields that change from run to run.
 If lab.yaml names input files instead, the program gets each on standard input, or its path for {input}, and no flags.
-With output: hash in lab.yaml, it gets no --dump, and prints the dump's SHA-256.
+It gets no --dump if lab.yaml has output: stdout (it just writes its dump) or output: hash (it prints the dump's
+SHA-256), or if {dump} in the command or the flags names a file for the dump.
+If cases.tsv has a case's hash, only bytes with that hash are recorded, even with --update.
 
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
 A change in ignored fields alone doesn't count. If another assay record works in the folder, this one waits.
@@ -87,10 +89,10 @@ async function recordIn(folder: string, line: CommandLine, program: UserProgram)
   }
   const all = lab.cases.map((one) => folderCase(lab, one));
   const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const updated = new Set(named.map(({ one }) => one));
+  const updated = new Set(named.map(({ one }) => one.name));
   const context = await createLabContext(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
-  const mayChange = (one: RecordedCase) => updated.has(one);
+  const mayChange = (one: RecordedCase) => updated.has(one.name);
   const recorder = { context, golden, program, mayChange, isForced: line.has("force") };
   const selected = select(all, { scenario: line.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(

@@ -65,7 +65,7 @@ export function dumpFileOf({ name }: ProgramOutput): string {
 export function saveDumpsCommand(outputs: readonly ProgramOutput[], one: RecordedCase): string {
   const save = (output: ProgramOutput): string => {
     const { program } = output;
-    return `${program.dumpCommand(one)} ${program.writesFile ? "&& mv dump.bin" : ">"} ${dumpFileOf(output)}`;
+    return `${program.dumpCommand(one)} ${program.writesFile(one) ? "&& mv dump.bin" : ">"} ${dumpFileOf(output)}`;
   };
   return outputs.map(save).join("; ");
 }

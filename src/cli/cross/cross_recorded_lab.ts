@@ -2,6 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
+import { printedHashOf } from "../../recorded/case_output.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   dumpOptionsIn,
@@ -38,7 +39,8 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
 
     async compare({ one }, a, b) {
       if (a.sha256 === b.sha256) return null;
-      if (one.printsHash) return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
+      if ([a, b].some((output) => printedHashOf(one, dumpOf(output)) !== null))
+        return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
       const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
@@ -65,7 +67,10 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
 
     async baselineOf({ one }, outputs) {
       const isKnown =
-        one.expected || context.expectedDumps.reference || lab.manifest?.cases.has(one.name);
+        one.expected ||
+        one.sha256 ||
+        context.expectedDumps.reference ||
+        lab.manifest?.cases.has(one.name);
       const recorded =
         context.isAdHocCase || one.isRejected || !isKnown
           ? null

@@ -5,10 +5,11 @@ import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
+import { givenOutput, uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { checkDigestList } from "../../front_door/verdict/read_outputs.ts";
 import { readRequirements } from "../../front_door/verdict/requirements.ts";
+import { askingFor } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -71,7 +72,8 @@ export async function examRecordedLab(
       if (
         expectedDumps.reference === null &&
         lab.manifest === null &&
-        lab.cases.some(needsRecording)
+        lab.cases.some(needsRecording) &&
+        !lab.cases.some(({ sha256 }) => sha256)
       ) {
         throw new UsageError(
           `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
@@ -111,19 +113,28 @@ export async function collectAndCompare(
   const steps = expected?.digests?.words.length;
   const isCovered = steps !== undefined && !ignoresNothing(context.settings);
   const wantsDigests = steps !== undefined && !isCovered;
-  const { outputs, seconds, ...actual } = await collectCase(program, one, { wantsDigests, steps });
-  const name = one.printsHash ? "hash" : "dump";
-  const given = outputs[name];
-  if (expected === null || actual.dump === null || given?.kind !== "given")
-    return { outputs, seconds };
+  // A hash would include the ignored fields.
+  const asked =
+    one.mayPrintHash && !ignoresNothing(context.settings) ? askingFor("dump", one) : one;
+  const { outputs, seconds, ...actual } = await collectCase(program, asked, {
+    wantsDigests,
+    steps,
+  });
+  if (expected === null || actual.dump === null) return { outputs, seconds };
 
-  const state =
-    !reportsEqualDumps && given.sha256 === expected.dump.sha256
-      ? { ...given, isExpected: true }
-      : withReport(
-          given,
-          await checkRecordedDump(context, program, one, expected.dump, actual.dump),
-        );
+  const compared = { ...outputs };
+  for (const name of ["hash", "dump"] as const) {
+    const given = givenOutput(outputs, name);
+    if (given === undefined) continue;
+    const bytes = name === "hash" ? Buffer.from(given.sha256) : actual.dump;
+    compared[name] =
+      !reportsEqualDumps && given.sha256 === expected.dump.sha256
+        ? { ...given, isExpected: true }
+        : withReport(
+            given,
+            await checkRecordedDump(context, program, askingFor(name, one), expected.dump, bytes),
+          );
+  }
   let { digests } = outputs;
   const why = isCovered
     ? "digests may include ignored fields"
@@ -131,7 +142,7 @@ export async function collectAndCompare(
   if (why !== null) digests = { kind: "skipped", why };
   else if (expected.digests && actual.digests)
     digests = await checkDigestList(expected.digests, actual.digests);
-  return { outputs: { ...outputs, [name]: state, digests }, seconds };
+  return { outputs: { ...compared, digests }, seconds };
 }
 
 /** A program under test in a recorded lab. */

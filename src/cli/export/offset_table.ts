@@ -115,7 +115,12 @@ function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void 
 
 async function testCase(lab: RecordedLab, one: RecordedCase): Promise<TestCase> {
   if (one.isRejected) return { ...one, dump: new Uint8Array(0), file: "" };
-  const { dump } = await readGoldenDump(lab, one);
+  const { dump, isHash } = await readGoldenDump(lab, one);
+  if (isHash) {
+    throw new LabFileError(
+      `${CASES_FILE}: ${one.name} has only a hash, but an exported test compares dumps; run assay record with a program that writes them`,
+    );
+  }
   return { ...one, dump, file: one.expected?.path ?? goldenFile(one.name) };
 }
 

@@ -8,7 +8,13 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import { compareDigests, digestText, readDigests } from "../../recorded/digest_list.ts";
 import { readLabText } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { digestsSha256, goldenFile, isLfsPointer } from "../../recorded/recorded_lab.ts";
+import {
+  CASES_FILE,
+  digestsSha256,
+  expectedFrom,
+  goldenFile,
+  isLfsPointer,
+} from "../../recorded/recorded_lab.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
@@ -22,7 +28,24 @@ export interface DumpChoice {
   readonly note: string;
 }
 
+/** A hash in the table decides alone: it allows any change towards it, and none away from it. */
 export async function chooseDump(
+  recorder: Recorder,
+  one: RecordedCase,
+  dump: Uint8Array,
+): Promise<DumpChoice | FailedRecording> {
+  if (one.sha256 === undefined) return compareWithStored(recorder, one, dump);
+  const hashOf = async (bytes: Uint8Array) => (await expectedFrom(one, bytes, "recorded")).sha256;
+  const choice = await compareWithStored({ ...recorder, mayChange: () => true }, one, dump);
+  if (choice.kind === "trouble" || (await hashOf(choice.kept)) === one.sha256) return choice;
+  const actual = await hashOf(dump);
+  if (actual === one.sha256) return { kind: "updated", kept: dump, note: "" };
+  return recordingFailure(
+    `the program's hash is ${actual}, but ${CASES_FILE} has ${one.sha256}. If the program is correct, change the hash there: --update never does`,
+  );
+}
+
+async function compareWithStored(
   { golden: { lab }, context, mayChange }: Recorder,
   one: RecordedCase,
   dump: Uint8Array,
@@ -36,18 +59,22 @@ export async function chooseDump(
   if (known && known.input_sha256 !== one.input?.sha256)
     return take("updated", "its input changed");
   if (!stored) {
-    const isOtherHash = known?.size_bytes === null && known.sha256 !== (await sha256Hex(dump));
+    const isOtherHash = known !== undefined && known.sha256 !== (await sha256Hex(dump));
     if (!isOtherHash || mayChange(one)) return take("new");
     return recordingFailure(
       `the dump doesn't have the recorded hash. To replace that: --update ${shellWord(one.name)}`,
     );
   }
-  if (areEqual(stored, dump)) return take("unchanged");
-  if (one.printsHash) return mayChange(one) ? take("updated") : take("changed", "", stored);
-  if ((await changedBetween(lab.layout, stored, dump, context.settings)) === null) {
+  if (one.printsHash) {
+    if (areEqual(stored, dump)) return take("unchanged");
+    return mayChange(one) ? take("updated") : take("changed", "", stored);
+  }
+  // The manifest says what is expected. To agree with a file that was overwritten proves nothing.
+  const isDamaged = known !== undefined && (await sha256Hex(stored)) !== known.sha256;
+  if (!isDamaged && areEqual(stored, dump)) return take("unchanged");
+  if (!isDamaged && (await changedBetween(lab.layout, stored, dump, context.settings)) === null) {
     return take("unchanged", "only ignored fields differ", stored);
   }
-  const isDamaged = known !== undefined && (await sha256Hex(stored)) !== known.sha256;
   if (isDamaged && (await sha256Hex(dump)) === known.sha256) {
     return isLfsPointer(stored)
       ? take("unchanged", "a Git LFS pointer here")

@@ -1,4 +1,5 @@
 import { changedBetween } from "../../front_door/compare_runs.ts";
+import { askingFor, printedHashOf } from "../../recorded/case_output.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
@@ -34,11 +35,12 @@ export async function detectNondeterminism(
     const again = await suspect.dump(one);
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
+    const output = printedHashOf(one, dump) === null ? "dump" : "hash";
     if (changed !== null)
       return describeNondeterminism(
         who,
-        one.printsHash ? "the hash" : changed.what,
-        suspect.dumpCommand(one),
+        output === "hash" ? "the hash" : changed.what,
+        suspect.dumpCommand(askingFor(output, one)),
       );
     if (!isDigestsFailure(result)) continue;
     const digests = await digestsOfProgram(suspect, one);

@@ -79,10 +79,9 @@ function notesOnRemovals(changes: readonly CaseChange[]): string[] {
   });
 }
 
-/** Whether the program refused --dump, or answered it with a hash. */
+/** Whether the program answered --dump with a hash. */
 function mayHaveOnlyHash({ dump, input }: CaseOutputs): boolean {
   if (input !== undefined) return false;
-  if (dump?.kind === "failed") return dump.isDeclined;
   return dump?.kind === "given" && SHA256_DIGITS.test(dump.text?.trim() ?? "");
 }
 

@@ -23,7 +23,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const program = new UserProgram("PROGRAM", 0);
   const reproduce = recordedLabCommands(context, program, one, after);
   const expected = await expectedDumps.dumpOf(one, after);
-  const sha256 = "dump" in given ? hashInsteadOf(expected.dump, given.dump) : null;
+  const sha256 = "dump" in given ? hashInsteadOf(expected, given.dump) : null;
   const input = sha256 === null ? given : { sha256 };
   const ignored = [
     ...lab.ignored,

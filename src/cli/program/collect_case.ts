@@ -1,4 +1,4 @@
-import { type CaseStarts, plannedCaseOf } from "../../front_door/verdict/case_starts.ts";
+import { type CaseStarts, plannedCaseOf, stateIn } from "../../front_door/verdict/case_starts.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import {
   decideSuite,
@@ -7,15 +7,15 @@ import {
   type SuiteVerdict,
 } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import { isEmpty } from "../../front_door/verdict/outputs.ts";
+import { givenOutput, isEmpty } from "../../front_door/verdict/outputs.ts";
 import {
   type ReadDigests,
   readDigestList,
-  readDump,
-  readHash,
+  readState,
 } from "../../front_door/verdict/read_outputs.ts";
 import type { Starter } from "../../front_door/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
+import { askingFor } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Collected } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
@@ -45,6 +45,8 @@ export async function collectCase(
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
+  const planned = plannedCaseOf(one, wantsDigests, program.command);
+  const mayChoose = planned.required === "either";
   const run: Starter = async ({ flags, output }, before) => {
     if (output === null) return { start: await program.startWith({ ...one, flags }) };
     if (output === "digests") {
@@ -54,16 +56,20 @@ export async function collectCase(
       return { start, output: read.output };
     }
     const began = performance.now();
-    const start = await program.startForDump(one, { isPerturbed });
+    const start = await (mayChoose
+      ? program.startWith(one, output === "dump" ? "--dump" : "", isPerturbed)
+      : program.startForDump(one, { isPerturbed }));
     seconds = (performance.now() - began) / 1000;
-    return { start, output: await (output === "hash" ? readHash(start, null) : readDump(start)) };
+    return { start, output: await readState(start, output, mayChoose) };
   };
-  const { outputs, starts } = await program.collector.collect(
-    plannedCaseOf(one, wantsDigests, program.writesFile),
-    run,
-    known,
-  );
-  const collected = { outputs, starts, dump: dumpIn(starts), digests, seconds };
+  const { outputs, starts } = await program.collector.collect(planned, run, known);
+  const hash = givenOutput(outputs, "hash");
+  const dump = givenOutput(outputs, "dump")
+    ? dumpIn(starts)
+    : hash
+      ? Buffer.from(hash.sha256)
+      : null;
+  const collected = { outputs, starts, dump, digests, seconds };
   if (steps !== undefined || !isEmpty(starts.digests?.start)) return collected;
   return {
     ...collected,
@@ -72,8 +78,8 @@ export async function collectCase(
   };
 }
 
-function dumpIn({ dump, hash }: CaseStarts): Uint8Array | null {
-  const start = (dump ?? hash)?.start;
+function dumpIn(starts: CaseStarts): Uint8Array | null {
+  const start = stateIn(starts)?.start;
   return start?.kind === "output" ? start.stdout : null;
 }
 
@@ -101,7 +107,9 @@ export function commandForCase(
   one: RecordedCase,
 ): (verdict: CaseVerdict) => string {
   return ({ shownBy }) =>
-    shownBy === "digests" ? program.digestsCommand(one) : program.dumpCommand(one);
+    shownBy === "digests"
+      ? program.digestsCommand(one)
+      : program.dumpCommand(shownBy === null ? one : askingFor(shownBy, one));
 }
 
 /** An unfinished program may reject some valid inputs, so several are tried. */

@@ -15,6 +15,16 @@ import { badOutput } from "../../front_door/verdict/outputs.ts";
 import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { requireDump } from "../../front_door/verdict/read_outputs.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
+import {
+  DUMP_FILE,
+  DUMP_PLACEHOLDER,
+  needsDumpFlag,
+  type OutputTraits,
+  printedHashOf,
+  requiredOutput,
+  withDumpPath,
+  writesFile,
+} from "../../recorded/case_output.ts";
 import { copyName } from "../../recorded/input_cases.ts";
 import {
   canSubstitutePath,
@@ -27,12 +37,7 @@ import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
 
-/** The placeholder in a command for the file that the program writes its dump to. */
-const DUMP_PLACEHOLDER = "{dump}";
-/** The dump's file name in printed commands. */
-const DUMP_FILE = "dump.bin";
-
-type CaseArguments = Pick<RecordedCase, "flags" | "printsHash"> & CaseKind;
+type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
 
 interface DumpOptions {
   /** Asks for the dump after this step, not the final one. */
@@ -43,15 +48,12 @@ interface DumpOptions {
 /** A user's program in a recorded lab. Its output limit is higher than in a built-in lab. */
 export class UserProgram {
   readonly command: string;
-  /** Whether the program writes its dump to a file, not to standard output. */
-  readonly writesFile: boolean;
   readonly collector = new OutputCollector();
   private readonly timeoutMilliseconds: number;
   private readonly environment = { ...programEnvironment() };
 
   constructor(command: string, timeoutMilliseconds: number) {
     this.command = command;
-    this.writesFile = command.includes(DUMP_PLACEHOLDER);
     this.timeoutMilliseconds = timeoutMilliseconds;
   }
 
@@ -61,7 +63,7 @@ export class UserProgram {
     return start.kind === "output" ? start.stdout : start.trouble;
   }
 
-  /** `stdout` is the dump, wherever the program wrote it. An empty dump is a failure, unless the case has an input. */
+  /** `stdout` is the dump, wherever the program wrote it, or the hash that stands in for it. An empty dump is a failure, unless the case has an input. */
   async startForDump(
     one: CaseArguments,
     { after = null, isPerturbed = false }: DumpOptions = {},
@@ -73,33 +75,41 @@ export class UserProgram {
         ? start
         : { kind: "trouble", trouble: badOutput(read.message, start.stderr) };
     }
-    return requireDump(start, one, this.writesFile ? null : outputFlag(after));
+    const isAsked = after === null ? needsDumpFlag(this.command, one) : !this.writesFile(one);
+    const dump = requireDump(start, one, isAsked ? outputFlag(after) : null);
+    const mayChoose = after === null && requiredOutput(this.command, one) === "either";
+    if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
+    const plain = await this.startWith(one, "", isPerturbed);
+    return plain.kind === "output" && printedHashOf(one, plain.stdout) !== null ? plain : dump;
+  }
+
+  /** Whether the program writes its dump to a file, not to standard output. */
+  writesFile(one: CaseArguments): boolean {
+    return writesFile(this.command, one);
   }
 
   /** Runs a case, perhaps with one more flag. */
-  startWith(one: CaseArguments, flag = ""): Promise<ProgramResult> {
-    return this.run(one, joinWords(one.flags, flag));
+  startWith(one: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
+    return this.run(one, joinWords(one.flags, flag), undefined, isPerturbed);
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: CaseArguments, after: number | null = null): string {
     const command = joinWords(
       this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
-      this.dumpFlags(one, after),
+      withDumpPath(this.dumpFlags(one, after)),
     );
     return one.input ? commandWithInput(command, one.input) : command;
   }
 
   /** A command that the user can paste to get the digests. */
   digestsCommand({ flags }: CaseArguments): string {
-    return joinWords(this.command, flags, "--digests");
+    return joinWords(this.command, withDumpPath(flags), "--digests");
   }
 
-  /** `--dump` isn't added if the command has `{dump}`, or the case has an input or only a hash. */
-  private dumpFlags({ flags, input, printsHash }: CaseArguments, after: number | null): string {
-    return (this.writesFile || input || printsHash) && after === null
-      ? flags
-      : joinWords(flags, outputFlag(after));
+  private dumpFlags(one: CaseArguments, after: number | null): string {
+    const isImplied = after === null && !needsDumpFlag(this.command, one);
+    return isImplied ? one.flags : joinWords(one.flags, outputFlag(after));
   }
 
   /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
@@ -115,7 +125,9 @@ export class UserProgram {
       return join(folder, name);
     };
     try {
-      const path = this.writesFile ? temporary(DUMP_FILE) : "";
+      const path = joinWords(this.command, args).includes(DUMP_PLACEHOLDER)
+        ? temporary(DUMP_FILE)
+        : "";
       const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
       const fed = one.input && (await provideInput(program, one.input, temporary));
       const { timeoutMilliseconds, environment } = this;
@@ -127,8 +139,9 @@ export class UserProgram {
         inputCase: one,
         ...fed,
       };
-      const ended = await runProgram(timed, args, LIMITS.file_bytes);
-      if (ended.kind === "trouble" || !this.writesFile || !read || one.isRejected) return ended;
+      const ended = await runProgram(timed, withDumpPath(args, path), LIMITS.file_bytes);
+      if (ended.kind === "trouble" || !this.writesFile(one) || !read || one.isRejected)
+        return ended;
       const written = read(path);
       return Buffer.isBuffer(written)
         ? { ...ended, stdout: written, size: written.length }

@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { lineFor, readFlagTable } from "../../base/text/flag_table.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -33,7 +34,7 @@ async function addCases(
   );
   const added = [...new Set(found)]
     .filter((flags) => !names.has(flags))
-    .map((flags) => ({ ...newCase(names, flags), printsHash: context.lab.printsHash }));
+    .map((flags) => ({ ...newCase(names, flags), ...context.lab.output }));
   if (added.length === 0) return names;
   addLines(join(folder, CASES_FILE), added);
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
@@ -59,11 +60,14 @@ function newCase(names: Map<string, string>, flags: string): RecordedCase {
   return { name, flags };
 }
 
-/** Appends cases to `cases.tsv`, with the line ends that it has. */
+/** Appends cases to `cases.tsv`, with the columns and line ends that it has. */
 function addLines(file: string, cases: readonly RecordedCase[]): void {
   const before = existsSync(file) ? readFileSync(file, "utf8") : "";
   const end = before.includes("\r\n") ? "\r\n" : "\n";
   const start = before === "" || before.endsWith("\n") ? "" : end;
-  const lines = cases.map(({ name, flags }) => `${flags}\t${name}${end}`);
+  const table = readFlagTable(before.replace(/^\ufeff/, ""), (line, why) => {
+    throw new UsageError(`${file}:${line}: ${why}`);
+  });
+  const lines = cases.map(({ name, flags }) => lineFor(table, flags, name) + end);
   appendFileSync(file, start + lines.join(""));
 }

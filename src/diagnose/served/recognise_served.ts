@@ -2,7 +2,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { offeredScenarios } from "../../labs/define.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
+import { expectationOf, type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { recogniseLab, similarityTo } from "../recognition/recognise.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
@@ -23,7 +23,7 @@ export async function recogniseServed(
 ): Promise<ServedRecognition | null> {
   const sha256 = typeof submission === "string" ? submission : await sha256Hex(submission);
   const found = labs.map((lab) => {
-    const expectsIt = (one: RecordedCase) => recordingOf(lab, one)?.sha256 === sha256;
+    const expectsIt = (one: RecordedCase) => expectationOf(lab, one)?.sha256 === sha256;
     const former = (lab.source === null ? [] : offeredScenarios(lab.source.lab))
       .filter((scenario) => scenario.sha256 === sha256)
       .map(({ id }) => id);
@@ -49,17 +49,13 @@ export async function recogniseServed(
   return lab ? { lab, one: await mostSimilarCase(lab, builtIn.original) } : null;
 }
 
-function recordingOf({ manifest }: RecordedLab, one: RecordedCase) {
-  return one.isRejected ? undefined : (one.expected ?? manifest?.cases.get(one.name));
-}
-
 /** Each dump that is read costs the Worker a subrequest. */
 const MAX_COMPARED_CASES = 8;
 
 async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<RecordedCase | null> {
   const nearest = lab.cases
     .flatMap((one) => {
-      const size = recordingOf(lab, one)?.size_bytes;
+      const size = expectationOf(lab, one)?.size_bytes;
       return size == null
         ? []
         : { one, distance: Math.max(size - dump.length, dump.length - size) };

@@ -1,3 +1,11 @@
+import {
+  DUMP_FILE,
+  DUMP_PLACEHOLDER,
+  needsDumpFlag,
+  type OutputTraits,
+  withDumpPath,
+  writesFile,
+} from "../../recorded/case_output.ts";
 import { copyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -15,10 +23,8 @@ import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
 
 /** The starts that exams in all kinds of lab ask for, and how to read them. */
 
-const DUMP_PLACEHOLDER = "{dump}";
-
 /** A case by its position in the suite. */
-export interface NumberedCase extends Pick<StartRequest, "flags" | "input"> {
+export interface NumberedCase extends Pick<StartRequest, "flags" | "input">, OutputTraits {
   readonly index: number;
 }
 
@@ -31,19 +37,15 @@ export function requestFor(one: NumberedCase, output: string, flag = `--${output
   return { name: startName(index, output), flags: `${flags} ${flag}`.trim(), input };
 }
 
-export function writesFile({ program }: PostedSuite): boolean {
-  return program.includes(DUMP_PLACEHOLDER);
-}
-
-/** `--dump` is implied if the command has `{dump}` or the case has an input. */
-export function dumpRequest(posted: PostedSuite, one: NumberedCase): StartRequest {
-  const readsFile = writesFile(posted);
-  return { ...requestFor(one, "dump", readsFile || one.input ? "" : "--dump"), readsFile };
+export function dumpRequest({ program }: PostedSuite, one: NumberedCase): StartRequest {
+  const flag = needsDumpFlag(program, one) ? "--dump" : "";
+  return { ...requestFor(one, "dump", flag), readsFile: writesFile(program, one) };
 }
 
 /** A command that the user can paste to repeat a start. */
 export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, "name">): string {
-  const command = `${program.replaceAll(DUMP_PLACEHOLDER, "dump.bin")} ${request.flags}`.trim();
+  const command =
+    `${program.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE)} ${withDumpPath(request.flags)}`.trim();
   return request.input ? withInputFile(command, copyName(request.input)) : command;
 }
 
@@ -76,15 +78,15 @@ export function expectedHashIn(
 /** The instruction for a start of the plan. */
 export function plannedRequest(
   posted: PostedSuite,
-  { index, input }: NumberedCase,
+  numbered: NumberedCase,
   { name, flags, output, isPerturbed }: PlannedStart,
 ): StartRequest {
-  const one = { index, input, flags };
+  const one = { ...numbered, flags };
   const request =
     output === "dump"
       ? dumpRequest(posted, one)
       : requestFor(one, name, output === "digests" ? "--digests" : "");
-  return { ...request, name: startName(index, name), isPerturbed };
+  return { ...request, name: startName(one.index, name), isPerturbed };
 }
 
 /** A client that isn't a job chooses its parts itself, so it offers each that it posts. */

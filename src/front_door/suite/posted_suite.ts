@@ -42,6 +42,8 @@ export interface PostedResults {
   readonly postsParts?: boolean;
   /** Whether this is such a post. Its answer is a note on each output, and never a verdict. */
   readonly isPart?: boolean;
+  /** Whether the job replaces `{dump}` in arguments too, not only in its command. */
+  readonly replacesInArguments?: boolean;
 }
 
 /** The steps that a job must take before it asks again. */

@@ -1,20 +1,27 @@
 import { textSha256 } from "../../base/sha256.ts";
 import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import { askingFor, needsDumpFlag, requiredOutput } from "../../recorded/case_output.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
+  expectationOf,
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
-import type { Case, Exam } from "../../report/exam/exam.ts";
+import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
-import { type CaseStarts, plannedCaseOf, type StartResult } from "../verdict/case_starts.ts";
+import {
+  type CaseStarts,
+  plannedCaseOf,
+  type StartResult,
+  stateIn,
+} from "../verdict/case_starts.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { caseOf } from "../verdict/decide_case.ts";
 import { decideSuite, EMPTY_TALLY, findingsOf } from "../verdict/decide_suite.ts";
@@ -24,9 +31,8 @@ import {
   checkDigestList,
   digestsByHash,
   readDigestList,
-  readDump,
   readFailedStart,
-  readHash,
+  readState,
   requireDump,
 } from "../verdict/read_outputs.ts";
 import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
@@ -40,11 +46,11 @@ import {
   plannedRequest,
   requestFor,
   withPostedParts,
-  writesFile,
 } from "./posted_starts.ts";
 import type { StartRequest } from "./posted_suite.ts";
 import { requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 
+type StateName = "hash" | "dump";
 type SuiteCase = RecordedCase & NumberedCase;
 
 /** The exam of a posted suite in a user's own lab; null if it needs another request. `known` has the expected dumps by name. */
@@ -67,14 +73,17 @@ export async function verifyRecordedSuite(
     result: reader.caseOf(one, verdicts[one.index] as CaseVerdict),
   }));
   const wrong = results.filter(({ result }) => result.report?.verdict === "mismatch");
-  for (const { one, result } of lab.printsHash ? [] : wrong.slice(0, located)) {
-    const dump = posted.bytes(reader.stateRequest(one));
+  const stateOf = ({ index }: SuiteCase) => verdicts[index]?.shownBy;
+  const locatable = wrong.filter(({ one }) => stateOf(one) === "dump" && reader.hasDump(one));
+  for (const { one, result } of locatable.slice(0, located)) {
+    const dump = posted.bytes(reader.stateRequest(one, "dump"));
     if (dump !== null) result.report = await reader.compare(one, dump);
   }
   const suspect = results.find(({ result }) => mayBeUninitialised(result));
   // Runs may differ in ignored fields.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
-  const differing = repeats && findDifferingRuns(posted, reader.stateRequest(suspect.one));
+  const differing =
+    repeats && findDifferingRuns(posted, reader.stateRequest(suspect.one, stateOf(suspect.one)));
   if (posted.isPending) return null;
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
@@ -112,14 +121,9 @@ class CaseReader {
     const collector = new OutputCollector({ isAtOnce: true });
     const read: CaseOutputs[] = [];
     for (const one of all) {
-      const wantsDigests =
-        mayHaveDigests && this.lab.manifest?.cases.get(one.name)?.digests_sha256 !== null;
+      const wantsDigests = mayHaveDigests && expectationOf(this.lab, one)?.digests_sha256 !== null;
       const { outputs } = await collector.collect(
-        plannedCaseOf(
-          { ...one, printsHash: this.readsHash(one) },
-          wantsDigests,
-          writesFile(posted),
-        ),
+        plannedCaseOf(this.asPosted(one), wantsDigests, posted.program),
         (planned, before) => this.read(one, planned, before),
       );
       read.push(withPostedParts(posted, outputs));
@@ -136,29 +140,38 @@ class CaseReader {
     const request = plannedRequest(posted, one, planned);
     let output: Output | undefined;
     if (planned.output === "digests") {
-      output = await this.readDigests(one, (before.dump ?? before.hash)?.output);
+      output = await this.readDigests(one, stateIn(before)?.output);
       if (output === undefined || !posted.has(request)) return null;
-    } else if (planned.output !== null) output = await this.readState(one);
+    } else if (planned.output !== null) output = await this.readState(one, planned.output);
     const given = posted.start(request);
     return given === undefined ? null : { start: asStart(given, one), output };
   }
 
-  /** The start that gives the final state. */
-  stateRequest(one: SuiteCase): StartRequest {
-    const request = this.readsHash(one)
-      ? requestFor(one, "hash", "")
-      : dumpRequest(this.context.posted, one);
+  /** The start that gives the final state: as `output`, or else in the case's usual form. */
+  stateRequest(one: SuiteCase, output?: OutputName | null): StartRequest {
+    const request =
+      output === "hash" || this.asPosted(one).printsHash
+        ? requestFor(one, "hash", "")
+        : dumpRequest(this.context.posted, askingFor("dump", one));
     return { ...request, isPerturbed: true };
   }
 
+  /** Whether the lab has the expected bytes, and not just their hash. */
+  hasDump(one: SuiteCase): boolean {
+    return !one.printsHash && this.known.get(one.name)?.size_bytes !== null;
+  }
+
   /** A lab that has only hashes also takes a dump that is posted by hand. */
-  private readsHash(one: SuiteCase): boolean {
-    return this.lab.printsHash && !this.context.posted.has(requestFor(one, "dump"));
+  private asPosted(one: SuiteCase): SuiteCase {
+    const isDump = one.printsHash && this.context.posted.has(requestFor(one, "dump"));
+    return isDump ? askingFor("dump", one) : one;
   }
 
   caseOf(one: SuiteCase, verdict: CaseVerdict): Case {
     const request =
-      verdict.shownBy === "digests" ? requestFor(one, "digests") : this.stateRequest(one);
+      verdict.shownBy === "digests"
+        ? requestFor(one, "digests")
+        : this.stateRequest(one, verdict.shownBy);
     return caseOf(`${this.lab.id}/${one.name}`, this.commandOf(request), verdict);
   }
 
@@ -169,24 +182,30 @@ class CaseReader {
     const expected = await readGoldenDump(lab, one);
     return checkRecorded(
       lab,
-      one,
+      askingFor("dump", one),
       expected,
       dump,
       "dump.bin",
-      this.reproduce(one),
+      this.reproduce(one, "dump"),
       runContext,
       settings,
     );
   }
 
-  private async readState(one: SuiteCase): Promise<Output | undefined> {
+  private async readState(one: SuiteCase, output: StateName): Promise<Output | undefined> {
     const { posted } = this.context;
-    const request = this.stateRequest(one);
+    const request = this.stateRequest(one, output);
     const start = posted.start(request);
     if (start === undefined) return undefined;
-    const dump = this.readsHash(one)
-      ? await readHash(asStart(start), null)
-      : await readDump(requireDump(asStart(start, one), one, request.readsFile ? null : "--dump"));
+    const mayChoose = requiredOutput(posted.program, one) === "either";
+    const flag = needsDumpFlag(posted.program, one) ? "--dump" : null;
+    const ended = asStart(start, one);
+    const mayBeEmpty = mayChoose || output === "hash";
+    const dump = await readState(
+      mayBeEmpty ? ended : requireDump(ended, one, flag),
+      output,
+      mayChoose,
+    );
     const expected = this.known.get(one.name);
     if (dump?.kind !== "given" || expected === undefined) return dump;
     let isExpected = dump.sha256 === expected.sha256;
@@ -206,7 +225,7 @@ class CaseReader {
       parameters: {},
       provenance: "recorded",
       versions: recordedVersions(lab),
-      reproduce: this.reproduce(one),
+      reproduce: this.reproduce(one, output),
     } as const;
     const files = {
       expected: one.name,
@@ -215,7 +234,7 @@ class CaseReader {
       doc: null,
       other_order: null,
       ignored: [],
-      notes: one.printsHash && !isExpected ? [BYTE_UNKNOWN] : [],
+      notes: !this.hasDump(one) && !isExpected ? [BYTE_UNKNOWN] : [],
     };
     return {
       ...dump,
@@ -263,14 +282,14 @@ class CaseReader {
     return `${download ?? ""}${commandOf(posted, request)}`;
   }
 
-  private reproduce(one: SuiteCase): Report["reproduce"] {
-    const request = this.stateRequest(one);
+  private reproduce(one: SuiteCase, output: StateName): Report["reproduce"] {
+    const request = this.stateRequest(one, output);
     const urlOf = (path: string): string =>
       `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(one.name)}`;
     return {
       program: `${this.commandOf(request)}${request.readsFile ? "" : " > dump.bin"}`,
       curl: postCommand("dump.bin", urlOf("verify")),
-      expected_dump: one.printsHash
+      expected_dump: !this.hasDump(one)
         ? null
         : `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
       page: null,

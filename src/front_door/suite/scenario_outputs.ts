@@ -2,6 +2,7 @@ import { latin1Text } from "../../base/text/byte_characters.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
+import { writesFile } from "../../recorded/case_output.ts";
 import type { Case, OutputName } from "../../report/exam/exam.ts";
 import { type AutoCase, planOf } from "../auto_suite.ts";
 import type { StartResult } from "../verdict/case_starts.ts";
@@ -33,7 +34,6 @@ import {
   requestFor,
   startName,
   withPostedParts,
-  writesFile,
 } from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 
@@ -135,7 +135,7 @@ export class ScenarioReader {
           scenario,
           required: "either",
           outputs: wanted,
-          writesFile: writesFile(posted),
+          writesFile: writesFile(posted.program, one),
         },
         (planned) => this.read(one, planned),
       );

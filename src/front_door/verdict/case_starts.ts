@@ -1,4 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
+import { needsDumpFlag, requiredOutput, writesFile } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
 import { isBinary, isPlainRefusal, isSameAnswer, isSameOutput } from "./answers.ts";
@@ -17,7 +18,7 @@ import { optionalFlagsOf } from "./scenario_flags.ts";
 
 /** The starts of one case, and which outputs they amount to. start_plan.ts chooses them. */
 
-export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
+export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "assumesDumpFlag"> {
   readonly flags: string;
   /** The outputs to ask for, with the required one. */
   readonly outputs: readonly OutputName[];
@@ -27,7 +28,7 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
   readonly isProbe?: boolean;
   /** Missing in a user's own lab. */
   readonly scenario?: Scenario;
-  /** Whether the command has `{dump}`. It may then send all output there, as `sim > {dump}` does. */
+  /** Whether the command or the flags have `{dump}`. The program may then send all output there, as `sim > {dump}` does. */
   readonly writesFile?: boolean;
   /** Whether the program may refuse the case for its size. */
   readonly isLarge?: boolean | undefined;
@@ -37,12 +38,20 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input"> {
 export function plannedCaseOf(
   one: RecordedCase,
   wantsDigests: boolean,
-  writesFile: boolean,
+  command: string,
 ): PlannedCase {
-  const required = one.printsHash ? "hash" : "dump";
+  const required = requiredOutput(command, one);
   const input = one.input && (one.isRejected ? "invalid" : "valid");
-  const outputs: OutputName[] = wantsDigests && !input ? [required, "digests"] : [required];
-  return { flags: one.flags, required, input, outputs, writesFile };
+  const outputs: OutputName[] = required === "either" ? ["hash", "dump"] : [required];
+  if (wantsDigests && !input) outputs.push("digests");
+  return {
+    flags: one.flags,
+    required,
+    input,
+    outputs,
+    writesFile: writesFile(command, one),
+    assumesDumpFlag: needsDumpFlag(command, one),
+  };
 }
 
 /** Repeats of the start for the hash. Two runs of a nondeterministic program may agree by chance. */
@@ -69,6 +78,11 @@ export interface StartResult {
 /** null for a start that the runner can't give, or not yet. */
 export type CaseStarts = Readonly<Partial<Record<StartName, StartResult | null>>>;
 
+/** The start that shows most of the final state. */
+export function stateIn({ dump, hash }: CaseStarts): StartResult | null | undefined {
+  return [dump, hash].find((one) => one?.output?.kind === "given") ?? dump ?? hash;
+}
+
 /** The outputs of a case so far. `probed` is another case of the program, with a start for an unknown flag. */
 export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseStarts): CaseOutputs {
   const optional = (name: OutputName): Output | undefined => {
@@ -86,7 +100,11 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
   const outputs = { required: one.required, input: one.input, flags, hash, dump };
   return hasState(outputs)
     ? { ...outputs, digests: optional("digests"), refusesFlags: ignoresFlags(starts) }
-    : { ...outputs, refusesFlags: refusesFlags(starts, flags) };
+    : {
+        ...outputs,
+        refusesFlags: refusesFlags(starts, flags),
+        assumesDumpFlag: one.assumesDumpFlag,
+      };
 }
 
 /** After a malformed hash, the dump may still show a wrong field. After a crash, it would only crash again. */
@@ -102,6 +120,8 @@ export function isDoubtful(one: PlannedCase, starts: CaseStarts, name: OutputNam
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
   const hash = starts.hash?.output;
+  // In a user's own lab, a dump may be text, from a program that ignores --dump.
+  if (one.scenario === undefined && hash?.kind !== "given") return false;
   return !isBinary(start) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
 }
 

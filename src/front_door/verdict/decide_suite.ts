@@ -1,8 +1,15 @@
 import { errorSummary } from "../../base/text/error_output.ts";
+import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
 import { missingFlags, offersAfter } from "./offers.ts";
-import { type CaseOutputs, type GivenOutput, givenOutput, OUTPUT_NAMES } from "./outputs.ts";
+import {
+  type CaseOutputs,
+  type GivenOutput,
+  givenOutput,
+  isDeclined,
+  OUTPUT_NAMES,
+} from "./outputs.ts";
 
 /** The rules that need all cases of a suite. */
 
@@ -13,6 +20,8 @@ export interface SuiteTally extends ProgramTraits {
   /** The number of cases with a final state, and that state if all have the same. */
   readonly states: number;
   readonly onlyState: GivenOutput | null;
+  /** Whether it refused a start in a user's own lab that had --dump. */
+  readonly refusedDumpFlag?: boolean;
 }
 
 export const EMPTY_TALLY: SuiteTally = {
@@ -57,6 +66,7 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
     compared,
     offers: offersAfter(tally.offers, outputs),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
+    ...(outputs.assumesDumpFlag && isDeclined(outputs.dump) && { refusedDumpFlag: true }),
     ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
   };
 }
@@ -68,6 +78,7 @@ export function findingsOf(
 ): Pick<Exam, "compared" | "lacks" | "refused_flags" | "notes"> {
   const compared: Compared = { ...(hasLargeRun && { large_run: "not-run" }), ...tally.compared };
   const notes = [noteOnSameOutput(tally), noteOnRejections(tally)].filter((note) => note !== null);
+  if (tally.refusedDumpFlag && tally.states === 0) notes.push(OUTPUT_ADVICE);
   return { compared, ...missingFlags(tally.offers), ...(notes.length > 0 && { notes }) };
 }
 

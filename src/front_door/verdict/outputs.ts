@@ -83,6 +83,8 @@ export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output 
   readonly required: "hash" | "dump" | "either";
   /** Missing if the case is a line of flags. */
   readonly input?: "valid" | "invalid" | undefined;
+  /** Whether a user's own lab added --dump to the flags, which `lab.yaml` can turn off. */
+  readonly assumesDumpFlag?: boolean | undefined;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];
   /** Whether the program declined one of them. Missing if the case doesn't show that, because the program fails without them too. */

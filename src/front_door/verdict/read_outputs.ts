@@ -5,13 +5,14 @@ import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { printedHashOf } from "../../recorded/case_output.ts";
 import {
   areComparable,
   compareDigests,
   describeStepMismatch,
   readDigests,
 } from "../../recorded/digest_list.ts";
-import { hasPartOfOutput, isBinary, isMessage, isPlainRefusal } from "./answers.ts";
+import { hasPartOfOutput, headOf, isBinary, isMessage, isPlainRefusal } from "./answers.ts";
 import type { CaseKind } from "./ending.ts";
 import {
   badOutput,
@@ -74,7 +75,7 @@ export async function readDump(start: Start): Promise<GivenOutput | FailedOutput
   };
 }
 
-/** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if the program writes a file. */
+/** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if none did. */
 export function requireDump<Bytes extends Uint8Array>(
   start: Start<Bytes>,
   one: CaseKind,
@@ -100,6 +101,21 @@ export async function readOptionalDump(start: Start): Promise<GivenOutput | Fail
   const head = latin1Text(start.stdout.subarray(0, HEAD_BYTES));
   if (head === "") return failed("nothing");
   return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDump(start);
+}
+
+/** Reads the final state in a user's own lab. If the program `mayChoose` its output, a start without --dump may print anything. */
+export async function readState(
+  start: Start,
+  output: "hash" | "dump",
+  mayChoose: boolean,
+): Promise<GivenOutput | FailedOutput> {
+  if (output === "dump") return mayChoose ? readOptionalDump(start) : readDump(start);
+  if (!mayChoose || start.kind === "trouble") return readHash(start, null);
+  const sha256 = isCut(start) ? null : printedHashOf({ mayPrintHash: true }, start.stdout);
+  if (sha256 !== null) return { kind: "given", sha256, isExpected: null, text: sha256 };
+  const printed = isBinary(start) ? "binary data" : JSON.stringify(headOf(start));
+  const message = `the program printed ${printed}; expected a hash of 64 hex digits, or a dump with --dump`;
+  return failedOutput(badOutput(message, start.stderr), true);
 }
 
 /** `list` is null unless the output was given. */

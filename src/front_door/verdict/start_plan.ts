@@ -65,7 +65,8 @@ function* followingStarts(
     yield name;
     if (isDoubtful(one, starts, name) && !isDeclined(outputs[name])) yield "unknown";
   }
-  if (dump?.kind === "given" && dump.isExpected) {
+  // In a user's own lab, every start for the state has perturbed memory, and the exam repeats a failure itself.
+  if (one.scenario && dump?.kind === "given" && dump.isExpected) {
     // The start for the hash has the perturbed memory, so a program without a hash needs another.
     if (isDeclined(hash)) yield "perturbed";
     // A nondeterministic program's dump may be correct by chance.

@@ -10,5 +10,5 @@ test.each([
   [HASH, HASH, null],
   [`md5 ${"0f".repeat(16)}`, HASH, null],
 ])("where the dump is %j, the file %j is the hash %s", (expected, file, hash) => {
-  expect(hashInsteadOf(utf8Bytes(expected), utf8Bytes(file))).toBe(hash);
+  expect(hashInsteadOf({ dump: utf8Bytes(expected) }, utf8Bytes(file))).toBe(hash);
 });

@@ -1,0 +1,64 @@
+import { latin1Text } from "../base/text/byte_characters.ts";
+import { shellWord } from "../base/text/shell_word.ts";
+import { shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
+
+/** How a program is asked for its final state, and where it puts it. All runners follow these rules. */
+
+/** At most one is set. With none, the program gets `--dump`. */
+export interface OutputTraits {
+  /** The program prints only the hash of its final dump. Those 64 digits then stand in for the dump. */
+  readonly printsHash?: boolean;
+  /** The program writes its dump without being asked. */
+  readonly printsDump?: boolean;
+  /** The program prints the hash, or takes `--dump`, or both. A table of hashes doesn't say which. */
+  readonly mayPrintHash?: boolean;
+}
+
+export interface CaseCall extends OutputTraits {
+  readonly flags: string;
+  readonly input?: unknown;
+}
+
+/** The placeholder, in a command or in a case's flags, for the file that the program writes its dump to. */
+export const DUMP_PLACEHOLDER = "{dump}";
+/** That file's name in printed commands. */
+export const DUMP_FILE = "dump.bin";
+
+export const OUTPUT_ADVICE =
+  'if your programs have no --dump, write "assay: 1" into the lab\'s lab.yaml, and a second line: "output: stdout" if they just write their bytes, or "output: hash" if they print only a hash';
+
+/** Whether the final state is in the file at `{dump}`, not on standard output. */
+export function writesFile(command: string, { flags, printsHash }: CaseCall): boolean {
+  return command.includes(DUMP_PLACEHOLDER) || (!printsHash && flags.includes(DUMP_PLACEHOLDER));
+}
+
+export function needsDumpFlag(command: string, one: CaseCall): boolean {
+  return !(one.input || one.printsHash || one.printsDump || writesFile(command, one));
+}
+
+export function requiredOutput(command: string, one: CaseCall): "hash" | "dump" | "either" {
+  if (one.printsHash) return "hash";
+  return one.mayPrintHash && needsDumpFlag(command, one) ? "either" : "dump";
+}
+
+/** The case for a program that is asked for just this output. */
+export function askingFor<Case extends OutputTraits>(output: "hash" | "dump", one: Case): Case {
+  return { ...one, printsHash: output === "hash", mayPrintHash: false };
+}
+
+/** 64 digits and CR LF. */
+const HASH_LINE_BYTES = 66;
+
+/** The hash that stands in for a dump; null if the output is the dump itself. */
+export function printedHashOf(one: OutputTraits, output: Uint8Array): string | null {
+  if (!(one.printsHash || one.mayPrintHash) || output.length > HASH_LINE_BYTES) return null;
+  return /^([0-9a-f]{64})\s*$/.exec(latin1Text(output).toLowerCase())?.[1] ?? null;
+}
+
+export function withDumpPath(flags: string, path = DUMP_FILE): string {
+  if (!flags.includes(DUMP_PLACEHOLDER)) return flags;
+  const replace = (text: string) => text.replaceAll(DUMP_PLACEHOLDER, () => path);
+  // Flags that an earlier version recorded may need their shell.
+  if (shellSyntaxIn(flags) !== null) return replace(flags);
+  return splitWords(flags).map(replace).map(shellWord).join(" ");
+}
