@@ -73,10 +73,19 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 			}
 		}()
 		flags := slices.Clone(row[5:])
+		written := ""
+		for i, flag := range flags {
+			if written == "" && strings.Contains(flag, "{dump}") {
+				written = t.TempDir() + "/dump.bin"
+			}
+			flags[i] = strings.ReplaceAll(flag, "{dump}", written)
+		}
 		if row[3] != "" {
 			flags = append(flags, lab+"/"+row[3])
 		}
-		actual, err = dump(flags)
+		if actual, err = dump(flags); err == nil && written != "" {
+			actual, err = os.ReadFile(written)
+		}
 		return actual, false, err
 	}
 	// With -run, the valid inputs may not be tested.

@@ -55,9 +55,8 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     let mut failures = String::new();
     for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
         let (name, file, input) = (row[1], row[2], row[3]);
-        let mut flags: Vec<String> = row[5..].iter().map(|flag| flag.to_string()).collect();
-        flags.extend((!input.is_empty()).then(|| format!("{lab}/{input}")));
-        let failure = match std::panic::catch_unwind(|| dump(&flags)) {
+        let input = (!input.is_empty()).then(|| format!("{lab}/{input}"));
+        let failure = match std::panic::catch_unwind(|| run_case(dump, &row[5..], input)) {
             Ok(Err(error)) if file.is_empty() => {
                 println!("{name}: rejected: {error}");
                 continue;
@@ -72,6 +71,25 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
         failures += &format!("{name}: {failure}\n");
     }
     assert!(failures.is_empty(), "{}", failures);
+}
+
+/// If the flags name a file for the dump, returns that file's bytes.
+fn run_case(
+    dump: fn(&[String]) -> Result<Vec<u8>, String>,
+    flags: &[&str],
+    input: Option<String>,
+) -> Result<Vec<u8>, String> {
+    let (process, thread) = (std::process::id(), std::thread::current().id());
+    let path = std::env::temp_dir().join(format!("assay-{process}-{thread:?}.bin"));
+    let replace = |flag: &&str| flag.replace("{dump}", &path.to_string_lossy());
+    std::fs::remove_file(&path).ok();
+    let returned = dump(&flags.iter().map(replace).chain(input).collect::<Vec<_>>())?;
+    if !flags.iter().any(|flag| flag.contains("{dump}")) {
+        return Ok(returned);
+    }
+    let written = std::fs::read(&path).map_err(|error| format!("{path:?}: {error}"));
+    std::fs::remove_file(&path).ok();
+    written
 }
 
 /// Lists the files that match a pattern's parts. Follows no link to a folder above.

@@ -12,6 +12,7 @@ const LANGUAGES = [
     stub: /panic\("fill.*/,
     filled:
       'if strings.HasSuffix(flags[0], "p.bad") { panic("index") }; return os.ReadFile(flags[0] + ".actual")',
+    saving: 'return nil, os.WriteFile(flags[0][2:], []byte(os.Getenv("STATE")), 0o600)',
     build: "go test -c -o test assay_test.go",
   },
   {
@@ -21,6 +22,7 @@ const LANGUAGES = [
     stub: /todo!.*/,
     filled:
       'assert!(!flags[0].ends_with("p.bad")); std::fs::read(flags[0].clone() + ".actual").map_err(|error| error.to_string())',
+    saving: 'std::fs::write(&flags[0][2..], std::env::var("STATE").unwrap()).unwrap(); Ok(vec![])',
     build: "rustc --edition 2021 -D warnings --test -o test assay_test.rs",
   },
   {
@@ -29,6 +31,7 @@ const LANGUAGES = [
     stub: /std::cerr << "fill.*\n.*/,
     filled: `std::ifstream file(std::filesystem::canonical(flags[0] + ".actual"));
       return {std::istreambuf_iterator<char>(file), {}};`,
+    saving: 'std::ofstream(flags[0].substr(2)) << std::getenv("STATE"); return "";',
     build: "g++ -std=c++17 -DNDEBUG -Wall -Wextra -Werror -o test assay_test.cpp",
   },
 ];
@@ -51,6 +54,24 @@ const WRONG = {
   "": '0x0, name is "", expected "ab"',
   [`${EXPECTED}\n`]: "0x6, end_of_dump is [0a], expected []",
 };
+
+test.for(LANGUAGES)(
+  "the exported test in $name compares the file at {dump}",
+  { tags: "deep" },
+  async ({ name, file, stub, saving, build }) => {
+    const cwd = temporaryFolder();
+    mkdirSync(join(cwd, "lab"));
+    write(cwd, "lab/cases.tsv", "-o{dump}\ta");
+    write(cwd, "save.sh", 'getopts o: _; printf new >"$OPTARG"');
+    await runCli(["record", "--lab=lab", "--program=sh save.sh"], { cwd });
+    await runCli(["export", "--lab=lab", "--test", name, "."], { cwd });
+    write(cwd, file, readFileSync(join(cwd, file), "utf8").replace(stub, saving));
+    expect(await run("sh", ["-c", build], { cwd })).toMatchObject({ code: 0, stderr: "" });
+    const passes = async (STATE: string) =>
+      (await run("./test", [], { cwd, env: { STATE, TMPDIR: cwd } })).code === 0;
+    expect([await passes("new"), await passes("old")]).toEqual([true, false]);
+  },
+);
 
 test.for(LANGUAGES)(
   "the exported test in $name passes only equal bytes, and says what is wrong",

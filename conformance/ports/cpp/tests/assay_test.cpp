@@ -132,6 +132,23 @@ static void require_current(const std::string& lab, const std::vector<Words>& ro
     }
 }
 
+// If the flags name a file for the dump, returns that file's bytes.
+static std::string run_case(std::string (*run)(const Words&), Words flags) {
+    const std::string mark = "{dump}";
+    std::string path;
+    for (std::string& flag : flags) {
+        for (std::size_t at = 0; (at = flag.find(mark, at)) != std::string::npos; at += path.size()) {
+            if (path.empty()) path = (std::filesystem::temp_directory_path() / "assay-").string() + std::to_string(std::random_device{}());
+            flag.replace(at, mark.size(), path);
+        }
+    }
+    std::string bytes = run(flags);
+    if (path.empty()) return bytes;
+    bytes = read_file(path);
+    std::filesystem::remove(path);
+    return bytes;
+}
+
 static int check(const std::string& lab, std::string (*run)(const Words&)) {
     std::vector<Words> rows{{""}};
     const std::string table = read_file(lab + "/golden/offsets.tsv");
@@ -153,7 +170,7 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
         std::cout << name << ": " << std::flush;
         std::string failure, success = "ok";
         try {
-            const std::string actual = run(flags);
+            const std::string actual = input.empty() ? run_case(run, flags) : run(flags);
             failure = file.empty() ? "accepted, but it must be rejected" : describe(rows, i, actual, read_file(lab + '/' + file));
         } catch (const std::exception& error) {
             if (!file.empty()) failure = std::string("threw ") + error.what();
