@@ -39,6 +39,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/causes.ts kv --check", prints: /^kv: 0 of/ },
   // These change data/, which would make later commands rebuild everything.
   { command: "npm run suites -- keep src/labs/kv", isWriting: true },
+  { command: "npm run suites -- auto src/labs/kv", isWriting: true },
   { command: "node scripts/mutants.ts update kv", prints: /changes are new/, isWriting: true },
   { command: "node scripts/mutants.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
   // Last: after a change of the lock file, other scripts would install the packages again.

@@ -1,8 +1,7 @@
 import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
 import type { ExpectedDump } from "../labs/any_lab.ts";
-import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
-import { needsDumpFlag, withDumpPath, writesFile } from "../recorded/case_output.ts";
+import { saveStateCommand, withDumpPath } from "../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import type { RecordedLab } from "../recorded/recorded_lab.ts";
@@ -58,12 +57,10 @@ export async function checkServed(
 function commandsFor(served: ServedCase): Report["reproduce"] {
   const { origin, lab, one } = served;
   const command = commandOf(one);
-  const unasked = writesFile("", one) ? command : `${command} > dump.bin`;
-  const toFile = needsDumpFlag("", one) ? dumpToFileCommand(command) : unasked;
   return {
     program: one.input
       ? `curl -fsS -o ${copyName(one.input)} '${origin}${inputHref(lab.id, one.input)}' && ${command} > dump.bin`
-      : toFile,
+      : saveStateCommand("PROGRAM", one),
     curl: postCommand("dump.bin", caseUrl(served, "verify")),
     expected_dump: `curl -sS -o expected.bin '${caseUrl(served, "expected")}&format=dump'`,
     page: null,

@@ -1,6 +1,7 @@
 import { latin1Text } from "../base/text/byte_characters.ts";
 import { shellWord } from "../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
+import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
 
 /** How a program is asked for its final state, and where it puts it. All runners follow these rules. */
 
@@ -61,4 +62,11 @@ export function withDumpPath(flags: string, path = DUMP_FILE): string {
   // Flags that an earlier version recorded may need their shell.
   if (shellSyntaxIn(flags) !== null) return replace(flags);
   return splitWords(flags).map(replace).map(shellWord).join(" ");
+}
+
+/** The command that leaves a case's final state in {@link DUMP_FILE}. `program` has no placeholder. */
+export function saveStateCommand(program: string, one: CaseCall): string {
+  const command = `${program} ${withDumpPath(one.flags)}`.trimEnd();
+  if (needsDumpFlag(program, one)) return dumpToFileCommand(command);
+  return writesFile(program, one) ? command : `${command} > ${DUMP_FILE}`;
 }

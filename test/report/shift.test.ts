@@ -207,11 +207,14 @@ test("the second of two dumps can be described as lacking the first one's field"
   );
 });
 
-test("a wrong value in kv's final dump leads to the step that computes it", async () => {
+test("a wrong value in kv has the rule that computes it, but not if only the final dump is known", async () => {
   const expected = await scenarioA("kv");
   const report = await reportOn(
     expected,
     written(expected, { "entries[].value": (bytes) => bytes.with(1, 0) }),
   );
-  expect(stateDivergence(findLab("kv"), report)?.rule.paths[0]?.steps).toContain("kv#Workload.5");
+  const pathsAfter = (after: number | null) =>
+    stateDivergence(findLab("kv"), { ...report, after })?.rule.paths;
+  expect(pathsAfter(499)?.[0]?.steps).toContain("kv#Workload.5");
+  expect(pathsAfter(null)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { requiredOutput, saveStateCommand } from "../../recorded/case_output.ts";
 import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
 import { recordedCase } from "../../recorded/recorded_lab.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
@@ -54,15 +55,18 @@ async function previewOf(
     const lab = await withSource(await openServedLab(c, served), registry);
     const { source } = lab;
     const all = recordedScenarios(lab);
+    const program = source?.lab.program ?? empty.program;
     return {
       ...empty,
-      ...(source && { replaces: source.lab.id, program: source.lab.program }),
+      ...(source && { replaces: source.lab.id, program }),
       ...(source?.suite && { suite: source.suite.id }),
-      printsHash: lab.printsHash,
       total: all.length,
-      scenarios: all
-        .slice(0, MAX_PREVIEWED_CASES)
-        .map(({ id, sha256 }) => ({ id, title: "", flags: recordedCase(lab, id).flags, sha256 })),
+      scenarios: all.slice(0, MAX_PREVIEWED_CASES).map(({ id, sha256, size_bytes }) => {
+        const one = recordedCase(lab, id);
+        const wantsHash = size_bytes === null && requiredOutput(program, one) !== "dump";
+        const command = wantsHash ? `${program} ${one.flags}` : saveStateCommand(program, one);
+        return { id, title: "", flags: one.flags, sha256, command };
+      }),
     };
   } catch (error) {
     if (!(error instanceof LabFileError)) throw error;

@@ -9,6 +9,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "format",
   "fail",
   "diagnosis",
+  "require",
   "digests",
   "from",
   "until",

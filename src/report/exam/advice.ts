@@ -17,8 +17,12 @@ import { examFailures, isBad } from "./summary.ts";
 
 export const ADD_DUMP = "Add --dump to your program, and Assay names the first wrong field.";
 
+/** Whether a dump would have located a failure. It wouldn't in a lab that has only hashes. */
 export function lacksDump(cases: readonly Case[]): boolean {
-  return cases.some(({ dump_fault }) => dump_fault === "unsupported");
+  return cases.some(
+    ({ dump_fault, report }) =>
+      dump_fault === "unsupported" && report?.expected.size_bytes !== null,
+  );
 }
 
 /** Whether the exam ran to its end and passed, perhaps with known failures. */

@@ -16,12 +16,13 @@ export interface LabPreview {
 }
 
 /** A lab with recorded dumps. The Worker adds these to the HTML, because the build doesn't know them. */
-export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program" | "scenarios"> {
+export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program"> {
+  /** `command` gives the final state, or its hash if the lab has no more than that. */
+  readonly scenarios: readonly (ScenarioPreview & { readonly command: string })[];
   /** The id of the built-in lab that it was exported from. */
   readonly replaces: string | null;
   readonly suite: string;
-  readonly printsHash?: boolean;
-  /** The number of cases with a dump. `scenarios` may have only the first of them. */
+  /** The number of cases with a dump or hash. `scenarios` may have only the first of them. */
   readonly total: number;
   /** Why the lab can't be used. */
   readonly error: string | null;

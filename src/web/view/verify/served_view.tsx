@@ -1,5 +1,4 @@
 import { useEffect, useState } from "preact/hooks";
-import { dumpToFileCommand } from "../../../labs/parts/dump_command.ts";
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, guessIn, type Subject } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_words.ts";
@@ -31,7 +30,6 @@ export function ServedView({
   const report = result instanceof Error ? null : result;
   const scenario = report?.scenario ?? subject.scenario ?? "";
   const listed = lab.scenarios.find(({ id }) => id === scenario);
-  const command = `${lab.program} ${listed?.flags}`;
   const guess = guessIn(state);
   const showBytes = async ({ name, dump }: DumpFile) => {
     const { bytes, ...rules } = await fetchRecordedDump(lab.id, scenario);
@@ -72,12 +70,7 @@ export function ServedView({
             {listed && given === null && (
               <ExpectedHash sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
             )}
-            {listed?.flags && (
-              <CopyLine
-                text={lab.printsHash ? command : dumpToFileCommand(command)}
-                label="the command"
-              />
-            )}
+            {listed?.flags && <CopyLine text={listed.command} label="the command" />}
           </>
         }
       />
@@ -104,7 +97,7 @@ export function ServedView({
             >{`${held?.name ?? "The hash"}, checked as ${lab.id} ${scenario}`}</Verdict>
             {guess !== null && <p>{describeGuess(guess)}</p>}
             <pre>{renderText(report)}</pre>
-            {held !== null && !lab.printsHash && (
+            {held !== null && report.expected.size_bytes !== null && (
               <p>
                 <button type="button" onClick={() => showBytes(held).catch(setResult)}>
                   Show the bytes
