@@ -66,6 +66,10 @@ const GLOSSARY = [
   ["suite", "A list of scenarios with their expected hashes."],
   ["case", "One scenario in an exam, such as `zab/A`."],
   [
+    "in trouble",
+    "A case without a verdict, because the program crashed, timed out or gave a broken output. It never passes.",
+  ],
+  [
     "original lab",
     "The published exercise that a built-in lab comes from, such as db-19 for ZAB. It gives a few scenarios and their hashes.",
   ],
@@ -85,7 +89,7 @@ export function reference(): string {
     "## Glossary",
     table(["word", "meaning"], GLOSSARY),
     "## Error codes",
-    "On the command line, an error means [no verdict](cli.md#exit-codes).",
+    "These codes say why a request was refused. The command line then ends with [exit code 2](cli.md#exit-codes).",
     problemTable(),
     "## Runbooks",
     "A report names the row that its first wrong byte falls into. Rows that aren't marked as published have the source `assay`. `GET /v1/labs/{lab}` also lists the rows that all labs share, for reversed bytes and for files that are cut off or aren't dumps.",

@@ -54,15 +54,17 @@ function runExample(command: string, origin: string, folder: string): Promise<st
   };
   return new Promise((resolve) => {
     const child = exec(`exec 2>&1; ${localCommand}`, options, (_, printed) => {
-      resolve(normalizePlatform(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
+      resolve(sameOnEveryMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
   });
 }
 
-/** Replaces the platform in the output, so that an example prints the same on every machine. */
-function normalizePlatform(printed: string): string {
-  return printed.replace(/^(machine +).*$/m, "$1linux x64");
+/** Replaces the platform in the output, and drops the progress that a job shows only on a slow machine. */
+function sameOnEveryMachine(printed: string): string {
+  return printed
+    .replace(/^(machine +).*$/m, "$1linux x64")
+    .replace(/^\S+: for \d+ s in start .*\n/gm, "");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */
