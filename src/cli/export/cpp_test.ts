@@ -20,7 +20,6 @@ export const cpp: TestLanguage = {
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <random>
 #include <set>
 #include <sstream>
 #include <string>
@@ -41,6 +40,9 @@ int main(int argc, char* argv[]) { return check(argc > 1 ? argv[1] : ${lab}, dum
 
 `,
   body: String.raw`${BODY_MARK}
+
+// Here, because a new export keeps the top of the file as it is.
+#include <random>
 
 // Not assert(), which release builds leave out.
 static void require(bool holds, const std::string& message) {

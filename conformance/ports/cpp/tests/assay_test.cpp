@@ -40,6 +40,9 @@ int main(int argc, char* argv[]) {
 
 // Written by assay export --test. Nothing below needs editing.
 
+// Here, because a new export keeps the top of the file as it is.
+#include <random>
+
 // Not assert(), which release builds leave out.
 static void require(bool holds, const std::string& message) {
     if (holds) return;
