@@ -41,7 +41,7 @@ EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
 ^(terminate called |libc[+][+]abi.*: terminating)
 ^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
-^[^ ]+:[0-9]+:in .*Error[)]
+^[!-~]+:[0-9]+:in .*Error[)]
 ^signal: "
 
 say() {
