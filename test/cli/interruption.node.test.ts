@@ -23,6 +23,7 @@ test.each([
     const { stdout, ...rest } = await ended;
     expect([rest.code, stdout.split("\n").at(-2)]).toEqual([code, totals]);
     expect(stdout).not.toContain("conclusion");
+    expect(await waitForPid(`${folder}/pid`), "nothing starts after Ctrl-C").toBe(pid);
     await expectEnded(pid);
   },
 );

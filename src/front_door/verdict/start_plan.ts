@@ -57,6 +57,7 @@ function* followingStarts(
   outputs: CaseOutputs,
 ): Generator<StartName> {
   const { hash, dump, flags = [] } = outputs;
+  if (one.outputs.some((name) => wasKilled(starts[name]) && !isDeclined(outputs[name]))) return;
   if (one.isProbe) yield* BARE_STARTS;
   if (one.dumpsIfWrong && hash?.kind === "given" && !hash.isExpected) yield "dump";
   const isDue = { dump: isDumpDue(one, hash), digests: hasState(outputs) };
@@ -76,6 +77,11 @@ function* followingStarts(
   if (["timed-out", "not-started", "oracle"].includes(hash.failure.kind)) return;
   yield* ["bare", "bare-unknown"] as const;
   if (dump !== undefined) yield "bare-dump";
+}
+
+/** Ctrl-C or a lack of memory ended the start. That is no answer to a flag, and the user shouldn't wait for more starts. */
+function wasKilled(result: StartResult | null | undefined): boolean {
+  return result?.start.kind === "trouble" && result.start.ending?.signal === "SIGKILL";
 }
 
 export function plannedStart(one: PlannedCase, name: StartName): PlannedStart {
