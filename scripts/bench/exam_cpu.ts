@@ -13,6 +13,7 @@ import { cpuSeconds, measureExam } from "./measured_exam.ts";
 const CASES = fullOrShort(1_000, 10);
 const ROUNDS = fullOrShort(3, 1);
 const SUITE = fullOrShort("thorough", "published");
+const RECOMMENDED = fullOrShort("auto", "published");
 
 /** Measures the CPU time of exams. `bug` is the planted bug of the failing one, and so chooses the lab and the port. */
 export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void> {
@@ -71,13 +72,15 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
     return;
   }
   const wrong = (await buildPlanted(plant, lab)).program;
-  const options = ["--lab", lab.id, "--suite", SUITE, "--program"];
+  const optionsFor = (suite: string) => ["--lab", lab.id, "--suite", suite, "--program"];
+  const options = optionsFor(SUITE);
   // This first exam also fills Node's compile cache.
   const { starts } = measureExam(folder, [...options, correct]);
   const rounds = Array.from({ length: ROUNDS }, () => ({
     bare: cpuSeconds(folder, 'for line; do eval "$line"; done', starts),
     hashing: cpuSeconds(folder, 'for line; do eval "$line" | sha256sum; done', starts),
     passing: measureExam(folder, [...options, correct]).seconds,
+    recommended: measureExam(folder, [...optionsFor(RECOMMENDED), correct]).seconds,
     failing: measureExam(folder, [...options, wrong], 1),
   }));
   const [bare, hashing, passing] = [
@@ -92,6 +95,12 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
   const beside = (loop: number): string => `the exam takes ${times(passing, loop)} as much`;
   printRow("a bash loop that hashes their output", hashing, beside(hashing));
   printRow("a bash loop that discards it", bare, `${beside(bare)} (goal: at most 2)`);
+  const { recommended } = median(rounds, (one) => one.recommended);
+  printRow(
+    `passing ${RECOMMENDED}`,
+    recommended,
+    `${times(recommended, passing)} (goal: at most 2)`,
+  );
   const goal = `${times(seconds, passing)} the passing exam (goal: 8)`;
   printRow(`failing, ${failing.starts.length} starts`, seconds, goal);
   if (causeSeconds !== null)

@@ -5,6 +5,7 @@ import { selectCases } from "../../src/cli/exam/cases.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { runJob } from "../exam/curl_job.ts";
 import { PORTS, programOf } from "../exam/ports.ts";
+import { asKind } from "../exam/program_kinds.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
 import { readPlantedBugs } from "../planted/planted_patches.ts";
 import { fullOrShort } from "./bench_size.ts";
@@ -16,6 +17,7 @@ import { CAN_MEASURE_CPU, startMeteredOracle } from "./workerd_cpu.ts";
 
 const ROUNDS = fullOrShort(7, 1);
 const SUITE = fullOrShort("thorough", "published");
+const RECOMMENDED = fullOrShort("auto", "published");
 const CONNECTION_MILLISECONDS = 50;
 
 /** Measures the curl job with the free plan's settings. `bug` is the planted bug of the failing job, and so chooses the lab and the port. */
@@ -29,17 +31,22 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
     console.log(`the curl job: left out, because it needs /proc and the built ${port.name} port`);
     return;
   }
-  const programs = { passing: correct, failing: (await buildPlanted(plant, lab)).program };
+  const wrong = (await buildPlanted(plant, lab)).program;
+  const jobs = [
+    { program: correct, suite: SUITE, kind: "everything" },
+    { program: wrong, suite: SUITE, kind: "everything" },
+    { program: correct, suite: RECOMMENDED, kind: "everything" },
+    { program: wrong, suite: RECOMMENDED, kind: "hash" },
+  ] as const;
   const flags = selectCases(lab, SUITE).map(({ scenario }) => scenario.flags);
   const loop =
     'for flags; do for out in "" --dump --digests; do "$0" $flags $out >/dev/null; done; done';
   const oracle = await startMeteredOracle(freePlanBindings());
   const { server, url, cpu } = await startMeteringProxy(oracle, CONNECTION_MILLISECONDS);
-  console.log(
-    `the curl job, ${SUITE}, ${CONNECTION_MILLISECONDS} ms a connection; medians of ${ROUNDS}`,
-  );
+  console.log(`the curl job, ${CONNECTION_MILLISECONDS} ms a connection; medians of ${ROUNDS}`);
   try {
-    for (const [name, program] of Object.entries(programs)) {
+    for (const { program, suite, kind } of jobs) {
+      const name = `${program === correct ? "passing" : "failing"} ${suite} with ${kind}`;
       const rounds: { ratio: number; cpu: number[] }[] = [];
       for (let i = 0; i < ROUNDS; i++) {
         const bare = await timeOf(() => execFileSync("bash", ["-c", loop, program, ...flags]));
@@ -48,11 +55,11 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
             url,
             lab,
             dirname(program),
-            `./${basename(program)}`,
-            SUITE,
+            asKind(lab, `./${basename(program)}`, kind),
+            suite,
           );
           if ((code === 0) !== (program === correct))
-            throw new Error(`the ${name} job ended with ${code}:\n${log}`);
+            throw new Error(`the job (${name}) ended with ${code}:\n${log}`);
         });
         rounds.push({ ratio: job / bare, cpu: cpu.splice(0) });
       }
@@ -61,7 +68,7 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
       const ratio = median(rounds.map((one) => one.ratio)).toFixed(1);
       const shown = (times: number[]) => times.map((ms) => ms.toFixed(1)).join(", ");
       console.log(
-        `  ${name}: ${cold.length} requests, ${ratio} times a bash loop with the suite's starts`,
+        `  ${name}: ${cold.length} requests, ${ratio} times a bash loop with the starts of ${SUITE}`,
       );
       console.log(
         `    ms of CPU in each request: ${shown(warm)}; in the first job: ${shown(cold)}`,

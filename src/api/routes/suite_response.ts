@@ -79,6 +79,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     posted,
     required,
     located: showsMore ? LIMITS.located_cases : 1,
+    isBrief: query.format === "text" && query.details !== true,
     diagnoses: query.diagnosis !== false,
     origin: originOf(c.req.url),
     runContext,

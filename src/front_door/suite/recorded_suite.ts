@@ -41,6 +41,7 @@ import {
   asStart,
   commandOf,
   dumpRequest,
+  expectedHashIn,
   findDifferingRuns,
   type NumberedCase,
   plannedRequest,
@@ -122,6 +123,11 @@ class CaseReader {
     const read: CaseOutputs[] = [];
     for (const one of all) {
       const wantsDigests = mayHaveDigests && expectationOf(this.lab, one)?.digests_sha256 !== null;
+      const hash = wantsDigests ? null : this.lookUpHash(one);
+      if (hash !== null) {
+        read.push({ required: "hash", hash });
+        continue;
+      }
       const { outputs } = await collector.collect(
         plannedCaseOf(this.asPosted(one), wantsDigests, posted.program),
         (planned, before) => this.read(one, planned, before),
@@ -129,6 +135,13 @@ class CaseReader {
       read.push(withPostedParts(posted, outputs));
     }
     return read;
+  }
+
+  /** The hash of a case that needs nothing else, if it is the expected one. */
+  private lookUpHash({ name, index, printsHash }: SuiteCase): Output | null {
+    const { posted, isBrief } = this.context;
+    const expected = printsHash && isBrief && posted.isJob ? this.known.get(name) : undefined;
+    return expected === undefined ? null : expectedHashIn(posted, index, expected.sha256);
   }
 
   private async read(
@@ -218,6 +231,7 @@ class CaseReader {
       if (compared?.kind !== "given") return compared;
       isExpected = compared.isExpected === true;
     }
+    if (isExpected && this.context.isBrief) return { ...dump, isExpected };
     const { lab } = this;
     const subject = {
       lab: lab.id,

@@ -13,6 +13,8 @@ export interface SuiteContext {
   readonly required: readonly string[];
   /** How many failures get their first wrong field. */
   readonly located: number;
+  /** Whether the answer is the job's short log, which needs no report on a passed case. */
+  readonly isBrief?: boolean;
   /** Whether to look for the cause. */
   readonly diagnoses: boolean;
   readonly origin: string;
