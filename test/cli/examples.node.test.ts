@@ -23,7 +23,7 @@ const EXAMPLES = join(ROOT, "conformance/examples");
 const textOf = (name: string): string => readFileSync(join(EXAMPLES, name), "utf8");
 const everyPublished = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 /** The programs here know only the published scenarios. */
-const QUICK = ["thorough", "published"] as const;
+const QUICK = ["auto", "published"] as const;
 
 /** A repository with a package and a program at the paths that an example has. */
 function repository(paths: { package: string; program: string }, damage?: Damage): string {
@@ -81,7 +81,7 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
       expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
       expect(given).toMatchObject({
         lab: "zab",
-        suite: "thorough",
+        suite: "auto",
         program: expect.stringMatching(/^\.\/.*zabctl$/),
       });
       if (some !== steps) expect(given.package).toBe("./ci/assay.tgz");
@@ -120,9 +120,8 @@ test("gitlab.yml has a package path that npm recognises as a file", () => {
 describe.concurrent("exam.sh", () => {
   const script = join(EXAMPLES, "exam.sh");
   const [, printed = "", file = "", name = ""] =
-    /^# {3}(ASSAY=(\S+) LAB=zab SUITE=thorough PROGRAM=(\S+) sh exam\.sh)$/m.exec(
-      textOf("exam.sh"),
-    ) ?? [];
+    /^# {3}(ASSAY=(\S+) LAB=zab SUITE=auto PROGRAM=(\S+) sh exam\.sh)$/m.exec(textOf("exam.sh")) ??
+    [];
 
   testRows<[string, (folder: string) => Promise<string> | string, Damage | undefined, number]>(1, [
     ["unchanged", () => file, undefined, 0],

@@ -1,5 +1,6 @@
 import { isBinary } from "../../front_door/verdict/answers.ts";
 import { offersAfter } from "../../front_door/verdict/offers.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
@@ -9,7 +10,7 @@ import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { type Examination, examinerOf } from "../exam/examine_scenario.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
-import { findDifferingHashes } from "../program/differing_runs.ts";
+import { findDifferingRuns } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { type BisectResult, matchResult } from "./bisection.ts";
 
@@ -39,8 +40,11 @@ export async function bisectByShorterRuns(
     return matchResult(result, note);
   }
   if (outcome !== "failed") return result;
-  const differing = await findDifferingHashes(examination, scenario);
-  if (differing !== null) return { ...result, note: differing.message };
+  const differing = await findDifferingRuns(examination, scenario);
+  if (differing !== null) {
+    const trouble = badOutput(differing.message);
+    return { outcome: "trouble", command: differing.command, report: null, trouble, note: null };
+  }
 
   const finder = new DivergenceSearch(examination, offersAfter({}, run.outputs));
   const firstWrongStep = async () => listing?.first_step ?? null;

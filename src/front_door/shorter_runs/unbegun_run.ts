@@ -13,6 +13,8 @@ export async function findUnbegunRun(
   const wrong = seen.filter(({ final }) => final?.agrees === false).map(({ scenario }) => scenario);
   const [shortest] = wrong.sort((a, b) => a.steps - b.steps);
   if (shortest === undefined || seen.length < 2) return null;
+  // The diagnosis will name that bug, which says the same and has a fix.
+  if (shortest.lab.bugs.some(({ skips_run }) => skips_run)) return null;
   for (const { scenario, final } of seen) {
     const run = scenario.start();
     const initial = await sha256Hex(run.dump());

@@ -76,6 +76,7 @@ async function describeStep(
   const divergence = {
     ...described,
     sentence: described.sentence + source + caveat,
+    lines: isPrinted ? described.lines : [],
     shorter_runs,
     isFinal: false,
   };

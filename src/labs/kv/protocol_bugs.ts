@@ -158,6 +158,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "Nothing is proposed, as when a release build strips assert(c.propose(...))",
     description: "The workload never calls propose().",
     effect: "Every snapshot is the initial state: commit_index is 0, and there are no keys.",
+    skips_run: true,
     cause: "C and C++ with -DNDEBUG, and Python with -O, remove an assert and the call in it.",
     runbook: "commit_index",
     fix: "Call propose() outside the assert: bool ok = c.propose(...); then check ok.",

@@ -14,6 +14,8 @@ export interface BugText {
   readonly unsafe?: string;
   /** The query string of a scenario in which the bug breaks an invariant, if it breaks none in the suites. */
   readonly unsafe_in?: string;
+  /** Set if the bug is that a run does nothing at all. */
+  readonly skips_run?: true;
   /** Why programmers make this mistake: a language, an idiom or an oversight. */
   readonly cause: string;
   /** The id of the runbook row that leads to this bug; null if there is none. */

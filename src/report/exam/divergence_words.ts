@@ -290,7 +290,7 @@ export function stateDivergence(
     lines: storedLines([
       block("expected", side(expected, first.expected_bytes)),
       block("actual", side(actual, first.actual_bytes)),
-      block("looks like", ...edits),
+      block("differs", ...edits),
     ]),
     around: [],
     inputs:

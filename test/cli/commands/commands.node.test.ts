@@ -471,7 +471,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(right, "--suite catalogue");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /\nnote .*\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite thorough\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
+      /\nnote .*\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
     const one = await exam(right, "--scenario K01 --format json");
     const { suite, score, cases } = examSchema.parse(JSON.parse(one.stdout));
@@ -653,7 +653,11 @@ describe("formats", () => {
 
   test("go to standard output one at a time, or all to files from one run", async () => {
     const runs = join(folder, "runs");
-    const counting = script(folder, "counting.sh", `echo >> ${runs}; exec ${HALF_WRONG} "$@"`);
+    const counting = script(
+      folder,
+      "counting.sh",
+      `case "$*" in *"--rounds 200 --proposals 5"*) echo >> ${runs} ;; esac; exec ${HALF_WRONG} "$@"`,
+    );
     const file = (format: string) => join(folder, `exam.${format}`);
     const pairs = Object.keys(STARTS).flatMap((format) => [
       "--format",
@@ -792,7 +796,7 @@ describe("assay random", () => {
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
       stdout: expect.stringMatching(
-        /^note {6}zab\/x-\w+: the digests were not compared: .* \(and 3 more cases\)\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
+        /^optional .*no --digests.*\nnote {6}zab\/x-\w+: the digests were not compared: .* \(and 3 more cases\)\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
       ),
       stderr: "",
     });

@@ -97,7 +97,7 @@ describe("assay explain", () => {
     expect(stdout).toContain("(kind-two-deletes)\n");
     expect(stdout).toMatch(/\n {2}lacks +--dump: .*\n.*\n +--digests: .*\n +--events: /);
     expect(stdout).not.toContain("\n  printed ");
-    expect(stdout).toContain("so the first wrong operation is unknown.");
+    expect(stdout).toContain("in operation 0, the first wrong operation:");
   });
 
   test("exits with 0 for a correct program, which it also runs in the given scenario", {

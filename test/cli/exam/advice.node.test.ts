@@ -19,9 +19,9 @@ testRows(1, ["text", "markdown", "github", "tap"])(
   async (format: string) => {
     const next = `larger suite: assay exam --lab kv --program '${RIGHT}'`;
     const one = await assay("exam", RIGHT, "--format", format);
-    expect(one.stdout).toContain(`${next} --suite thorough`);
+    expect(one.stdout).toContain(`${next} --suite auto`);
     const two = await assay("exam", RIGHT, ...TWO, `env ${RIGHT}`, "--format", format);
-    expect(two.stdout).toContain(`${next} --program 'env ${RIGHT}' --suite thorough`);
+    expect(two.stdout).toContain(`${next} --program 'env ${RIGHT}' --suite auto`);
   },
 );
 
@@ -35,7 +35,8 @@ testRows(1, [
   ["explain"],
 ])("assay %s names the refused flags once", async (command: string, ...more: string[]) => {
   const { code, stdout } = await assay(command, PLAIN, ...more);
-  expect(code).toBe(2);
+  // explain chooses its own scenarios, so it leaves those out.
+  expect(code).toBe(command === "explain" ? 0 : 2);
   expect(stdout.match(/need --[^:]*/g)).toEqual([
     "need --cut, --cut-from, --cut-until and --replica",
   ]);

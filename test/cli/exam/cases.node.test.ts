@@ -277,7 +277,7 @@ describe("the cases of an exam", () => {
     [
       "a missing file",
       MISSING_PATH,
-      'no such file; expected "published", "catalogue", "basic", "thorough" or a file',
+      'no such file; expected "published", "catalogue", "basic", "thorough", "auto" or a file',
     ],
     ["a folder", "/", "it is a folder"],
     ["a misspelt name", "Published", "did you mean published?"],

@@ -126,7 +126,7 @@ test.each<[string, Powers, RegExp]>([
   [
     "is not deterministic",
     { before: 'date +%N%N | sha256sum | cut -c1-64 | tr -d "\n"; exit 0' },
-    /not deterministic/,
+    /nondeterministic: runs of the same command print different hashes/,
   ],
   [
     "has random states but the same end",
@@ -147,8 +147,6 @@ test.each<[string, Powers, RegExp]>([
     { before: 'case "$*" in *--digests) exit 0;; esac' },
     /no line of the run; expected a line for each of the ticks 0 .. 199/,
   ],
-  ["has neither --digests nor --dump-after", { digests: false, dumps: false }, /refused its flags/],
-  ["has --digests but no --dump-after", { dumps: false }, /refused its flags/],
 ])("exits with 2 for a program that %s", async (_, powers, message) => {
   const { code, stdout } = await bisect(programOf(states(20), powers));
   expect(code).toBe(2);
@@ -342,3 +340,16 @@ test("names only the known bug that reproduces every line", async () => {
   );
   expect(stdout).toContain("\n  nodes[2].role: Looking (0) -> Leading (2)\n");
 });
+
+test.each([true, false])(
+  "asks for --dump-after if no run can be shortened; digests: %s",
+  async (digests) => {
+    const before = `case "$*" in "${D.flags}" | "${D.flags} --d"*) ;; *) exit 2 ;; esac`;
+    const { code, stdout } = await bisect(programOf(states(20), { digests, dumps: false, before }));
+    expect([code, stdout]).toEqual([
+      1,
+      expect.stringContaining("add --dump-after to your program"),
+    ]);
+    expect(stdout.includes("the first wrong tick is 20")).toBe(digests);
+  },
+);

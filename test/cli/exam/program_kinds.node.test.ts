@@ -8,7 +8,15 @@ import { splitWords } from "../../../src/base/text/split_words.ts";
 import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { BRIEF } from "../efforts.ts";
-import { BIN_COMMAND, ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
+import {
+  BIN_COMMAND,
+  mutantProgram,
+  ROOT,
+  run,
+  runCli,
+  script,
+  temporaryFolder,
+} from "../support.ts";
 
 /** The suite `auto`, shorter runs and the printed commands, for each kind of program, by an exam and by the job. */
 
@@ -162,6 +170,18 @@ describe.each(Object.keys(ROUTES))("auto by %s", (route) => {
 test("the job finds the operation for a program that has only a dump", async () => {
   const program = script(cwd, "dump.sh", `[ "$9" = --dump ] || exit 2; exec ${wrong} "$@"`);
   expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(/ --dump$/);
+});
+
+test("a program that runs no tick is told so, and gets no bug or rule", async () => {
+  const idle = `case "$*" in *--d*) exit 2 ;; esac; ${mutantProgram("zab none")} $1 $2 $3 $4 --rounds 0 --proposals 0`;
+  const program = script(cwd, "idle.sh", idle);
+  const { code, stdout } = await assay("exam", "--lab=zab", "--program", program);
+  expect([code, ...["wrong", "rule", "cause"].map((label) => linesAt(label, stdout))]).toEqual([
+    1,
+    [expect.stringContaining("each ends in the state before tick 0")],
+    [],
+    [],
+  ]);
 });
 
 test("a route that can't run auto says so", async () => {

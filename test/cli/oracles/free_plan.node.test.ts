@@ -31,7 +31,7 @@ async function withBug(scenario: Scenario, bug: string): Promise<Scenario> {
 
 test("the README's examples print the same, without effect and harm", async () => {
   const readme = readFileSync("README.md", "utf8");
-  const expected = readme.replace(/^ {2}(effect|harm) .*\n( {12}.*\n)*/gm, "");
+  const expected = readme.replace(/^ *(effect|harm) .*\n( {10}.*\n)*/gm, "");
   expect(await withExamples(readme, oracle.url)).toBe(expected);
 });
 

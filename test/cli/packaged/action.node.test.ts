@@ -233,12 +233,16 @@ describe.concurrent("scripts/action.sh", () => {
     tags: "deep",
   }, async () => {
     const list = write(folder, "known", "zab/D\n");
-    const counting = script(folder, "counting.sh", `echo >> runs; exec ${WRONG} "$@"`);
+    const counting = script(
+      folder,
+      "counting.sh",
+      `case "$*" in *"--rounds 200 --proposals 5"*) echo >> runs ;; esac; exec ${WRONG} "$@"`,
+    );
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
     expect(acted.log).toContain("1 known failing");
-    // One run each for the hash, the dump, --digests and --events, and two that look for uninitialised memory, however many formats are written.
-    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(6));
+    // One run each for the hash, the dump, --digests, --events and an unknown flag, and two that look for uninitialised memory, however many formats are written.
+    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(7));
   });
 
   test("compares several programs, given one per line", { tags: "deep" }, async () => {
