@@ -86,6 +86,15 @@ export function chooseCases(
   });
 }
 
+/** The cases of a program that offers only its hash and what is required. */
+export function casesAssuming({ cases }: AutoSuite, required: readonly string[]): AutoCase[] {
+  const offers = Object.fromEntries([
+    ...cases.flatMap(({ needs }) => needs.map((name) => [name, "missing"] as const)),
+    ...["hash", ...required].map((name) => [name, "offered"] as const),
+  ]);
+  return chooseCases(cases, offers, required);
+}
+
 export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong">;
 
 /** What to ask for in a case. Most need one start. */

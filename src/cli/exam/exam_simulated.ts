@@ -1,5 +1,10 @@
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
-import { describeChoice, loadAutoSuite, suiteOfChoice } from "../../front_door/auto_suite.ts";
+import {
+  casesAssuming,
+  describeChoice,
+  loadAutoSuite,
+  suiteOfChoice,
+} from "../../front_door/auto_suite.ts";
 import { readRequirements, scenariosForRequired } from "../../front_door/verdict/requirements.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
@@ -10,6 +15,7 @@ import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import type { Invocation } from "../usage.ts";
+import { notice } from "../usage.ts";
 import { autoCases, openAutoExam } from "./auto_examiner.ts";
 import {
   casesOf,
@@ -36,11 +42,16 @@ export async function simulatedExam(
   const suite = line.text("suite") ?? defaultSuite(lab, line.text("scenario"));
   const required = readRequirements(line.texts("require"), lab);
   const auto = isAutoSuite(suite) && !line.has("cross") ? await loadAutoSuite(lab) : null;
+  // --list runs nothing, so it can't find out what the program offers.
+  const listed =
+    auto && line.has("list") ? { ...auto, cases: casesAssuming(auto, required) } : null;
+  if (listed)
+    notice("assay exam: auto adds cases for optional flags; to list them, name those in --require");
   return {
     line,
     id: lab.id,
     suite,
-    cases: auto ? autoCases(auto) : suiteCases(lab, suite),
+    cases: auto ? autoCases(listed ?? auto) : suiteCases(lab, suite),
     large: lab.large && (auto || suite === "thorough" ? largeCaseOf(lab) : null),
     required,
     async casesForRequired(selected) {

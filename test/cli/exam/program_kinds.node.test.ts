@@ -184,6 +184,15 @@ test("a program that runs no tick is told so, and gets no bug or rule", async ()
   ]);
 });
 
+test("--list has the cases of auto for an optional flag only if that is required", async () => {
+  const list = async (...more: string[]) =>
+    (await assay("exam", "--lab=paxos", "--suite=auto", "--program=P", "--list", ...more)).stdout;
+  const plain = await list();
+  expect(plain).toContain("paxos/S200\t");
+  expect(plain).not.toMatch(/--outage|--nodes 9/);
+  expect(await list("--require=outage")).toContain("--outage");
+});
+
 test("a route that can't run auto says so", async () => {
   const url = `${oracle.url}/v1/labs/kv/suites/auto`;
   const form = new FormData();
