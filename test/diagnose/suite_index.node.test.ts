@@ -44,7 +44,7 @@ async function observe(bug: Hypothesis, { scenario, listed }: ScenarioCase): Pro
 async function evidenceOf(lab: Lab, suite: string, bug: Bug) {
   const variant = (await hypothesesOf(lab)).bugs.find(({ bugs }) => bugs[0] === bug);
   const cases = [];
-  for (const one of casesOfSuite(lab, suiteById(lab.suites, suite)))
+  for (const one of casesOfSuite(lab, suiteById(lab.suites, suite).scenarios))
     cases.push(await observe(variant, one));
   return { lab, cases };
 }
