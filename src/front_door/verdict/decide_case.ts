@@ -25,6 +25,8 @@ export interface CaseVerdict
 export interface ProgramTraits {
   /** It must give these outputs in all cases, or some would silently go unchecked. */
   readonly offers: Offers;
+  /** Whether it answered --dump only where its hash is wrong. It fails those cases anyway, and trouble in the rest would hide that. */
+  readonly dumpsOnlyFailures?: boolean;
   /** What the user requires it to offer. */
   readonly required: readonly string[];
   /** Whether it accepted a valid input; null if it got none. */
@@ -49,9 +51,14 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
   const state = hash ?? dump;
   if (state === undefined) return decideWithoutState(outputs, offers);
 
+  const mayDecline = (name: OutputName) =>
+    lacks(offers, name) ||
+    (name === "dump" &&
+      isDeclined(outputs.dump) &&
+      traits.dumpsOnlyFailures &&
+      !traits.required.includes(name));
   const broken = OUTPUT_NAMES.find(
-    (name) =>
-      failureIn(outputs, name) !== null && (name === outputs.required || !lacks(offers, name)),
+    (name) => failureIn(outputs, name) !== null && (name === outputs.required || !mayDecline(name)),
   );
   // An exam wouldn't have asked for the dump.
   if (broken === "hash" && isDeclined(outputs.hash)) return decideBroken(outputs, broken);

@@ -61,8 +61,14 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   for (const name of OUTPUT_NAMES) if (givenOutput(outputs, name)) compared[name]++;
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
   const isSame = tally.states === 0 || state?.sha256 === tally.onlyState?.sha256;
+  const { dump } = outputs;
+  const dumpsOnlyFailures =
+    tally.dumpsOnlyFailures !== false &&
+    dump?.kind === "given" &&
+    givenOutput(outputs, "hash")?.isExpected === false;
   return {
     ...tally,
+    ...(dump && !isDeclined(dump) && { dumpsOnlyFailures }),
     compared,
     offers: offersAfter(tally.offers, outputs),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
