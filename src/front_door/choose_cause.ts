@@ -43,7 +43,7 @@ export interface ScenarioOutcome {
   readonly auto?: AutoCase | undefined;
 }
 
-/** Each cause makes the search for the next pointless: differing runs, no run at all, an ignored flag, a known bug, the first divergence. */
+/** Looks for these in order, and stops at the first that it finds: differing runs, no run at all, an ignored flag, a known bug, a divergence. */
 export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],

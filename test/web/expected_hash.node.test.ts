@@ -32,7 +32,7 @@ test("pasted flags give the API's hash, with or without a program in front", asy
   expect(await copiedHash(page)).toBe(await ofApi("kv", "seed=5&ops=90&keys=7&workload=partition"));
 });
 
-test("wrong flags get a message in place of the hash", async () => {
+test("the page shows an error and no hash for wrong flags", async () => {
   const page = await open();
   await page.setViewportSize({ width: 390, height: 844 });
   const field = page.getByLabel("Paste your flags");

@@ -105,7 +105,7 @@ interface Edit extends Span {
 interface Parts {
   /** By node and name. The empty name stands for the whole node. */
   readonly members: ReadonlyMap<number, ReadonlyMap<string, Span>>;
-  /** Of a list, only those of the last element: a step mostly appends. */
+  /** The numbers to vary. A list gives only those of its last element, because a step mostly appends. */
   readonly numbers: readonly NumberField[];
 }
 

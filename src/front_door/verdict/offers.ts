@@ -1,7 +1,7 @@
 import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.ts";
 
 /**
- * What a program offers: its outputs, and the lab's optional flags by their names without dashes, such as `dump` and `outage`.
+ * Says which outputs and optional flags a program has. The keys are their names without dashes, such as `dump` and `outage`.
  * One is missing only if the program declined it wherever it was tried. One that wasn't tried has no entry.
  */
 export type Offers = Readonly<Record<string, "offered" | "missing">>;

@@ -7,7 +7,7 @@ import { hashWithout } from "./ignored_flags.ts";
 import { OUTPUT_NAMES } from "./outputs.ts";
 import { optionalFlagsOf } from "./scenario_flags.ts";
 
-/** What a team requires of its program, so that its check can't get weaker unnoticed. */
+/** Handles --require. A team lists the flags that its program must have, so that losing one fails the exam. */
 
 /** Returns the names without dashes. Throws a Problem for one that no exam of the lab checks. `lab` is null for a user's own. */
 export function readRequirements(given: readonly string[], lab: Lab | null): string[] {

@@ -8,7 +8,7 @@ export interface Answer {
   readonly stderr?: string;
 }
 
-/** What a start asks for: the flag, the whole command line, the correct output, and the case's correct hash. */
+/** Describes one start by its flag, the whole command line, the correct output, and the case's correct hash. */
 interface Question {
   readonly flag: string;
   readonly args: string;
