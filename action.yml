@@ -6,7 +6,7 @@ inputs:
     description: "zab, raft, paxos or kv; or a folder of your repository with recorded dumps, such as ./skirmish."
     required: true
   program:
-    description: "The command that starts your program, as a shell takes it."
+    description: "The command that runs your program, as a shell takes it."
     default: ""
   programs:
     description: "Several commands, one a line, to compare programs in one exam. Use it instead of program."
@@ -46,7 +46,7 @@ inputs:
     description: "Seconds that one run of the program may take."
     default: "60"
   working-directory:
-    description: "The folder in which the program starts. Paths are relative to it."
+    description: "The folder in which the program runs. Paths are relative to it."
     default: .
 
 outputs:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a program as an Assay oracle asks, posts the results, and prints the report.
+# Runs a program as an Assay oracle asks, posts the results, and prints the report.
 # Ends with 1 unless the suite passes. Needs bash 3.2, curl 7.55, and sha256sum or shasum.
 #
 #   ORACLE=URL LAB=NAME PROGRAM=COMMAND bash post_dumps.sh [FORMAT=FILE ...]
@@ -7,14 +7,14 @@
 #   SUITE          the suite to run; published by default
 #   REQUIRE        what the program must offer, such as dump,digests,outage
 #   WITHOUT        flags that mean something else to the program, such as dump,outage
-#   TIMEOUT        the seconds for each start of the program; 60 by default
+#   TIMEOUT        the seconds for each run of the program; 60 by default
 #   ASSAY_HEADERS  headers for the oracle's login, one NAME: VALUE a line
 #
 # The oracle chooses the program's arguments and input. It gets PROGRAM and what the program writes.
 
 # shellcheck enable=check-unassigned-uppercase
 if [ -z "${BASH_VERSION:-}" ]; then
-  echo 'post_dumps.sh: this script needs bash; start it with: bash post_dumps.sh' >&2
+  echo 'post_dumps.sh: this script needs bash; run it with: bash post_dumps.sh' >&2
   exit 1
 fi
 
@@ -64,7 +64,7 @@ untraced save_environment
 
 PROTOCOL=2
 FORMATS='text json markdown junit sarif github tap'
-# The exit codes that stand for a start that took too long, or wrote too much.
+# The exit codes that stand for a run that took too long, or wrote too much.
 TIMED_OUT=124
 TOO_LARGE=153
 TOOLS='curl sh cat cut grep head mkdir mktemp mv rm sed sleep tail wc'
@@ -210,7 +210,7 @@ read_program() {
   program=${words[*]}
 }
 
-# Sets `needs_shell`, unless the system can start `program` itself. A shell slows every start.
+# Sets `needs_shell`, unless the system can run `program` itself. A shell slows every run.
 choose_shell() {
   local magic LC_ALL=C
   needs_shell=yes
@@ -252,7 +252,7 @@ has_space() {
   printf %16384s '' 2>/dev/null >"$work/space" && : >"$work/space"
 }
 
-# ---- Starting the program
+# ---- Running the program
 
 # is_too_large FILE MIB
 is_too_large() {
@@ -270,7 +270,7 @@ list_processes() (
   done
 )
 
-# Prints the processes that still have the error output of a start, even without their parent.
+# Prints the processes that still have the error output of a run, even without their parent.
 list_strays() (
   set +f
   for folder in /proc/[0-9]*; do
@@ -303,7 +303,7 @@ stop_start() {
   kill_families "$1"
 }
 
-# Runs in the background: shows progress, and ends a start that takes too long or writes too much.
+# Runs in the background: shows progress, and ends a run that takes too long or writes too much.
 watch_starts() {
   local pid began name label shown=$SECONDS
   while kill -0 $$ 2>/dev/null; do
@@ -338,14 +338,14 @@ launch() {
   become sh -c "$line" sh "$@"
 }
 
-# set_running LINE: tells the watcher which start runs. Overwriting is faster than truncating.
+# set_running LINE: tells the watcher which run is in progress. Overwriting is faster than truncating.
 set_running() {
   printf '%s\n' "$1" 1<>"$work/running"
 }
 
 # start_program NAME PERTURBATION ARGUMENT...: returns the program's exit code.
 start_program() {
-  local pid code label="start $((++started)) of $planned: $program ${*:3}"
+  local pid code label="run $((++started)) of $planned: $program ${*:3}"
   # In a process group of its own, so that its children can be ended with it.
   set -m
   {
@@ -406,7 +406,7 @@ print_errors() {
   printf %s "$excerpt"
 }
 
-# run NAME PERTURBATION OUTPUT :ARGUMENT...: starts the program, and prints the record of that.
+# run NAME PERTURBATION OUTPUT :ARGUMENT...: runs the program, and prints the record of that.
 run() {
   local word code output=$work/outputs/$1 words=("$1" "$2") dump_mark='\x7bdump\x7d'
   for word in "${@:4}"; do
@@ -537,7 +537,7 @@ read_instructions() {
   done <"$work/answer"
 }
 
-# fetch_input NAME PATH: sets `input` for the following starts.
+# fetch_input NAME PATH: sets `input` for the following runs.
 fetch_input() {
   input=$work/inputs/$1
   ask application/octet-stream "$2" "$input" || fail "$(describe_answer "$input")"
@@ -566,12 +566,12 @@ follow_instructions() {
     [[ $line != 'run '*' :'* ]] || has_arguments=yes
   done
   [ -z "$has_arguments" ] || check_takes_arguments
-  ((planned < 100)) || say "starts the program $planned times"
+  ((planned < 100)) || say "runs the program $planned times"
   posted=(starts sums notes)
   for line in "${instructions[@]}"; do
     # shellcheck disable=SC2206 # Its words have no spaces, and globbing is off.
     words=($line)
-    # After a timeout, the oracle decides which of the other starts it still needs.
+    # After a timeout, the oracle decides which of the other runs it still needs.
     [[ -z $has_hung || ! ${words[0]} =~ ^(input|run)$ ]] || continue
     case ${words[0]} in
       input) fetch_input "${words[@]:1}" ;;
@@ -634,7 +634,7 @@ start_watcher() {
   watcher=$!
   set +m
   disown "$watcher"
-  # A signal may come while a start has standard error redirected.
+  # A signal may come while a run has standard error redirected.
   exec 3>&2
   trap 'clean_up 2>&3' EXIT
   trap 'exit 1' HUP TERM
@@ -643,7 +643,7 @@ start_watcher() {
 }
 
 clean_up() {
-  # Otherwise bash reports that the running start was killed.
+  # Otherwise bash reports that the running program was killed.
   disown -a
   kill -KILL -- "-$watcher"
   remove_work

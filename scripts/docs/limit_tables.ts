@@ -18,7 +18,7 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     body_bytes: "a posted dump, decompressed",
     recorded_body_bytes: "a dump posted to your own lab",
     suite_body_bytes: "a posted suite",
-    job_starts: "starts in one curl job",
+    job_starts: "runs of the program in one curl job",
     diffed_dump_bytes: "each file for `/v1/diff`",
     served_layout_steps: "fields that a layout reads over HTTP",
     verified_events: "lines of a posted event log",

@@ -76,7 +76,10 @@ const GLOSSARY = [
   ["published", "Taken from the original lab, not added by Assay."],
   ["runbook", "A lab's offset table: what a first difference in each field usually means."],
   ["known bug", "A catalogued mistake, with its cause and fix. `assay bugs` lists them."],
-  ["mutation", "A small edit of Assay's simulation, tried to see whether it gives your bytes."],
+  [
+    "mutation",
+    "A small edit of Assay's simulation, tried to see whether it reproduces your bytes.",
+  ],
 ];
 
 /** The whole text of docs/reference.md. */

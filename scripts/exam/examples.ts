@@ -64,7 +64,7 @@ function runExample(command: string, origin: string, folder: string): Promise<st
 function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
-    .replace(/^\S+: for \d+ s in start .*\n/gm, "");
+    .replace(/^\S+: for \d+ s in run .*\n/gm, "");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */

@@ -275,7 +275,7 @@ test.each(["TERM", "KILL"])("after SIG%s, the running start is named and ended",
   const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
   const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
   const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
-  expect(stderr).toContain(`the job was ended in start 1 of 1: ${PROGRAM} one`);
+  expect(stderr).toContain(`the job was ended in run 1 of 1: ${PROGRAM} one`);
   await expectEnded(await waitForPid(join(cwd, "pid")));
   expect(readdirSync(TMPDIR)).toEqual([]);
 });

@@ -31,7 +31,7 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
   title: "",
   explanation: "",
   detail: null,
-  evidence: "gives exactly your dump",
+  evidence: "reproduces your dump exactly",
   gives: "dump",
   runbook: null,
   fix: "",
@@ -50,7 +50,7 @@ test.each([
   expect(certaintyLabel(cause)).toBe(label);
   expect(causeBlocks(cause)).toContainEqual({
     label: "evidence",
-    lines: [`This gives exactly your dump.${reason}`],
+    lines: [`This reproduces your dump exactly.${reason}`],
   });
 });
 
@@ -148,7 +148,7 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   expect(await labelWith("A,X9")).toEqual(["found", null]);
   expect(await labelWith(`B:${"0".repeat(64)}`)).toEqual([
     "likely",
-    "Assay found no single bug that gives all 2 dumps, so it diagnosed this dump separately.",
+    "Assay found no single bug that reproduces all 2 dumps, so it diagnosed this dump separately.",
   ]);
 });
 

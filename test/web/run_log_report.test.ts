@@ -64,7 +64,7 @@ describe("an event log", () => {
     const { causes } = (await reported(linesOf(await withBug("noop-always")))).answer;
     expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
-      evidence: "gives every line of your output",
+      evidence: "reproduces every line of your output",
     });
     expect(causes[0]?.certainty).toBe("reproduces");
   });

@@ -64,7 +64,7 @@ test("several dumps narrow the causes to the one that gives them all, and a link
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
     expect.stringContaining("Entries of earlier terms"),
   ]);
-  await page.getByText("This gives exactly your 5 dumps.").waitFor();
+  await page.getByText("This reproduces your 5 dumps exactly.").waitFor();
   await page.locator(".next-step").getByText("Fix it, and check the new dump.").waitFor();
   expect(await violations(page)).toEqual([]);
   await show(page, "K03");
@@ -180,7 +180,7 @@ test("if no single bug gives them all, each is checked alone", { tags: "deep" },
     return [`raft-${id}.bin`, runOf(scenario).dump()];
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
-  await page.getByText("no single bug that gives all 3 dumps").waitFor();
+  await page.getByText("no single bug that reproduces all 3 dumps").waitFor();
   await page.getByRole("heading", { name: /does not commit \+ / }).waitFor();
 });
 

@@ -81,8 +81,11 @@ function readStarts(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedStar
     const [name, code] = [byteString(bytes, ...next()), byteString(bytes, ...next())];
     const [head, errors] = [bytes.subarray(...next()), bytes.subarray(...next())];
     if (starts.has(name) || !/^\d{1,3}$/.test(code))
-      refuse(`the start ${JSON.stringify(name.slice(0, 80))} is damaged or given twice`);
-    if (starts.size === LIMITS.job_starts) refuse(`more than ${LIMITS.job_starts} starts`);
+      refuse(
+        `the record of the run ${JSON.stringify(name.slice(0, 80))} is damaged or given twice`,
+      );
+    if (starts.size === LIMITS.job_starts)
+      refuse(`more than ${LIMITS.job_starts} runs of the program`);
     const [sha256, size] = [hashes.get(name), sizes.get(name)];
     const output = sha256 === undefined || size === undefined ? null : { sha256, size, head };
     starts.set(name, {
@@ -101,7 +104,8 @@ function* wordPairs(bytes: Uint8Array): Generator<[string, string]> {
     /^ *(\S+) [ *]?(\S+)$/gm,
   )) {
     // A start has a hash and a size, and wc adds totals.
-    if (++count > 3 * LIMITS.job_starts) refuse(`more than ${LIMITS.job_starts} starts`);
+    if (++count > 3 * LIMITS.job_starts)
+      refuse(`more than ${LIMITS.job_starts} runs of the program`);
     yield [first, second];
   }
 }

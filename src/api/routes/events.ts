@@ -54,7 +54,7 @@ export const verifyEvents = defineEndpoint({
   summary: "Find the first wrong line of your --events",
   description:
     "Says whether the event is missing, additional, different or in the wrong order. Also shows the last correct events, the " +
-    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that gives your lines. " +
+    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that reproduces your lines. " +
     "from and until select a part of the run.",
   query: {
     from: FROM,

@@ -32,7 +32,7 @@ With --dump-after and --digests, every state is compared. With --dump-after alon
 search: the tick found is wrong and the one before it correct, but earlier ones may be wrong too.
 In JSON dumps, a wrong value is reported before a different member order.
 
-  --program CMD         the command that starts your program, as a shell takes it
+  --program CMD         the command that runs your program, as a shell takes it
   --endpoint URL        ask an oracle over HTTP instead of the built-in engine
   --reference CMD       for a lab in a folder: the program that gives the correct states. Both need --dump-after.
                         Without it, recorded digests show the first wrong step, but not its fields.

@@ -25,7 +25,7 @@ Optional flags may be missing.
 
 Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
 
-  --program CMD         the command that starts your program, as a shell takes it
+  --program CMD         the command that runs your program, as a shell takes it
   --jobs N              how many programs run at a time (default: one for each core)
   --timeout SECONDS     for each run of the program (default 60)
   --format F            text or json

@@ -23,7 +23,7 @@ If a handler changes something and sends nothing, the first wrong event is the n
 assay trace --fields all shows the states in between. There is no verdict if your program has no --events, or prints a
 line in another form.
 
-  --program CMD         the command that starts your program; it runs with --events
+  --program CMD         the command that runs your program; Assay adds --events
   --from T, --until T   from tick (operation) T, up to before T (default: the whole run)
   --timeout SECONDS     for the run of the program (default 60)
   --details             also print the state and the events before, and the versions

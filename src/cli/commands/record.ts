@@ -48,7 +48,7 @@ If cases.tsv has a case's hash, only bytes with that hash are recorded, even wit
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
 A change in ignored fields alone doesn't count. If another assay record works in the folder, this one waits.
 
-  --program CMD         the command that starts the reference program, as a shell takes it
+  --program CMD         the command that runs the reference program, as a shell takes it
   --update GLOB         replace the dumps and digests of these cases; '*' is all. Digests that the program can't
                         renew are removed. Other cases stay, and a report shows what changed.
   --force               record a dump even if the layout doesn't fit

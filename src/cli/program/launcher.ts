@@ -239,7 +239,7 @@ class Launcher {
       this.pending.get(event.id)?.handleEvent(event),
     );
     this.child.on("error", (error) => this.end(error));
-    this.child.on("exit", () => this.end(new Error("the process that starts programs has ended")));
+    this.child.on("exit", () => this.end(new Error("the process that runs programs has ended")));
     this.child.unref();
     this.child.channel?.unref();
   }

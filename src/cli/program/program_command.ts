@@ -6,9 +6,7 @@ import { type CommandLine, requireText } from "../options.ts";
 
 /** The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing. */
 export function programOf(line: CommandLine): string {
-  return quoteProgram(
-    requireText(line, "program", "the command that starts the program under exam"),
-  );
+  return quoteProgram(requireText(line, "program", "the command that runs the program under exam"));
 }
 
 /**

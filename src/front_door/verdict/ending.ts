@@ -47,7 +47,7 @@ export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): 
   }
   if (code === 0) return null;
   if (code === SHELL.notFound || code === SHELL.notExecutable) {
-    return failure("not-started", `the shell could not start the program (exit code ${code})`);
+    return failure("not-started", `the shell could not run the program (exit code ${code})`);
   }
   if (one.input === undefined) {
     const isUsageError = code === USAGE_EXIT_CODE || (code === 1 && GO_RUN_REFUSAL.test(stderr));

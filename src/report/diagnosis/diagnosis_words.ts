@@ -47,7 +47,7 @@ export function diagnosisDocument(
 
 /** The evidence for a known bug that gives every state of a program, but not its events. */
 export const SIMILAR_BUG_EVIDENCE =
-  "gives the same states, but other messages. The real cause is similar, not the same";
+  "reproduces your states, but not your messages. The real cause is similar, not the same";
 
 export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
@@ -257,7 +257,7 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
     case "suite":
       return `Run the suite ${next.id} with --digests and --events: it proves the cause or refutes it.`;
     case "events":
-      return "Give your program --events: another cause may give the same states, but other messages.";
+      return "Give your program --events: another cause may reproduce the same states with other messages.";
     case "fresh":
       return next.runs < REQUIRED_PREDICTIONS.runs
         ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} correct predictions in new scenarios prove the cause; so far there are ${next.runs}.`
@@ -266,15 +266,15 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
 }
 
 /**
- * The evidence for a finding. For a simulated bug or mutation it begins with a verb: `gives exactly your dump`. Otherwise it is a
- * sentence without a full stop.
+ * The evidence for a finding. For a simulated bug or mutation it begins with a verb: `reproduces your dump exactly`.
+ * Otherwise it is a sentence without a full stop.
  */
 function describeSupport(lab: Lab, support: FindingEvidence): string {
   switch (support.kind) {
     case "same-bytes":
-      return `gives exactly your dump${support.isIntact ? ", which is otherwise correct" : ""}`;
+      return `reproduces your dump exactly${support.isIntact ? ". The dump is otherwise correct" : ""}`;
     case "same-hash":
-      return "gives exactly your hash";
+      return "reproduces your hash exactly";
     case "empty":
       return "0 bytes were received";
     case "empty-hash":
@@ -297,15 +297,15 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     case "other-steps":
       return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
     case "final-dumps":
-      return `gives your final state in all ${support.scenarios} scenarios; its digests were not compared`;
+      return `reproduces your final state in all ${support.scenarios} scenarios; its digests were not compared`;
     case "evidence":
       return describeExtent(support, lab.step_name);
     case "listing":
       return support.until === null
-        ? "gives every line of your output"
-        : `gives your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
+        ? "reproduces every line of your output"
+        : `reproduces your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "short-runs":
-      return `gives your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${support.wrong_runs} of them failing. Longer runs differ in something else too`;
+      return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${support.wrong_runs} of them failing. Longer runs differ in something else too`;
     case "partial":
       return describeExplanation(support.explanation);
     case "shape":
@@ -322,23 +322,23 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
 
 type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
-/** `gives everything your program printed in 6 scenarios, 5 of them failing` */
+/** `reproduces everything your program printed in 6 scenarios, 5 of them failing` */
 function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
   const { scenarios, wrong_scenarios, states, wrong_states } = extent;
   const statesNote =
     states > 1 ? ` (the states after ${states} ${stepName}s, ${wrong_states} wrong)` : "";
   if (scenarios < seen) {
-    return `gives everything your program printed in the ${scenarios} of ${seen} scenarios it was tried in, ${wrong_scenarios} of them failing`;
+    return `reproduces everything your program printed in the ${scenarios} of ${seen} scenarios it was tried in, ${wrong_scenarios} of them failing`;
   }
   if (scenarios > 1) {
-    return `gives everything your program printed in ${scenarios} scenarios, ${wrong_scenarios} of them failing`;
+    return `reproduces everything your program printed in ${scenarios} scenarios, ${wrong_scenarios} of them failing`;
   }
-  return `gives everything your program printed${statesNote}`;
+  return `reproduces everything your program printed${statesNote}`;
 }
 
 /** How far a bug explains a dump. */
 function describeExplanation({ differing, first }: PartialMatch): string {
-  if (first === null) return "gives all bytes of your dump, and more after them";
+  if (first === null) return "reproduces all bytes of your dump, and writes more after them";
   return differing === 1
     ? `explains every wrong field but ${first}`
     : `explains the first wrong field; ${differing} others stay wrong, first ${first}`;

@@ -79,7 +79,7 @@ function messageOf(
       return "more output of the program is needed: run it on the scenarios in `next`";
     case "unexplained":
       return isSimilar
-        ? `no cause found: a known bug gives every state seen in ${seen}, but other messages`
+        ? `no cause found: a known bug reproduces every state seen in ${seen}, but not the messages`
         : `no cause found for everything seen in ${seen}`;
     case "explained": {
       const [first] = explanations;

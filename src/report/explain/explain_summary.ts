@@ -12,7 +12,7 @@ export function summarizeExplanation(
 ): ReportSummary {
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
-  const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;
+  const evidence = `This reproduces everything your program printed in ${plural(seen.scenarios, "scenario")}`;
   const causes = explanations.map(({ certainty, changes, departure, harm }) => ({
     ...causeOfSet(changes),
     ...{ certainty, isOnly, evidence, departure, harm },

@@ -34,7 +34,7 @@ export function describeCause(cause: FilesCause): string {
   const shown = cause.fields.slice(0, SHOWN_FIELDS).join(", ");
   const hidden = cause.fields.length - SHOWN_FIELDS;
   const fields = hidden > 0 ? `${shown} and ${plural(hidden, "other field")}` : shown;
-  return `${subjectOf(cause, fields)} gives exactly these bytes`;
+  return `${subjectOf(cause, fields)} reproduces these bytes exactly`;
 }
 
 function subjectOf(cause: FilesCause, fields: string): string {

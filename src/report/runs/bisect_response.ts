@@ -85,7 +85,7 @@ export const bisectResponseSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and mutations give every hash that was sent; null until the search ends",
+        "Which known bugs and mutations reproduce every hash that was sent; null until the search ends",
       ),
     versions: versionsSchema,
     reproduce: z.strictObject({

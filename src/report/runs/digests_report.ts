@@ -98,7 +98,7 @@ export const digestsReportSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and mutations give every line, or else the known bug that gives the most; null if no line is wrong, if the lines are only numbered " +
+        "Which known bugs and mutations reproduce every line, or else the known bug that reproduces the most; null if no line is wrong, if the lines are only numbered " +
           "differently, and if none was asked for",
       ),
     versions: versionsSchema,

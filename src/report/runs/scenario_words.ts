@@ -20,7 +20,7 @@ export function describeShownParameters(shown: readonly InferredParameter[]): st
 
 /** Says that the scenario of a dump is one of several. */
 export function describeAlsoFits(others: readonly string[]): string {
-  return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)} too.`;
+  return `A bug reproduces this dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)} too.`;
 }
 
 /** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */

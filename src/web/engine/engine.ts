@@ -120,7 +120,7 @@ export const HANDLERS = {
     const { findOtherMatches } = await import("./other_matches.ts");
     const otherMatches = await findOtherMatches(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
-    const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it diagnosed this dump separately.`;
+    const dumpSetNote = `Assay found no single bug that reproduces all ${exam.dumps} dumps, so it diagnosed this dump separately.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 

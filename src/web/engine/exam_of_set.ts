@@ -44,7 +44,7 @@ export async function diagnoseDumpSet(
   const diagnosis = isFound ? diagnosisDocument(lab, found) : null;
   // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
   for (const one of diagnosis?.findings ?? [])
-    one.evidence = `gives exactly your ${cases.length} dumps`;
+    one.evidence = `reproduces your ${cases.length} dumps exactly`;
   const exam = { dumps: cases.length, diagnosis };
   last = { key, exam };
   return exam;

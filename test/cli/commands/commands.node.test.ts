@@ -464,7 +464,7 @@ describe("assay exam", () => {
   test("exits with 2 if the program doesn't exist", async () => {
     const { code, stdout } = await exam(`${MISSING_PATH}/zabctl`, "--scenario A");
     expect(code).toBe(2);
-    expect(stdout).toContain("not-started: the shell could not start the program (exit code 127)");
+    expect(stdout).toContain("not-started: the shell could not run the program (exit code 127)");
   });
 
   test("exits with 2 if some cases have errors and others fail", async () => {
@@ -552,7 +552,7 @@ describe("assay exam", () => {
     [
       "a missing --program",
       "--lab zab",
-      "--program is missing; expected the command that starts the program under exam",
+      "--program is missing; expected the command that runs the program under exam",
     ],
     ["a missing --lab", "--program x", "--lab is missing; expected zab, kv, raft or paxos"],
     [

@@ -186,7 +186,7 @@ test("a program that can't start is an error, and only the first check runs", as
   const { code, stdout } = await contract(`${MISSING_PATH}/zabctl`);
   expect(code).toBe(2);
   expect(stdout).toMatch(
-    /^trouble {2}hash .*could not start the program \(exit code 127\); there is no file .*zabctl; it said: .*not found\n/,
+    /^trouble {2}hash .*could not run the program \(exit code 127\); there is no file .*zabctl; it said: .*not found\n/,
   );
   expect(stdout).toMatch(/\n\ncontract of zab: 0 kept, 0 broken, 1 error\n$/);
 });

@@ -544,7 +544,7 @@ describe("assay diff of two folders", () => {
 test("numbers in the other byte order are a cause only if they explain every byte", async () => {
   const other = Buffer.from(GAME);
   for (const at of [11, 18]) other.subarray(at, at + 2).reverse();
-  const cause = "found: the other byte order of units[].hp gives exactly these bytes";
+  const cause = "found: the other byte order of units[].hp reproduces these bytes exactly";
   expect((await diff(GAME, other, "--layout", layout)).all).toContain(cause);
   other[10] = 2;
   expect((await diff(GAME, other, "--layout", layout)).all).not.toContain("byte order");

@@ -165,7 +165,7 @@ describe("assay explain", () => {
 
   test.each([
     ["crashes", "exit 7", "ended with exit code 7"],
-    ["is not there", "exit 127", "could not start the program"],
+    ["is not there", "exit 127", "could not run the program"],
   ])("exits with 2 for a program that %s", async (_, body, why) => {
     const { code, stdout } = await explaining(script(temporaryFolder(), "bad.sh", body));
     expect(code).toBe(2);

@@ -264,7 +264,9 @@ describe("exam", () => {
       'byte 0; byte "$height"; byte 1; byte 0; byte 7',
     );
     const { stdout } = await exam("--program", script(folder, "big.sh", big));
-    expect(stdout).toContain("found: the other byte order of trees[].height gives exactly");
+    expect(stdout).toContain(
+      "found: the other byte order of trees[].height reproduces these bytes",
+    );
     expect(stdout).toMatch(/\n {2}the same in 1 more case\n\nmachine .*\n\n0 passed, 2 failed/);
   });
 

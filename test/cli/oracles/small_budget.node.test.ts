@@ -76,7 +76,7 @@ describe("an exhausted budget isn't reported as a difference or a second bug", (
   });
 
   test("digests that were all compared", async () => {
-    expect(await reportOnDigests(170)).toMatch(/counter-from-zero.*\n.*gives every line/);
+    expect(await reportOnDigests(170)).toMatch(/counter-from-zero.*\n.*reproduces every line/);
   });
 
   test("a dump that a bug explains in part", async () => {

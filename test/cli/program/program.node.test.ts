@@ -193,7 +193,7 @@ describe.concurrent("runProgram reports", () => {
       ending: expect.any(Object),
       trouble: {
         kind: "not-started",
-        message: expect.stringContaining(`could not start the program (exit code ${code})`),
+        message: expect.stringContaining(`could not run the program (exit code ${code})`),
         stderr: expect.stringMatching(stderr),
       },
     });

@@ -43,7 +43,7 @@ test("a very long list may be in a different order", { tags: "deep" }, async () 
     new Uint8Array(numbers.buffer),
     new Uint8Array(numbers.toReversed().buffer),
   );
-  expect(files?.cause?.description).toBe("the reverse order of ids gives exactly these bytes");
+  expect(files?.cause?.description).toBe("the reverse order of ids reproduces these bytes exactly");
 });
 
 test("a block may differ in very many places", async () => {

@@ -54,7 +54,7 @@ describe("a wrong order is recognised with a layout", () => {
       [1, 2, 3],
       [
         "byte 2: ships has the same 7 elements in another order; sort them by id before you write them",
-        "cause     found: another order of ships gives exactly these bytes",
+        "cause     found: another order of ships reproduces these bytes exactly",
       ],
     ],
     [
@@ -78,7 +78,7 @@ describe("a wrong order is recognised with a layout", () => {
       [2, 1, 3],
       [
         "byte 57: wind has the same 3 elements in another order",
-        "cause     found: another order of wind gives exactly these bytes",
+        "cause     found: another order of wind reproduces these bytes exactly",
       ],
     ],
   ])("%s", async (_, ships, wind, lines) => {

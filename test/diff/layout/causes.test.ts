@@ -139,7 +139,7 @@ describe("a mistake is only named if it explains all bytes", () => {
       fc.property(ships, async (all) => {
         const expected = dumpOf(all, RIGHT);
         const actual = dumpOf(all, { ...RIGHT, ...mistake, time: 2 });
-        expect(await causeOf(expected, actual)).toBe(`${words} gives exactly these bytes`);
+        expect(await causeOf(expected, actual)).toBe(`${words} reproduces these bytes exactly`);
         // Break the last weight, not the padding that may follow it.
         const broken = new Uint8Array(actual);
         const last = broken.findLastIndex((byte) => byte !== 0 && byte !== 0xcc);

@@ -369,7 +369,7 @@ test("a cause doesn't claim ignored bytes", async () => {
   const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
   const found = await checked(fields, "010700", "090007", ["at"]);
   expect(reportOfFiles(found, NAMES, "").files?.cause?.description).toBe(
-    "the other byte order of hp gives exactly these bytes, apart from ignored ones",
+    "the other byte order of hp reproduces these bytes exactly, apart from ignored ones",
   );
 });
 

@@ -68,7 +68,7 @@ function MissingFlags({ set }: Pick<SubmissionState, "set">) {
   if (set.every(({ dump }) => dump.length === 0)) {
     return (
       <p class="missing-flags">
-        Every file is empty. Check that your program starts, and that it has <code>--dump</code>.
+        Every file is empty. Check that your program runs, and that it has <code>--dump</code>.
       </p>
     );
   }
