@@ -1,9 +1,50 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 
-/** Checks the headings of the specification that labs refer to. */
+/** Checks the sections of the specification that labs refer to. */
+
+/** The text of `raft.md, "Handlers"` with its subsections, in lower case and without links; empty if there is no such section. */
+function textOf(reference: string | null): string {
+  const [, name, title] = /^(\w+\.md), "(.+)"$/.exec(reference ?? "") ?? [];
+  if (name === undefined) return "";
+  const page = readFileSync(join(import.meta.dirname, "../../docs/specification", name), "utf8");
+  const parts = [...page.split(/^## /m), ...page.split(/^###? /m)];
+  const text = parts.find((part) => part.startsWith(`${title}\n`)) ?? "";
+  return text.replace(/\]\([^)]*\)/g, "]").toLowerCase();
+}
+
+/** What a section must say for these words of a cause. It must contain any other word as it is. */
+const KEY_TERMS: Readonly<Record<string, string>> = {
+  // Each lab has its own formula.
+  delay: "at = t + 1 + splitmix64(",
+  step: "for each",
+  nodes: "node",
+  entries: "key",
+};
+
+test.each(LABS)("every section that a cause in $id cites has the rule's key term", async (lab) => {
+  const { arrival, loss } = lab.event_rules;
+  const cited: { section: string | null; word: string }[] = Object.values(lab.places);
+  if (loss !== undefined) {
+    cited.push({ section: arrival, word: "delay" }, { section: loss, word: "outage" });
+  }
+  for (const hypothesis of (await hypothesesOf(lab)).changes) {
+    const changes = await hypothesis.describe();
+    // The switch of a known bug is reported as that bug, which has a mark at its rule.
+    cited.push(...changes.filter(({ rule }) => rule?.breaks !== "RIGHT"));
+    const delays = changes.filter(({ of, word }) => of === "misreading" && word === "delay");
+    for (const { section } of delays) expect(section).toBe(arrival);
+  }
+  const distinct = new Map(cited.map((one) => [`${one.section}: ${one.word}`, one]));
+  const wrong = [...distinct].filter(([, { section, word }]) => {
+    const text = textOf(section);
+    return text === "" || !text.includes(KEY_TERMS[word] ?? word.toLowerCase());
+  });
+  expect(wrong.map(([name]) => name)).toEqual([]);
+});
 
 test.each(LABS)("every section that $id names exists on its page", (lab) => {
   const page = join(import.meta.dirname, "../../docs/specification", `${lab.id}.md`);

@@ -84,9 +84,13 @@ export class CauseTracker {
     return this.causeOf({ kind: "sent", tick: event["tick"], from: this.node });
   }
 
-  /** The cause of an event with a wrong member. The member may have a rule of its own. */
-  causeOfMember(event: EventRecord, member: string): EventCause {
+  /** The cause of an event with wrong members. The first of them may have a rule of its own. */
+  causeOfMembers(event: EventRecord, [member, ...others]: readonly string[]): EventCause {
     const cause = this.causeOf(event);
+    // The correct message arrives in the correct tick, but only one side loses it.
+    if (isArrival(event) && member === "kind" && others.length === 0) {
+      return { ...cause, section: this.lab.event_rules.loss ?? cause.section };
+    }
     const kind = this.lab.events.find((one) => one.kind === event["kind"]);
     const section = kind?.members.find(({ name }) => name === member)?.section;
     return section === undefined

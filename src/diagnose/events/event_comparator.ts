@@ -225,13 +225,14 @@ export class EventComparator {
     const later = isSameStep ? this.expectedEvents.events.slice(this.at + 1) : [];
     const key = actual === null ? "" : keyWithoutSeq(actual);
     const members = record === null || actual === null ? [] : differingMembers(record, actual);
+    const names = members.map(({ member }) => member);
     const divergence: Divergence = {
       line: actual === null ? null : this.submitted.number,
       expected: record,
       actual,
       members,
       causes: {
-        expected: record && this.causes.causeOfMember(record, members[0]?.member ?? ""),
+        expected: record && this.causes.causeOfMembers(record, names),
         actual: actual && this.causes.causeOf(actual),
       },
       agreeing: [...this.agreeing],

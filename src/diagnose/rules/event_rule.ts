@@ -52,6 +52,9 @@ export function ruleOfEvent(
 ): SuspectedRules {
   const { kind, expected, actual, timer, foundation } = first;
   if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
+  if (first.cause.by === "arrival" && first.cause.section === lab.event_rules.loss) {
+    return { paths: pathOf(ruleStepsOf(lab).loop?.deliver ?? []) };
+  }
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
   const isLabEvent = lab.events.some((one) => one.kind === actual?.["kind"]);
   const isInserted = kind === "different" && expected?.["kind"] === "sent" && isLabEvent;

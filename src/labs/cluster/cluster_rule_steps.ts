@@ -15,13 +15,17 @@ export function clusterLoopSteps(lab: string) {
 }
 
 /**
- * Maps each `word` of `clusterPlaces` to steps of the specification. `set` names a node field that holds a set, and `arrival` is the
- * lab's own step for the delay of a message.
+ * Maps each `word` of `clusterPlaces`, and the `where` of a misreading, to steps of the specification. `set` names a node field that
+ * holds a set, and `arrival` is the lab's own step for the delay of a message.
  */
 export function clusterPlaceSteps(lab: string, set: string, arrival: readonly RuleId[] = []) {
   const steps = stepsIn(lab);
   return {
     splitmix64: [...arrival, ...kernel("splitmix64.b", "Ticks-and-messages.b")],
+    delay: [...arrival, ...kernel("Ticks-and-messages.b")],
+    deliver: steps("Cluster-loop.Deliver"),
+    outage: steps("Cluster-loop.Deliver"),
+    inject: steps("Cluster-loop.Inject"),
     seq: kernel("Ticks-and-messages.Sequence"),
     quorum: steps("Parameters.nodes"),
     Discard: steps("Cluster-loop.Deliver"),

@@ -15,7 +15,8 @@ export function emptyReplicas(count: number, log: OperationLog, keys: KeySlots):
 }
 
 /**
- * One replica. Only the leader appends, and followers copy its entries. So each log is a prefix of the leader's, and a replica only
+ * One replica (docs/specification/kv.md, "State").
+ * Only the leader appends, and followers copy its entries. So each log is a prefix of the leader's, and a replica only
  * stores the length. Its state is updated when it is read, once for all replicas that share it.
  */
 export class Replica {

@@ -86,8 +86,10 @@ export interface EventRule {
 
 /** The sections with the rules for events that all labs share, for example `kernel.md, "Ticks and messages"`. */
 export interface EventRules {
-  /** Whether and when a message arrives, and in which order. */
+  /** When a message arrives, and in which order. */
   readonly arrival: string;
+  /** Which messages are lost. Default: `arrival`. */
+  readonly loss?: string;
   /** What a node does in each tick without a message. */
   readonly tick: string;
   /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */

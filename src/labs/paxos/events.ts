@@ -133,5 +133,6 @@ export const timers = clusterTimers(
 export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),
   arrival: 'paxos.md, "The network"',
+  loss: 'paxos.md, "Cluster loop"',
   tick: 'paxos.md, "on_tick"',
 };

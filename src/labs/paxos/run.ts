@@ -4,6 +4,7 @@ import type { Run, RunOptions } from "../lab.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import { Cluster } from "./cluster.ts";
 import { encodingBugs } from "./encoding_bugs.ts";
+import { eventRules } from "./events.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { hasChanged, layout } from "./layout.ts";
 import { CONTENT_WORDS, MESSAGE_FORMS } from "./messages.ts";
@@ -15,7 +16,7 @@ import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
 /** Misreadings of docs/specification/paxos.md that no mutation of our sources can simulate. */
-export const misreadings = clusterMisreadings("paxos.md", MESSAGE_FORMS, [
+export const misreadings = clusterMisreadings("paxos.md", eventRules.arrival, MESSAGE_FORMS, [
   "decided-resets-timer",
   "heartbeat-resets-timer",
 ]);

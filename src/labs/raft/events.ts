@@ -62,5 +62,6 @@ export const timers = clusterTimers(
 export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),
   arrival: 'raft.md, "The network"',
+  loss: 'raft.md, "Cluster loop"',
   tick: 'raft.md, "on_tick"',
 };

@@ -4,6 +4,7 @@ import type { Run, RunOptions } from "../lab.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import { Cluster } from "./cluster.ts";
 import { encodingBugs } from "./encoding_bugs.ts";
+import { eventRules } from "./events.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { hasChanged, layout } from "./layout.ts";
 import { ROOT } from "./log.ts";
@@ -18,7 +19,7 @@ import { hiddenRowOf, rowOf } from "./scope.ts";
  * Misreadings of docs/specification/raft.md that no mutation of our sources can simulate. Some of those that other labs have make no
  * difference here: delays depend on the tick and not on seq, and a node doesn't notice the order in which others act.
  */
-export const misreadings = clusterMisreadings("raft.md", MESSAGE_FORMS, [
+export const misreadings = clusterMisreadings("raft.md", eventRules.arrival, MESSAGE_FORMS, [
   "node-by-node",
   "seq-of-sender",
   "seq-of-link",

@@ -26,5 +26,6 @@ export const timers = clusterTimers(
 export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),
   arrival: 'kernel.md, "Ticks and messages"',
+  loss: 'zab.md, "Cluster loop"',
   tick: 'zab.md, "on_tick"',
 };

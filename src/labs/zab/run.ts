@@ -4,6 +4,7 @@ import type { Run, RunOptions } from "../lab.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import { Cluster } from "./cluster.ts";
 import { encodingBugs } from "./encoding_bugs.ts";
+import { eventRules } from "./events.ts";
 import { type HistoryTree, ROOT, type TransactionId } from "./history.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { hasChanged, layout } from "./layout.ts";
@@ -15,7 +16,7 @@ import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
 /** Misreadings of docs/specification/zab.md that no mutation of our sources can simulate. */
-export const misreadings = clusterMisreadings("zab.md", MESSAGE_FORMS, [
+export const misreadings = clusterMisreadings("zab.md", eventRules.arrival, MESSAGE_FORMS, [
   "newepoch-resets-timer",
   "rejectepoch-resets-timer",
   "newleader-resets-timer",

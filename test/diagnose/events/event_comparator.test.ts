@@ -8,6 +8,7 @@ import {
   type EventComparison,
 } from "../../../src/diagnose/events/event_comparator.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { ruleOfEvent } from "../../../src/diagnose/rules/event_rule.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
@@ -451,6 +452,22 @@ describe("the report", () => {
         expect(report.verdict === "match").toBe(first === null);
         if (first !== null) expect(first.state).toHaveLength(scenario.start().scope().length);
       }
+    },
+  );
+
+  test.each(LABS.filter((lab) => lab !== kv))(
+    "cites the rule that discards messages if $id delivers a lost one",
+    async (lab) => {
+      const given = { seed: "1", nodes: "3", rounds: "400", proposals: "1", partition: "0,1,1,0" };
+      const scenario = lab.scenario(new Map(Object.entries(given)));
+      const lines = linesOf(scenario).map((line) => line.replace('"lost"', '"delivered"'));
+      const words = renderEventsReport(scenario, await reportOn(scenario, lines), true);
+      expect(words).toContain(`rule      ${lab.id}.md, "Cluster loop"`);
+      const { difference } = await compare(text(lines), { scenario });
+      const quoted =
+        difference &&
+        ruleOfEvent(lab, { ...difference, timer: null, foundation: null }).paths[0]?.steps;
+      expect(quoted).toEqual([`${lab.id}#Cluster-loop.Deliver`]);
     },
   );
 
