@@ -338,7 +338,7 @@ launch() {
   become sh -c "$line" sh "$@"
 }
 
-# set_running LINE: tells the watcher which run is in progress. Overwriting is faster than truncating.
+# set_running LINE: tells the watcher what is running. Overwriting is faster than truncating.
 set_running() {
   printf '%s\n' "$1" 1<>"$work/running"
 }
