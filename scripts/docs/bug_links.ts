@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { differenceOf } from "../../src/labs/parts/course.ts";
 import { describeDetection, firstSuiteDetecting } from "../../src/labs/parts/suite.ts";
-import { describeStance, STANCE_CAVEAT } from "../../src/report/course/course_words.ts";
+import { describeStance } from "../../src/report/course/course_words.ts";
 import { code, table } from "./reference.ts";
 
 /**
@@ -50,7 +50,10 @@ export function knownBugsSection(lab: Lab): string {
     describeStance(bug.course, differenceOf(lab, bug)),
   ];
   const tableOf = (name: string, bugs: readonly Bug[]) =>
-    table([name, "what a program with it does", "what it fails", "the course"], bugs.map(rowOf));
+    table(
+      [name, "what a program with it does", "what it fails", "the course (model-labelled)"],
+      bugs.map(rowOf),
+    );
   const differences = lab.bugs.filter((bug) => differenceOf(lab, bug));
   const breakable = lab.course?.may_break ?? [];
   return [
@@ -61,7 +64,6 @@ export function knownBugsSection(lab: Lab): string {
     ...(differences.length === 0
       ? []
       : [tableOf("difference from this specification", differences)]),
-    `${STANCE_CAVEAT} See [the course and these pages](README.md#the-course-and-these-pages).`,
     ...(breakable.length === 0
       ? []
       : [

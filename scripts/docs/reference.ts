@@ -57,26 +57,41 @@ const GLOSSARY = [
     "A simulation that Assay knows, or a folder with the expected dumps of your own program.",
   ],
   ["oracle", "Assay as a server: the API and the web UI."],
+  [
+    "course",
+    "The course in distributed systems whose exercises the built-in labs reconstruct. [Its page](course.md) says how it differs from Assay's specification.",
+  ],
+  ["published", "Taken from the course, not added by Assay."],
+  ["port", "One implementation of a lab's program, such as the one in Go."],
   ["scenario", "The parameters of one run, such as `--seed 42 --nodes 3 …`."],
+  [
+    "run",
+    "One execution of your program, or of Assay's simulation. The code and the job's protocol call a run of your program a *start*.",
+  ],
   ["tick", "One step of a run, counted from 0. In `kv` it is an operation."],
   ["dump", "A run's state as bytes."],
   ["layout", "The description of a dump's fields."],
   ["digests", "A hash of the state after each tick: the output of `--digests`."],
   ["event log", "Every message, timer and proposal of a run: the output of `--events`."],
+  ["Assay's own flags", "The optional flags that Assay adds to the course's, such as `--outage`."],
   ["suite", "A list of scenarios with their expected hashes."],
+  [
+    "exam",
+    "A test of a program on every scenario of a suite. `assay exam` runs one on your machine.",
+  ],
+  ["curl job", "The script `post_dumps.sh`, which runs an exam against an oracle."],
   ["case", "One scenario in an exam, such as `zab/A`."],
   [
     "in trouble",
-    "A case without a verdict, because the program crashed, timed out or gave a broken output. It never passes.",
+    "A case without a verdict, because the program crashed, timed out or printed a broken output. It never passes.",
   ],
-  [
-    "original lab",
-    "The published exercise that a built-in lab comes from, such as db-19 for ZAB. It gives a few scenarios and their hashes.",
-  ],
-  ["published", "Taken from the original lab, not added by Assay."],
   ["runbook", "A lab's offset table: what a first difference in each field usually means."],
   ["known bug", "A catalogued mistake, with its cause and fix. `assay bugs` lists them."],
-  ["mutation", "A small edit of Assay's simulation, tried to see whether it gives your bytes."],
+  ["mutation", "A small edit of Assay's simulation, which Assay tries as a possible bug."],
+  [
+    "reproduce",
+    "A bug reproduces your output if Assay's simulation with that bug writes the same output.",
+  ],
 ];
 
 /** The whole text of docs/reference.md. */

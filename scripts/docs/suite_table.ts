@@ -1,13 +1,19 @@
+import { scoreOf } from "../../src/diagnose/check/check_suite.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { isRuledOut, type Suite } from "../../src/labs/parts/suite.ts";
+import type { Suite } from "../../src/labs/parts/suite.ts";
+import { countKnownBugs, scoreDocument } from "../../src/report/exam/score.ts";
 import { code, table } from "./reference.ts";
 
+/** The known bugs that a pass of the whole suite rules out, counted as in an exam's log. */
+export function knownBugsRuledOut(lab: Lab, suite: Suite): { ruledOut: number; all: number } {
+  const verdicts = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
+  return countKnownBugs(scoreDocument(scoreOf(suite, lab.bugs, verdicts), ""));
+}
+
 function formatBugScore(lab: Lab, suite: Suite): string {
-  const known = lab.bugs.filter((bug) => bug.is_observable);
-  const all = new Set(suite.scenarios.map(({ id }) => id));
-  const killed = known.filter((bug) => isRuledOut(suite, bug, all)).length;
-  return `${killed}/${lab.bugs.length}`;
+  const { ruledOut, all } = knownBugsRuledOut(lab, suite);
+  return `${ruledOut}/${all}`;
 }
 
 /** The mutation scores of a suite, with the total. */

@@ -56,24 +56,29 @@ const VERDICTS: Readonly<Record<Case["outcome"], ScenarioVerdict>> = {
   trouble: "missing",
 };
 
-/** Which share of the bugs that the course forbids the passes rule out; none if nothing passed. The JSON names the bugs. */
-export function scoreLine({ suite, scenarios, bugs }: Score): string[] {
+/** Counts the known bugs that the course forbids. Logs and the manual both print these numbers. */
+export function countKnownBugs({ bugs }: Score): { ruledOut: number; hidden: number; all: number } {
   const allowed = bugs.flatMap(({ not_forbidden = [] }) => not_forbidden);
   const count = (list: "ruled_out" | "possible" | "unobservable") =>
     bugs.flatMap((one) => one[list] ?? []).filter((id) => !allowed.includes(id)).length;
-  const ruledOut = count("ruled_out");
-  const known = ruledOut + count("possible");
+  const [ruledOut, hidden] = [count("ruled_out"), count("unobservable")];
+  return { ruledOut, hidden, all: ruledOut + count("possible") + hidden };
+}
+
+/** Which share of the bugs that the course forbids the passes rule out; none if nothing passed. The JSON names the bugs. */
+export function scoreLine(score: Score): string[] {
+  const { suite, scenarios, bugs } = score;
+  const { ruledOut, hidden, all } = countKnownBugs(score);
   const { passed, total } = scenarios;
-  if (passed === 0 || known === 0) return [];
+  if (passed === 0 || all === hidden) return [];
   const which = passed === total ? "all" : `${passed} of`;
-  const hidden = count("unobservable");
-  const all = known + hidden;
   const rest =
     hidden === 0
       ? ""
       : `; ${hidden} of the ${all} ${hidden === 1 ? "passes" : "pass"} every known scenario`;
   // Each bug was tried in Assay's simulation. With other rules around it, it may pass.
-  const condition = allowed.length > 0 ? ", if your other rules are Assay's" : "";
+  const hasDifferences = bugs.some(({ not_forbidden = [] }) => not_forbidden.length > 0);
+  const condition = hasDifferences ? ", if your other rules are Assay's" : "";
   return [
     `Passing ${which} ${total} scenarios of the suite ${suite.id} rules out ${ruledOut} of ${all} known bugs${condition}${rest}.`,
   ];
