@@ -1,6 +1,4 @@
 /** Runs the commands of docs/changed_specification.md with the real ports: two are changed, and the C++ port is forgotten. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import {
   appendFileSync,
   copyFileSync,
@@ -12,7 +10,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
@@ -24,6 +21,7 @@ import { folderOf, PORTS, type Port, programOf } from "./ports.ts";
 import { formatScore, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 import { TEST_PROJECTS } from "./test_projects.ts";
+import { withServer } from "./with_server.ts";
 
 const ZAB = findLab("zab");
 const MANUAL = readFileSync(join(ROOT, "docs/changed_specification.md"), "utf8");
@@ -157,20 +155,8 @@ function oracleRoutes(origin: string, folder: string): Route[] {
 }
 
 /** Serves the lab while `work` runs. The default port may be taken. */
-async function withOracle(cwd: string, work: (origin: string) => Promise<void>): Promise<void> {
-  const command = `${ENVIRONMENT}; exec ${printed("assay serve")} --port 0`;
-  const server = spawn("bash", ["-c", command], { cwd, stdio: ["ignore", "pipe", "inherit"] });
-  const ended = once(server, "exit");
-  try {
-    for await (const line of createInterface(server.stdout)) {
-      const [origin] = /http:\S+/.exec(line) ?? [];
-      if (origin !== undefined) return await work(origin);
-    }
-    throw new Error("assay serve has printed no URL");
-  } finally {
-    server.kill();
-    await ended;
-  }
+function withOracle(cwd: string, work: (origin: string) => Promise<void>): Promise<void> {
+  return withServer(`${ENVIRONMENT}; exec ${printed("assay serve")} --port 0`, cwd, work);
 }
 
 async function examineChange(tally: Tally, change: Change, folder: string): Promise<void> {

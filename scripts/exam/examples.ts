@@ -5,6 +5,7 @@ import { delimiter, dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { formatScore, printRow } from "./table.ts";
+import { withServer } from "./with_server.ts";
 
 /** The oracle's URL in the documents. */
 const DOCUMENTED_ORIGIN = "http://127.0.0.1:8787";
@@ -18,6 +19,8 @@ interface Example {
 
 /** Files that the examples need. The first line is a comment with the file's name. */
 const FILES = /^```(?:yaml|bash)\n(# ([\w.]+)\n.*?)^```$/gms;
+/** A document with this block gets its oracle from that command, as its reader does. */
+const OWN_ORACLE = /^```sh\n(npm start)\n```$/m;
 const BLOCKS = /^```console\n(.*?)^```$/gms;
 
 /** The documents that may have examples, relative to the repository's root. */
@@ -64,7 +67,7 @@ function runExample(command: string, origin: string, folder: string): Promise<st
 function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
-    .replace(/^\S+: for \d+ s in start .*\n/gm, "");
+    .replace(/^\S+: for \d+ s in .*\n/gm, "");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */
@@ -92,15 +95,20 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
     const examples = [...document.matchAll(BLOCKS)].flatMap(([, block]) => examplesOf(block ?? ""));
     if (examples.length === 0) continue;
     all += examples.length;
-    const passed = await inTemporaryFolder(document, async (folder) => {
-      let count = 0;
-      for (const { command, output } of examples) {
-        const printed = await runExample(command, origin, folder);
-        const what = `${path} (npm run docs writes it anew): ${command}\n  printed:\n${printed}`;
-        if (tally.check(printed === output, what)) count++;
-      }
-      return count;
-    });
+    const countPasses = (url: string) =>
+      inTemporaryFolder(document, async (folder) => {
+        let count = 0;
+        for (const { command, output } of examples) {
+          const printed = await runExample(command, url, folder);
+          const what = `${path} (npm run docs writes it anew): ${command}\n  printed:\n${printed}`;
+          if (tally.check(printed === output, what)) count++;
+        }
+        return count;
+      });
+    const [, serve] = OWN_ORACLE.exec(document) ?? [];
+    const passed = await (serve === undefined
+      ? countPasses(origin)
+      : withServer(`exec ${serve} -- --port 0`, ROOT, countPasses));
     printRow(path, [formatScore(passed, examples.length)]);
   }
   tally.check(all > 5, `only ${all} examples were found in the documents`);

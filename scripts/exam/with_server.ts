@@ -1,0 +1,23 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+
+/** Runs a shell command that serves an oracle, and gives `work` the URL that it prints. The command must `exec` the server, so that it can be ended. */
+export async function withServer<T>(
+  command: string,
+  cwd: string,
+  work: (origin: string) => Promise<T>,
+): Promise<T> {
+  const server = spawn("bash", ["-c", command], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  const ended = once(server, "exit");
+  try {
+    for await (const line of createInterface(server.stdout)) {
+      const [origin] = /http:\S+/.exec(line) ?? [];
+      if (origin !== undefined) return await work(origin);
+    }
+    throw new Error(`${command} has printed no URL`);
+  } finally {
+    server.kill();
+    await ended;
+  }
+}
