@@ -59,7 +59,7 @@ const GLOSSARY = [
   ["oracle", "Assay as a server: the API and the web UI."],
   [
     "course",
-    "The course in distributed systems whose exercises the built-in labs reconstruct. [Its page](course.md) says how it differs from Assay's specification.",
+    "The course in distributed systems whose exercises the built-in labs reconstruct. Some messages call an exercise *the original lab*. [The course's page](course.md) says how it differs from Assay's specification.",
   ],
   ["published", "Taken from the course, not added by Assay."],
   ["port", "One implementation of a lab's program, such as the one in Go."],
