@@ -121,9 +121,12 @@ export function nextStepAfterMatch({
   scenario,
 }: Pick<Report, "unseen" | "scenario">): SuggestedStep | null {
   if (unseen === null || unseen.next === null) return null;
-  const { bugs, next } = unseen;
+  const { next } = unseen;
+  // A saved report may count the readings of the course too.
+  const { bugs, sees } = unseen.forbidden ?? { bugs: unseen.bugs.length, sees: next.sees };
+  if (sees === 0) return null;
   const verb = next.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
-  const text = `${verb} scenario ${next.scenario} too: it catches ${next.sees} of the ${plural(bugs.length, "known bug")} that ${scenario} lets pass.`;
+  const text = `${verb} scenario ${next.scenario} too: it catches ${sees} of the ${plural(bugs, "known bug")} that ${scenario} lets pass.`;
   return { ...textStep(text), scenario: next.scenario };
 }
 

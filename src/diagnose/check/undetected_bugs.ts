@@ -17,6 +17,8 @@ export interface UndetectedBugs {
   readonly changes: { readonly passed: number; readonly of: number } | null;
   /** The scenario that detects most of these bugs, and their number. */
   readonly next: { readonly scenario: string; readonly sees: number } | null;
+  /** How many of these bugs the course forbids, and how many of those the next scenario detects. */
+  readonly forbidden: { readonly bugs: number; readonly sees: number };
 }
 
 /** Returns null for a scenario that isn't in a suite and for a state within a run, because the effects of bugs on them are unknown. */
@@ -25,15 +27,23 @@ export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBu
   const suite = lab.suites.find(({ scenarios }) => scenarios.includes(listed));
   if (suite === undefined) return null;
   const known = lab.bugs.filter(({ id, is_observable }) => is_observable && isKnownTo(suite, id));
-  const bugs = known
-    .filter(({ id }) => !failingScenariosOf(suite, id).always.includes(listed.id))
-    .map(({ id }) => id);
+  const passing = known.filter(
+    ({ id }) => !failingScenariosOf(suite, id).always.includes(listed.id),
+  );
+  const bugs = passing.map(({ id }) => id);
+  // A program that runs `basic` may not know the flags of the other suites.
+  const suites = isBasic(suite) ? [suite] : diagnosticSuites(lab.suites);
+  const next = bestNextScenario(suites, bugs);
+  const forbidden = passing.filter(({ course }) => course === "forbidden");
+  const seen = forbidden.filter(({ id }) =>
+    suites.some((one) => next && failingScenariosOf(one, id).always.includes(next.scenario)),
+  );
   return {
     bugs,
     of: known.length,
     changes: countSurvivingMutations(suite, listed.id),
-    // A program that runs `basic` may not know the flags of the other suites.
-    next: bestNextScenario(isBasic(suite) ? [suite] : diagnosticSuites(lab.suites), bugs),
+    next,
+    forbidden: { bugs: forbidden.length, sees: seen.length },
   };
 }
 

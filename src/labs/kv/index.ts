@@ -93,7 +93,7 @@ export const kv = defineLab({
   ],
   course: { fixes: "published-flags", may_break: [] },
   not_pinned: [
-    "Which replicas are cut off, and when the cut begins. The original lab only says that heal() comes at ops*3/4; cut and cut_from are our choice.",
+    "Which replicas are cut off, and when the cut begins. The course only says that heal() comes at ops*3/4; cut and cut_from are our choice.",
     "That heal() replays followers. Without it, the proposal of the same operation repairs the gap.",
     "Snapshots of the followers. Both published hashes are of replica 0.",
   ],

@@ -27,7 +27,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "current_term",
     where: "a node's current_term",
     culprit:
-      "The election timer: it runs for 150 + splitmix64(seed ^ id ^ t) % 150 ticks, and is reset by a granted vote, by an AppendEntries and when stepping down. If nearly everything differs, check the generator: its first multiplier ends with E7B5, whatever the original lab's unit test says.",
+      "The election timer: it runs for 150 + splitmix64(seed ^ id ^ t) % 150 ticks, and is reset by a granted vote, by an AppendEntries and when stepping down. If nearly everything differs, check the generator: its first multiplier ends with E7B5, whatever the course's unit test says.",
     source: "assay",
     matches: matchKinds("nodes[].current_term"),
   },

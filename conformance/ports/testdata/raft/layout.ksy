@@ -36,7 +36,7 @@ types:
         -assay-culprit: The nodes aren't sorted by id (a map has its own order), or the bytes before them are too many or too few.
       - id: current_term
         type: u8
-        -assay-culprit: 'The election timer: it runs for 150 + splitmix64(seed ^ id ^ t) % 150 ticks, and is reset by a granted vote, by an AppendEntries and when stepping down. If nearly everything differs, check the generator: its first multiplier ends with E7B5, whatever the original lab''s unit test says.'
+        -assay-culprit: 'The election timer: it runs for 150 + splitmix64(seed ^ id ^ t) % 150 ticks, and is reset by a granted vote, by an AppendEntries and when stepping down. If nearly everything differs, check the generator: its first multiplier ends with E7B5, whatever the course''s unit test says.'
       - id: voted_for
         type: s8
         doc: -1 = none
