@@ -61,3 +61,10 @@ test("--help lists every command once, and each has a main path", async () => {
   // serve has a file of its own, which verify.sh runs too.
   expect(new Set([...PATHS.map(([line]) => line.split(" ")[0]), "serve"])).toEqual(new Set(known));
 });
+
+test("help COMMAND answers as COMMAND --help does, also for an unknown command", async () => {
+  for (const name of [...PATHS.map(([line]) => line.split(" ")[0]), "serve", "nonsense"]) {
+    const help = await runCli([name, "--help"]);
+    expect(await runCli(["help", name])).toEqual({ ...help, code: name === "nonsense" ? 2 : 0 });
+  }
+});
