@@ -8,9 +8,10 @@ import { hashInText } from "./base/hash_text.ts";
 import { checkedFile, checkedOptions, invalidArgument } from "./front_door/checked_arguments.ts";
 import type { OptionsBy } from "./front_door/compare_options.ts";
 import * as assay from "./index.ts";
-import { afterStep, scenarioById } from "./labs/define.ts";
+import { afterStep } from "./labs/define.ts";
 import type { Scenario } from "./labs/lab.ts";
 import { findLabIn } from "./labs/lab_entry.ts";
+import { findScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
@@ -25,7 +26,7 @@ const CONTEXT = { registry: REGISTRY, assay: "npx assay" };
 export interface ScenarioRequest {
   /** The lab's id, as `assay labs` lists it. */
   readonly lab: string;
-  /** The id of a scenario in one of the lab's suites. */
+  /** The name of a case in any built-in suite, as an exam's log prints it: `A`, `R042`. */
   readonly scenario?: string;
   /**
    * The lab's parameters, named as in the HTTP API. Pass numbers beyond 2^53 - 1 as a bigint or as decimal digits, and lists as
@@ -108,7 +109,9 @@ async function scenarioOf({
     throw invalidArgument("parameters", parameters, "either scenario or parameters");
   }
   const whole =
-    scenario === undefined ? lab.scenario(textsOf(parameters ?? {})) : scenarioById(lab, scenario);
+    scenario === undefined
+      ? lab.scenario(textsOf(parameters ?? {}))
+      : await findScenario(lab, scenario);
   return after === undefined ? whole : afterStep(whole, String(after));
 }
 

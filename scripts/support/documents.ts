@@ -21,7 +21,7 @@ const script = readFileSync(
   "utf8",
 );
 const job = [JOB_SCRIPT, script] as const;
-for (const [path, text] of [...builtDocuments(LABS), ...specification, job, headers]) {
+for (const [path, text] of [...(await builtDocuments(LABS)), ...specification, job, headers]) {
   const file = join(folder, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);

@@ -1,8 +1,8 @@
 import { basicScenarios, listedScenarios } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
+import { readAutoLine } from "../labs/named_scenarios.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
-import { pairsOf } from "../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
@@ -32,11 +32,11 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   const basic = data.basic.split(" ");
   const parts: [AutoPart, readonly SuiteScenario[]][] = [
     ["published", lab.scenarios],
-    ["probes", data.probes.map(readLine)],
+    ["probes", data.probes.map(readAutoLine)],
     ["basic", basicScenarios(lab).filter(({ id }) => basic.includes(id))],
     ["thorough", listedScenarios(lab).filter((one) => !lab.scenarios.includes(one))],
-    ["short", data.short.map(readLine)],
-    ["recovery", data.recovery.map(readLine)],
+    ["short", data.short.map(readAutoLine)],
+    ["recovery", data.recovery.map(readAutoLine)],
   ];
   const cases = parts.flatMap(([part, scenarios]) =>
     casesOf(lab, { scenarios }).map((one) => ({ ...one, part })),
@@ -44,12 +44,6 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   const suite = { lab, version: data.version, cases };
   loaded.set(lab, suite);
   return suite;
-}
-
-function readLine(line: string): SuiteScenario {
-  const [id = "", size, sha256 = "", query = ""] = line.split(" ");
-  const parameters = Object.fromEntries(pairsOf(query));
-  return { id, title: id, parameters, sha256, size_bytes: Number(size), digests_sha256: "" };
 }
 
 /** The cases that show whether a program has Assay's own flags. */

@@ -9,7 +9,13 @@ import { casesOfCommand, labOfCommand, parseRunCommand } from "../../src/web/mod
 const read = (text: string, lab: Lab = raft) => {
   const parameters = Object.entries(lab.parameters).map(([name, { flag }]) => ({ name, flag }));
   const scenarios = lab.suites.flatMap((suite) => suite.scenarios);
-  return parseRunCommand(text, { id: lab.id, program: lab.program, parameters, scenarios });
+  return parseRunCommand(text, {
+    id: lab.id,
+    program: lab.program,
+    parameters,
+    scenarios,
+    unlisted: [],
+  });
 };
 const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
 const flags = "--seed 5 --nodes 5 --rounds 1200 --proposals 8";

@@ -26,10 +26,10 @@ const dumpOf = (id: string, bug?: string) =>
 const show = (page: Page, name: string) =>
   page.locator(".dump-set").getByRole("button", { name, exact: true }).click();
 
-test("the script saves every dump with its events, and goes on after a run that fails", () => {
+test("the script saves every dump with its events, and goes on after a run that fails", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "assay-dumps-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  writeFileSync(join(cwd, "dumps.sh"), dumpScript(labSummary(raft)));
+  writeFileSync(join(cwd, "dumps.sh"), dumpScript(await labSummary(raft)));
   const crash = '[ "$2" = 1 ] && echo "{}" && exit 139';
   writeFileSync(join(cwd, "my program"), `${crash}\n[ "$2" != 7 ] && echo "$@"`);
   mkdirSync(join(cwd, "dumps"));

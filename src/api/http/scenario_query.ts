@@ -1,11 +1,11 @@
 import { Problem } from "../../base/errors.ts";
-import {
-  afterStep,
-  describeScenarioIds,
-  isOwnScenarioFlag,
-  scenarioById,
-} from "../../labs/define.ts";
+import { afterStep } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import {
+  describeScenarioNames,
+  findScenario,
+  isOwnScenarioFlag,
+} from "../../labs/named_scenarios.ts";
 
 /** The query parameter that asks for a state within a run. */
 export const AFTER = "after";
@@ -19,30 +19,30 @@ export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): 
  * The scenario that a query names: by `scenario`, the id of one in a suite, or by the lab's parameters. `after` asks for the
  * state after a step.
  */
-export function scenarioOf(lab: Lab, query: ReadonlyMap<string, string>): Scenario {
+export async function scenarioOf(lab: Lab, query: ReadonlyMap<string, string>): Promise<Scenario> {
   const given = new Map(query);
   const after = given.get(AFTER);
   given.delete(AFTER);
-  const scenario = wholeScenario(lab, given);
+  const scenario = await wholeScenario(lab, given);
   return after === undefined ? scenario : afterStep(scenario, after);
 }
 
-function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
+async function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Promise<Scenario> {
   const id = given.get("scenario");
   if (id === undefined) {
     if (given.size > 0) return lab.scenario(given);
-    const ids = describeScenarioIds(lab);
+    const ids = await describeScenarioNames(lab);
     const names = Object.entries(lab.parameters).flatMap(([name, p]) => (p.required ? [name] : []));
     throw new Problem("invalid-parameters", [
       {
         parameter: "scenario",
-        detail: `no scenario is given; expected scenario= one of ${ids}, or the parameters ${names.join(", ")}`,
+        detail: `no scenario is given; expected scenario= ${ids}, or the parameters ${names.join(", ")}`,
       },
     ]);
   }
   const known = given.size === 1 ? byId.get(lab)?.get(id) : undefined;
   if (known !== undefined) return known;
-  if (isOwnScenarioFlag(lab, id, given.size > 1)) return lab.scenario(given);
+  if (await isOwnScenarioFlag(lab, id, given.size > 1)) return lab.scenario(given);
   const others = [...given.keys()].filter((name) => name !== "scenario");
   if (others.length > 0) {
     throw new Problem(
@@ -53,7 +53,7 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
       })),
     );
   }
-  const scenario = scenarioById(lab, id);
+  const scenario = await findScenario(lab, id);
   const scenarios = byId.get(lab) ?? new Map<string, Scenario>();
   byId.set(lab, scenarios.set(id, scenario));
   return scenario;

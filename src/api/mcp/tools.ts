@@ -29,7 +29,7 @@ export interface Tool {
 const SCENARIO = {
   scenario: {
     type: "string",
-    description: "A scenario's id, such as A. list_labs shows them",
+    description: "A scenario's name, such as A from list_labs, or R042 from an exam's log",
   },
   parameters: {
     type: "object",

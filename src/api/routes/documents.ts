@@ -46,7 +46,7 @@ export const scenarioSchema = z
     digests_sha256: sha256Schema
       .nullable()
       .describe(
-        "SHA-256 of a correct program's whole output with --digests. Always computed. null for a lab with recorded dumps",
+        "SHA-256 of a correct program's whole output with --digests. Always computed. null for a lab with recorded dumps, the large run, and the cases that only the suite auto has",
       ),
     provenance: servedProvenanceSchema,
     expected: z.string().describe("The path that returns the expected hash"),
@@ -198,7 +198,10 @@ export function labSummary(lab: Lab): z.infer<typeof labSummarySchema> {
   return { id, title, summary, kind: "simulated", scenarios, href: `/v1/labs/${id}` };
 }
 
-export function scenarioDocument(lab: Lab, scenario: SuiteScenario): ScenarioDocument {
+export function scenarioDocument(
+  lab: Lab,
+  scenario: Omit<SuiteScenario, "digests_sha256"> & Pick<ScenarioDocument, "digests_sha256">,
+): ScenarioDocument {
   const { parameters, command, published } = scenarioOfSuite(lab, scenario);
   return {
     id: scenario.id,

@@ -160,7 +160,7 @@ async function parseRequest(
   if (body !== null) await runContext.beforeParsing(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
-  const run = takesScenario ? lab.runOf(given) : null;
+  const run = takesScenario ? await lab.runOf(given) : null;
   const bodyType =
     requestBody === undefined
       ? ""

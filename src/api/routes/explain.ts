@@ -2,8 +2,8 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import { scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { findScenario } from "../../labs/named_scenarios.ts";
 import {
   explainRequestSchema,
   explainResponseSchema,
@@ -85,7 +85,7 @@ export const explainProgram = defineEndpoint({
     const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, runContext);
     await runContext.beforeParsing(text);
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
-    const parsed = observationsOf(lab, observations);
+    const parsed = await observationsOf(lab, observations);
     checkTimerFits(lab, timer_fits);
     runContext.declareCost(Math.max(0, ...parsed.map(({ scenario }) => scenario.weight)));
     const limits = {
@@ -121,33 +121,39 @@ function checkTimerFits(lab: Lab, ids: readonly string[]): void {
 }
 
 /** Throws `invalid-body` with a pointer to each invalid observation. */
-function observationsOf(lab: Lab, sent: readonly SubmittedObservation[]): Observation[] {
+async function observationsOf(
+  lab: Lab,
+  sent: readonly SubmittedObservation[],
+): Promise<Observation[]> {
   const problems: ProblemItem[] = [];
   const known = new Set<string>();
-  const found = sent.flatMap((one, index): Observation[] => {
+  const found: Observation[] = [];
+  for (const [index, one] of sent.entries()) {
     const pointer = `/observations/${index}`;
     try {
-      const scenario = scenarioOf(lab, one);
+      const scenario = await scenarioOf(lab, one);
       if (known.has(scenario.flags)) {
         throw new Problem("invalid-body", [
           { detail: "another observation has the same scenario; expected each scenario once" },
         ]);
       }
       known.add(scenario.flags);
-      return [{ scenario, ...hashesOf(scenario, one) }];
+      found.push({ scenario, ...hashesOf(scenario, one) });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       problems.push({ pointer, detail: error.items.map(({ detail }) => detail).join("; ") });
-      return [];
     }
-  });
+  }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
   return found;
 }
 
-function scenarioOf(lab: Lab, { scenario, parameters }: SubmittedObservation): Scenario {
+async function scenarioOf(
+  lab: Lab,
+  { scenario, parameters }: SubmittedObservation,
+): Promise<Scenario> {
   if (scenario === null) return lab.scenario(new Map(Object.entries(parameters)));
-  if (Object.keys(parameters).length === 0) return scenarioById(lab, scenario);
+  if (Object.keys(parameters).length === 0) return findScenario(lab, scenario);
   throw new Problem("invalid-body", [
     { detail: "it has both scenario and parameters; expected one of them" },
   ]);

@@ -74,7 +74,7 @@ export const getScenario = defineEndpoint({
   responses: { 200: { description: "The scenario", content: json(scenarioSchema) } },
   handle({ c, lab }) {
     const id = c.req.param("id") ?? "";
-    return lab.withCaching(["scenario", id], async () => jsonResponse(lab.scenario(id)));
+    return lab.withCaching(["scenario", id], async () => jsonResponse(await lab.scenario(id)));
   },
 });
 

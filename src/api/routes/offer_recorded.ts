@@ -119,7 +119,7 @@ export async function offerRecorded(
     withCaching: (facts, make) => withCaching(c, lab, facts, make),
     document: () => withLabFileErrors(id, recordedLabDocument(lab)),
     scenarios: () => allScenarios(lab),
-    scenario: (name) =>
+    scenario: async (name) =>
       findOrThrow(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
     suites: async () => recordedSuites(lab),
     suite: async (name) => ({
@@ -130,7 +130,7 @@ export async function offerRecorded(
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
-    runOf: (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
+    runOf: async (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
   };
 }
 

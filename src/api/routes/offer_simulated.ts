@@ -1,11 +1,13 @@
+import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
 import { type DumpOrHash, verifyWithFindings } from "../../front_door/verify.ts";
-import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { scenarioById, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { describeScenarioNames, lookUpScenario } from "../../labs/named_scenarios.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
@@ -18,7 +20,6 @@ import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { readHash } from "../http/whole_body.ts";
-import { findOrThrow } from "./declarations.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
@@ -31,8 +32,6 @@ export function offerSimulated(
   runContext: RequestRunContext,
 ): OfferedLab {
   const documentOf = (one: SuiteScenario) => scenarioDocument(lab, one);
-  const listed = (id: string) =>
-    findOrThrow(offeredScenarios(lab), id, "id", `${lab.id} has no scenario`);
   return {
     id: lab.id,
     simulation: lab,
@@ -43,7 +42,20 @@ export function offerSimulated(
     },
     document: async () => labDocument(lab, await versionsOf(lab)),
     scenarios: () => lab.scenarios.map(documentOf),
-    scenario: (id) => documentOf(listed(id)),
+    async scenario(name) {
+      const found = await lookUpScenario(lab, name);
+      if (found === null) {
+        const shown = name.slice(0, 80);
+        const detail = `${lab.id} has no scenario ${JSON.stringify(shown)}; expected ${await describeScenarioNames(lab, shown)}`;
+        throw new Problem("not-found", [{ parameter: "id", detail }]);
+      }
+      const scenario = scenarioOfSuite(lab, found);
+      if (scenario.listed?.id === found.id) return documentOf(scenario.listed);
+      runContext.declareCost(scenario.weight, scenario.steps);
+      const { sha256, dump } = (await expectedOf(c, scenario, runContext)).expected;
+      const outputs = { sha256, size_bytes: dump.length, digests_sha256: null };
+      return scenarioDocument(lab, { ...found, title: found.id, ...outputs });
+    },
     suites: () =>
       Promise.all(
         withOlderIds(lab.suites).map(async ({ suite, ...alias }) => ({
@@ -58,9 +70,9 @@ export function offerSimulated(
         scenarios: suite.scenarios.map(documentOf),
       };
     },
-    flagsOf: (id) => scenarioOfSuite(lab, listed(id)).flags,
+    flagsOf: (id) => scenarioById(lab, id).flags,
     parameters: (what) => scenarioParameters(lab, what),
-    runOf: (given) => simulatedRun(c, registry, scenarioOf(lab, given), runContext),
+    runOf: async (given) => simulatedRun(c, registry, await scenarioOf(lab, given), runContext),
   };
 }
 

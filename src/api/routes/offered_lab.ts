@@ -29,7 +29,7 @@ export interface OfferedLab {
   document(): Promise<LabDocument>;
   /** The published scenarios. */
   scenarios(): ScenarioDocument[];
-  scenario(id: string): ScenarioDocument;
+  scenario(id: string): Promise<ScenarioDocument>;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
   /** All cases, if they are input files. Includes inputs that must be rejected, which have no dump and so aren't scenarios. */
@@ -42,7 +42,7 @@ export interface OfferedLab {
   flagsOf(id: string): string;
   /** The query parameters that name a run, or a state within one. */
   parameters(what: "run" | "state"): string[];
-  runOf(given: ReadonlyMap<string, string>): OfferedRun;
+  runOf(given: ReadonlyMap<string, string>): Promise<OfferedRun>;
 }
 
 /** Follows from the media type. An `untyped` body is a dump, or a hash as text. */

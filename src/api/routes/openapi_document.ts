@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { catalogueOf } from "../../diagnose/transport/transports.ts";
-import { offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
+import { scenarioNames } from "../../labs/named_scenarios.ts";
 import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
@@ -19,13 +19,16 @@ import { traceSchemaFile } from "./trace.ts";
 
 type Json = Record<string, unknown>;
 
+/** A lab with the names of all its scenarios. */
+type DescribedLab = Lab & { readonly names: string[] };
+
 const COMPONENTS = "#/components/schemas/";
 
 /**
  * Builds the OpenAPI 3.1 document from the app's endpoint declarations. A lab endpoint appears once per built-in lab, because the
  * parameters differ. If it supports recorded labs too, it appears once more with the lab as a path parameter.
  */
-function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
+function openApiDocument(endpoints: readonly Endpoint[], labs: readonly DescribedLab[]): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
     for (const lab of labsOf(endpoint, labs)) {
@@ -51,16 +54,19 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
 }
 
 /** The labs for which an endpoint has an operation. Null stands for no lab in particular. */
-function labsOf({ takes, isForAnyLab }: Endpoint, labs: Labs): readonly (Lab | null)[] {
+function labsOf(
+  { takes, isForAnyLab }: Endpoint,
+  labs: readonly DescribedLab[],
+): readonly (DescribedLab | null)[] {
   if (takes === "nothing") return [null];
   return isForAnyLab ? [...labs, null] : labs;
 }
 
-function hasLabParameter({ takes }: Endpoint, lab: Lab | null): boolean {
+function hasLabParameter({ takes }: Endpoint, lab: DescribedLab | null): boolean {
   return lab === null && takes !== "nothing";
 }
 
-function operation(endpoint: Endpoint, lab: Lab | null): Json {
+function operation(endpoint: Endpoint, lab: DescribedLab | null): Json {
   return {
     operationId: lab === null ? endpoint.operationId : `${endpoint.operationId}_${lab.id}`,
     summary: endpoint.summary,
@@ -96,7 +102,7 @@ function operation(endpoint: Endpoint, lab: Lab | null): Json {
   };
 }
 
-function pathParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
+function pathParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
   const others = Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
     if (!endpoint.path.split("/").includes(`:${name}`)) return [];
     const schema = { type: "string", ...(lab !== null && { enum: valuesOf(lab) }) };
@@ -114,8 +120,8 @@ const ANY_LAB = {
 };
 
 /** The valid values of path parameters other than the lab. */
-const PATH_VALUES: Readonly<Record<string, (lab: Lab) => string[]>> = {
-  id: (lab) => offeredScenarios(lab).map(({ id }) => id),
+const PATH_VALUES: Readonly<Record<string, (lab: DescribedLab) => string[]>> = {
+  id: ({ names }) => names,
   suite: ({ suites }) => suites.map(({ id }) => id),
   bug: (lab) => catalogueOf(lab).map(({ id }) => id),
 };
@@ -140,7 +146,7 @@ function responseHeaders(headers: Readonly<Record<string, string>>): Json {
   );
 }
 
-function queryParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
+function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
   const own = Object.entries(endpoint.query).flatMap(([name, parameter]) => {
     const { type, description, older_name: older } = parameter;
     const expected = `Expected: ${type.expected}.`;
@@ -155,7 +161,7 @@ function queryParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
   return [...scenarioParameters(lab), ...(endpoint.takes === "state" ? [after] : []), ...own];
 }
 
-function scenarioParameters(lab: Lab | null): Json[] {
+function scenarioParameters(lab: DescribedLab | null): Json[] {
   if (lab === null) {
     const scenario = optional("scenario", "query", "A scenario of the lab", { type: "string" });
     return [{ ...scenario, required: true }];
@@ -163,8 +169,8 @@ function scenarioParameters(lab: Lab | null): Json[] {
   const scenario = optional(
     "scenario",
     "query",
-    "A scenario of a suite. Send either this or the lab's parameters.",
-    { type: "string", enum: offeredScenarios(lab).map(({ id }) => id) },
+    "A case of any built-in suite. Send either this or the lab's parameters.",
+    { type: "string", enum: lab.names },
   );
   const labParameters = Object.entries(lab.parameters).map(([name, parameter]) => {
     const { description, type, required, example } = parameter;
@@ -180,7 +186,7 @@ function textSchema({ pattern, values }: ParameterType<unknown>): Json {
 }
 
 /** The media types of a request body. Client generators only use the first, so types with a schema come first. */
-function requestContents(endpoint: Endpoint, lab: Lab | null): Json {
+function requestContents(endpoint: Endpoint, lab: DescribedLab | null): Json {
   const content = contents(endpoint.requestBody?.content ?? {}, lab);
   // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
   // because other generators name their methods after it.
@@ -198,7 +204,7 @@ const BYTES_TYPE = "application/octet-stream";
 /** OpenAPI 3.1 needs no schema for raw bytes, but without this one, generators make a call that has no body. */
 const BYTES = { type: "string", format: "binary" };
 
-function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): Json {
+function contents(content: Readonly<Record<string, Content>>, lab: DescribedLab | null): Json {
   return Object.fromEntries(
     Object.entries(content).map(([mediaType, representation]) => {
       if ("schema" in representation) {
@@ -294,9 +300,12 @@ function referencesOf(json: Json): string[] {
 }
 
 /** The documents generated from schemas, by path. They are built with the web UI, so the Worker needs no schema library. */
-export function builtDocuments(labs: Labs): ReadonlyMap<string, string> {
+export async function builtDocuments(labs: Labs): Promise<ReadonlyMap<string, string>> {
+  const described = await Promise.all(
+    labs.map(async (lab) => ({ ...lab, names: await scenarioNames(lab) })),
+  );
   return new Map([
-    [OPENAPI, jsonText(openApiDocument(ENDPOINTS, labs))],
+    [OPENAPI, jsonText(openApiDocument(ENDPOINTS, described))],
     ...labs.map((lab): [string, string] => [
       traceSchemaFile(lab),
       jsonText(openSchema(z.toJSONSchema(traceLineSchema(lab)))),

@@ -79,7 +79,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   checkOutputs(line);
   const lab = await labOf(line);
   const program = programOf(line);
-  const scenario = scenarioOf(line, lab);
+  const scenario = await scenarioOf(line, lab);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
     ...examinationOf(line, program, await checkerOf(line)),

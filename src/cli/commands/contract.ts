@@ -51,7 +51,7 @@ export async function run(call: Invocation): Promise<number> {
   const [first] = lab.suites[0].scenarios;
   const scenario =
     namesScenario(line) || first === undefined
-      ? scenarioOf(line, lab)
+      ? await scenarioOf(line, lab)
       : scenarioOfSuite(lab, first);
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);

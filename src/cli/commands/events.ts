@@ -47,7 +47,7 @@ export async function run(call: Invocation): Promise<number> {
     "output",
   ]);
   checkOutputs(line, RENDERERS);
-  const scenario = scenarioOf(line, await labOf(line));
+  const scenario = await scenarioOf(line, await labOf(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
   if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);
   writeAll(line, () => streamEventLog(scenario, range));

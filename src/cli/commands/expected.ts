@@ -25,7 +25,7 @@ export async function run(call: Invocation): Promise<number> {
     const line = await readScenarioCommandLine(call, optionNames, syntax);
     checkOutputs(line, FORMATS);
     const lab = await labOf(line);
-    const { after, ...scenario } = scenarioOf(line, lab);
+    const { after, ...scenario } = await scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { selectedCase, readLabContext, selectedStep } = await import(

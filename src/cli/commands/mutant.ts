@@ -5,9 +5,10 @@ import { afterStep, parameterOfFlag, scenarioOfFlags } from "../../labs/define.t
 import { digestsOf } from "../../labs/digests/digests.ts";
 import { runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
+import { findScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
-import { builtInLab, readValue, scenarioCalled } from "../options.ts";
+import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
@@ -39,7 +40,7 @@ export async function run({ args }: Invocation): Promise<number> {
   const injected = parseBugs(lab, bugId);
   const { words: others, from, until } = withoutRange(words);
   const { flags, output, step } = splitOutputFlag(others);
-  const scenario = scenarioIn(lab, flags);
+  const scenario = await scenarioIn(lab, flags);
   if (output !== "--events" && (from ?? until) !== undefined) {
     throw new UsageError("--events-from or --events-until is given; expected --events with it");
   }
@@ -66,9 +67,9 @@ export async function run({ args }: Invocation): Promise<number> {
  * Reads the flags of the lab's program, or `--scenario ID` alone. Some programs have their own --scenario, but always with other
  * flags.
  */
-function scenarioIn(lab: Lab, flags: string): Scenario {
+async function scenarioIn(lab: Lab, flags: string): Promise<Scenario> {
   const [, id] = /^--scenario[ =](\S+)$/.exec(flags) ?? [];
-  if (id !== undefined) return scenarioCalled(lab, id);
+  if (id !== undefined) return findScenario(lab, id);
   rejectMisusedFlags(lab, flags);
   try {
     return scenarioOfFlags(lab, flags);

@@ -51,7 +51,7 @@ export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
   const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
   checkOutputs(line, RENDERERS);
-  writeFormats(line, RENDERERS, scenarioOf(line, await labOf(line)), line);
+  writeFormats(line, RENDERERS, await scenarioOf(line, await labOf(line)), line);
   return EXIT.match;
 }
 

@@ -38,9 +38,9 @@ export async function simulatedCrossLab(
   }
   const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
-  const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => {
+  const timed = ({ command }: UserProgram, { is_large, is_required }: SuiteCase) => {
     const usual = { program: command, timeoutMilliseconds: timeoutOf(line) };
-    return is_large ? withLargeRunTimeout(usual, line.effort) : usual;
+    return is_large && !is_required ? withLargeRunTimeout(usual, line.effort) : usual;
   };
   return {
     id: lab.id,

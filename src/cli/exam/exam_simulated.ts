@@ -5,7 +5,8 @@ import { planSuite } from "../../front_door/plan/plan_suite.ts";
 import { requestSuite } from "../../front_door/plan/suite_request.ts";
 import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
-import type { Suite } from "../../labs/parts/suite.ts";
+import { LARGE } from "../../labs/named_scenarios.ts";
+import { idInLab, type Suite } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import type { Case, Score } from "../../report/exam/exam.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
@@ -19,6 +20,8 @@ import {
   defaultSuite,
   largeCaseOf,
   namedSuite,
+  rejectCaseOfOtherSuite,
+  SUITE_WITH_LARGE_RUN,
   type SuiteCase,
   suiteCases,
 } from "./cases.ts";
@@ -35,10 +38,18 @@ export async function simulatedExam(
   const line = readCommandLine(call, optionNames, { repeated: ["program"] });
   checkOutputs(line);
   const lab = await labOf(line);
-  const suite = line.text("suite") ?? defaultSuite(lab, line.text("scenario"));
+  const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
   const settings = readFlagSettings((option) => line.texts(option), lab);
   const auto = await autoSuiteIn(lab, suite);
-  const cases = auto?.cases ?? suiteCases(lab, suite);
+  const own = auto?.cases ?? suiteCases(lab, suite);
+  const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
+  const isLarge = (name = "") => idInLab(lab, name) === LARGE;
+  // If the user asks for the large run, the program must pass it like any other case.
+  const asked = large && isLarge(line.text("scenario")) ? { ...large, is_required: true } : null;
+  const named = asked ?? (line.texts("skip").some(isLarge) ? large : null);
+  const cases = named ? [...own, named] : own;
+  if (auto || namedSuite(lab, suite))
+    await rejectCaseOfOtherSuite(lab, suite, cases, line.text("scenario"));
   // --list runs nothing, so it can't find out what the program offers.
   if (auto && line.has("list"))
     notice("assay exam: auto adds cases for optional flags; to list them, name those in --require");
@@ -47,7 +58,7 @@ export async function simulatedExam(
     id: lab.id,
     suite,
     cases,
-    large: lab.large && (auto || suite === "thorough" ? largeCaseOf(lab) : null),
+    large: asked ? undefined : large,
     plannerFor: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
@@ -68,7 +79,7 @@ export async function simulatedExam(
             };
             if (auto === null) return concludeExam(context, results, namedSuite(lab, suite));
             // A score compares the selection with the whole suite.
-            const whole = planSuite(await requestSuite(lab, auto, cases, settings), tally.opening);
+            const whole = planSuite(await requestSuite(lab, auto, own, settings), tally.opening);
             const ran = results.map(({ one }) => one);
             const scored = suiteOfChoice(auto, [...new Set([...whole.keys(), ...ran])]);
             return {

@@ -45,7 +45,7 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
     async run(one, plan) {
       const began = performance.now();
       const { outputs, dump } = await collectAndCompare(
-        one.is_large ? withLargeRunTimeout(exam, exam.effort) : exam,
+        one.is_large && !one.is_required ? withLargeRunTimeout(exam, exam.effort) : exam,
         one,
         plan,
         collector,

@@ -41,7 +41,7 @@ export async function changedScenarios(
   scenario: Scenario,
   name: string,
 ): Promise<readonly [ChangedScenario, ...ChangedScenario[]]> {
-  const other = resolveOtherScenario(scenario, name);
+  const other = await resolveOtherScenario(scenario, name);
   if (other !== null) return [other];
   const runs = await ChangedRuns.of(scenario.lab);
   const found = resolveBugs(scenario, name);
@@ -156,8 +156,11 @@ async function resolveMutation(
   return { name, title, explanation: text?.sentence ?? "", parts: [{ of: "simulation", number }] };
 }
 
-function resolveOtherScenario(scenario: Scenario, name: string): ChangedScenario | null {
-  const other = scenarioOfName(scenario.lab, name);
+async function resolveOtherScenario(
+  scenario: Scenario,
+  name: string,
+): Promise<ChangedScenario | null> {
+  const other = await scenarioOfName(scenario.lab, name);
   if (other === null) return null;
   const stopped = withSameStop(other, scenario);
   return {

@@ -1,5 +1,5 @@
-import { scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { findScenario } from "../../labs/named_scenarios.ts";
 
 /**
  * A program may run another scenario than it was asked for. This cause is named `scenario:B` if a suite has that scenario, and
@@ -14,10 +14,10 @@ export function nameOfScenario({ listed, query }: Pick<Scenario, "listed" | "que
 }
 
 /** Parses a `scenario:` name; null for other names. Throws a Problem if the lab has no such scenario. */
-export function scenarioOfName(lab: Lab, name: string): Scenario | null {
+export async function scenarioOfName(lab: Lab, name: string): Promise<Scenario | null> {
   if (!name.startsWith(PREFIX)) return null;
   const text = name.slice(PREFIX.length);
-  if (!text.includes("=")) return scenarioById(lab, text);
+  if (!text.includes("=")) return findScenario(lab, text);
   const pairs = text.split(";").map((pair) => {
     const at = pair.indexOf("=");
     return [pair.slice(0, at), pair.slice(at + 1)] as const;

@@ -34,7 +34,7 @@ export async function hashOfFlags({
   readonly text: string;
 }): Promise<RunHash> {
   if (typeof lab !== "string") return recordedHash(lab, text);
-  const parse = async (id: string) => parseRunCommand(text, labSummary(await labOf(id)));
+  const parse = async (id: string) => parseRunCommand(text, await labSummary(await labOf(id)));
   const command = await parse(lab);
   if (command === null) throw new Error(NO_FLAGS);
   const { errors, ...run } = command;

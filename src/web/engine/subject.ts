@@ -1,6 +1,7 @@
-import { afterStep, scenarioById } from "../../labs/define.ts";
+import { afterStep } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn } from "../../labs/lab_entry.ts";
+import { findScenario } from "../../labs/named_scenarios.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import type { BugRunInput } from "./protocol.ts";
@@ -17,7 +18,7 @@ export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   const found =
     scenario === null
       ? lab.scenario(new Map(Object.entries(parameters)))
-      : scenarioById(lab, scenario);
+      : await findScenario(lab, scenario);
   return after === null ? found : afterStep(found, after);
 }
 

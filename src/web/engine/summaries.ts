@@ -1,5 +1,6 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
+import { unlistedScenarios } from "../../labs/named_scenarios.ts";
 import { differenceOf } from "../../labs/parts/course.ts";
 import {
   failingScenariosOf,
@@ -11,7 +12,7 @@ import {
 import { suiteSha256 } from "../../labs/version.ts";
 
 /** The parts of a lab that the web UI needs. Functions are left out, because they can't be sent between threads. */
-export function labSummary(lab: Lab) {
+export async function labSummary(lab: Lab) {
   const { id, name, program, step_name, scope } = lab;
   return {
     id,
@@ -30,6 +31,12 @@ export function labSummary(lab: Lab) {
     scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, own]) =>
       scenariosOf(lab, suite, own),
     ),
+    /** Links and pasted commands may name these too, but no menu offers them. */
+    unlisted: (await unlistedScenarios(lab)).map((one) => ({
+      id: one.id,
+      parameters: one.parameters,
+      command: scenarioOfSuite(lab, one).command,
+    })),
   };
 }
 

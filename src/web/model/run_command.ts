@@ -1,4 +1,5 @@
 import { didYouMean } from "../../base/text/near_names.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
 import type { LabSummary, ParameterSummary } from "../engine/protocol.ts";
 
 /** The run that a program's flags name: a listed scenario, or parameters. */
@@ -12,6 +13,7 @@ interface ParsedCommand {
 
 interface LabFlags extends Pick<LabSummary, "id" | "program"> {
   readonly scenarios: readonly { readonly id: string }[];
+  readonly unlisted: LabFlags["scenarios"];
   readonly parameters: readonly Pick<ParameterSummary, "name" | "flag">[];
 }
 
@@ -65,9 +67,10 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   }
   const after = given.get(AFTER_FLAG) ?? null;
   given.delete(AFTER_FLAG);
-  const scenario = given.get(SCENARIO_FLAG);
-  if (names.get(SCENARIO_FLAG) === SCENARIO_FLAG && scenario !== undefined) {
-    const ids = lab.scenarios.map(({ id }) => id);
+  const named = given.get(SCENARIO_FLAG);
+  if (names.get(SCENARIO_FLAG) === SCENARIO_FLAG && named !== undefined) {
+    const scenario = idInLab(lab, named);
+    const ids = [...lab.scenarios, ...lab.unlisted].map(({ id }) => id);
     if (!ids.includes(scenario)) {
       const hint = didYouMean(scenario, ids, `expected one such as ${ids[0]}.`);
       errors.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);

@@ -6,33 +6,33 @@ import { ring } from "../../support/ring/index.ts";
 
 /** Tests the documents that are built with the web UI, using labs other than the built-in ones. */
 
-test("the OpenAPI document only has the labs that it is built for", () => {
+test("the OpenAPI document only has the labs that it is built for", async () => {
   const only = LABS.at(-1) as Lab;
-  const document = builtDocuments([only]).get("/openapi.json") as string;
+  const document = (await builtDocuments([only])).get("/openapi.json") as string;
   expect(document).toMatch(new RegExp(`_${only.id}\\b`));
   for (const { id } of LABS.slice(0, -1)) {
     expect(document).not.toMatch(new RegExp(`(\\b|_)${id}\\b`));
   }
 });
 
-test("any lab's trace lines and events are documented", () => {
-  const documents = builtDocuments([ring]);
+test("any lab's trace lines and events are documented", async () => {
+  const documents = await builtDocuments([ring]);
   expect(documents.get("/openapi.json")).toContain("TraceLine_ring");
   expect(documents.get("/schemas/trace-ring.json")).toContain('"passed"');
 });
 
-test("schemas allow additional members in responses, but not in requests", () => {
-  const { components } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+test("schemas allow additional members in responses, but not in requests", async () => {
+  const { components } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   const { Report, Exam, BisectRequest } = components.schemas;
   expect(JSON.stringify([Report, Exam])).not.toContain('"additionalProperties":false');
   expect(BisectRequest.additionalProperties).toBe(false);
-  expect(builtDocuments(LABS).get("/schemas/trace-zab.json")).not.toContain(
+  expect((await builtDocuments(LABS)).get("/schemas/trace-zab.json")).not.toContain(
     '"additionalProperties": false',
   );
 });
 
-test("no documented header is one that OpenAPI tools ignore", () => {
-  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+test("no documented header is one that OpenAPI tools ignore", async () => {
+  const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   type Operation = { parameters?: { in: string; name: string }[] };
   const operations = Object.values(paths).flatMap((path) => Object.values(path as object));
   const headers = (operations as Operation[])
@@ -45,8 +45,10 @@ test("no documented header is one that OpenAPI tools ignore", () => {
   }
 });
 
-test("a generated client can post a dump to a user's own lab, and read the report", () => {
-  const { paths, components } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+test("a generated client can post a dump to a user's own lab, and read the report", async () => {
+  const { paths, components } = JSON.parse(
+    (await builtDocuments(LABS)).get("/openapi.json") as string,
+  );
   const { parameters, requestBody, responses } = paths["/v1/labs/{lab}/verify"].post;
   expect(parameters.filter(({ required }) => required)).toMatchObject([
     { name: "lab", in: "path" },
@@ -64,8 +66,8 @@ test("a generated client can post a dump to a user's own lab, and read the repor
   expect(paths["/v1/labs/{lab}/trace"]).toBeUndefined();
 });
 
-test("a generated client posts digests and events as bytes", () => {
-  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+test("a generated client posts digests and events as bytes", async () => {
+  const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   for (const path of ["{lab}/digests", "zab/events"]) {
     const { content } = paths[`/v1/labs/${path}/verify`].post.requestBody;
     expect(Object.keys(content)[0]).toBe("application/octet-stream");

@@ -269,8 +269,12 @@ describe("the cases of an exam", () => {
     ["K01", "catalogue"],
     ["zab/K01", "catalogue"],
     ["kv/K01", "published"],
-  ])("--scenario %s without --suite selects from the suite %s", (glob, suite) => {
-    expect(defaultSuite(zab, glob)).toBe(suite);
+    ["B01", "basic"],
+    ["R042", "auto"],
+    ["zab/P001", "auto"],
+    ["large", "thorough"],
+  ])("--scenario %s without --suite selects from the suite %s", async (glob, suite) => {
+    expect(await defaultSuite(zab, glob)).toBe(suite);
   });
 
   test.each([

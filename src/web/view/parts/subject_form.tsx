@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { defaultSubject, type Subject } from "../../../report/page_url.ts";
 import type { JobError, LabName, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
+import { scenarioNamed } from "../../model/named_scenario.ts";
 
 const BY_PARAMETERS = "";
 
@@ -57,7 +58,8 @@ export function SubjectForm({
       Check
     </button>
   );
-  const chosen = lab.scenarios.find(({ id }) => id === subject.scenario);
+  const chosen = scenarioNamed(lab, subject.scenario);
+  const isOffered = lab.scenarios.some((one) => one === chosen);
   const values = chosen?.parameters ?? subject.parameters;
   const others = error?.items.filter(({ parameter }) => !isShown(lab, subject, parameter)) ?? [];
   return (
@@ -95,8 +97,11 @@ export function SubjectForm({
                 })
               }
             >
-              {subject.scenario !== null && chosen === undefined && (
-                <option value={subject.scenario}>{subject.scenario}: no such scenario</option>
+              {subject.scenario !== null && !isOffered && (
+                <option value={subject.scenario}>
+                  {subject.scenario}
+                  {chosen === undefined && ": no such scenario"}
+                </option>
               )}
               {[...Map.groupBy(lab.scenarios, ({ suite }) => suite)].map(([suite, own]) => (
                 <optgroup key={suite} label={suite}>

@@ -5,6 +5,7 @@ import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.
 import { isExplained } from "../../../report/report_summary.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
+import { scenarioNamed } from "../../model/named_scenario.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { CauseReplay } from "./cause_replay.tsx";
@@ -47,7 +48,7 @@ export function RunLogResult({
     ),
   );
   const rest = <Rows kind="note events" rows={rows} />;
-  const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command;
+  const command = scenarioNamed(lab, subject.scenario)?.command;
   // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
   const afterMatch =
     of === "events" && command ? suggestDigestsUpload(command, lab.step_name) : CHECK_COMMAND;
