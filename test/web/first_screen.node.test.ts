@@ -12,6 +12,7 @@ import { INLINE_SCRIPT_HASH } from "../../src/api/http/headers.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
+import { findScenario } from "../../src/labs/named_scenarios.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { DEFAULT_EXAMPLE } from "../../src/labs/registry.ts";
@@ -173,6 +174,24 @@ describe("the first screen", () => {
       const bottom = await part.evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
       expect(bottom).toBeLessThan(800);
     }
+  });
+
+  test.each([
+    [1280, 800],
+    [390, 844],
+  ])("begins with choosing a dump at %i by %i, by eye and by keyboard", async (width, height) => {
+    const page = await open();
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("Tab");
+    expect(await page.locator(".dropzone input:focus").count()).toBe(1);
+    expect(await page.locator("main [tabindex]").count()).toBe(0);
+    const [zone, next] = [page.locator(".dropzone"), page.locator(".labs")];
+    const bottom = await zone.evaluate((one) => one.getBoundingClientRect().bottom);
+    expect(bottom).toBeLessThan((height * 2) / 3);
+    expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
   });
 
   test("gives the hash for flags that were pasted before the scripts ran", async () => {
@@ -420,6 +439,32 @@ test("a link is followed at once, so that no late answer can undo it", async () 
   expect(title).toBe("Suites · Assay");
 });
 
+test.each(["", "#suites?lab=raft"])("the course is linked on the page '%s'", async (address) => {
+  const page = await open(address);
+  const link = page.getByRole("link", { name: "the course" }).first();
+  const href = await link.getAttribute("href");
+  expect(readFileSync("docs/course.md", "utf8")).toContain(`(${href})`);
+});
+
+test("a link and a pasted command may name a case of the suite auto", async () => {
+  const scenario = await findScenario(raft, "R042");
+  const dump = dumpWith(scenario);
+  const sha256 = createHash("sha256").update(dump).digest("hex");
+  const page = await open("#verify?lab=raft&scenario=raft/R042");
+  expect(await seen(page.locator(".expected-hash code"))).toBe(sha256);
+  expect(await seen(page.getByLabel("Scenario").locator(":checked"))).toBe("R042");
+  await dropFile(page, "dump.bin", dump);
+  await page.locator(".verdict.match").waitFor();
+  await page.getByText("Checked as Raft, scenario R042").waitFor();
+  await dropFile(page, "dump.bin", dump.with(16, 99));
+  await page.locator(".verdict.mismatch").waitFor();
+  await page.getByRole("link", { name: "Explore", exact: true }).click();
+  await page.locator(".stage").first().waitFor();
+  await page.getByRole("link", { name: "Assay", exact: true }).click();
+  await page.getByLabel("Paste your flags").fill("raftctl --scenario raft/R042");
+  expect(await seen(page.locator(".expected-hash code"))).toBe(sha256);
+});
+
 test("a pasted hash is recognised", async () => {
   const page = await open();
   const [, scenario] = raft.scenarios;
@@ -540,6 +585,6 @@ test("axe finds nothing on the first screen of a dark phone", { tags: "deep" }, 
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await violations(page)).toEqual([]);
-  // The note on the course comes first.
-  expect((await page.locator(".ci").boundingBox())?.y).toBeLessThan((844 * 2) / 3);
+  // The drop zone and the note on the course come first.
+  expect((await page.locator(".ci").boundingBox())?.y).toBeLessThan(844);
 });

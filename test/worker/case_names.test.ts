@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { scenarioSchema } from "../../src/api/routes/documents.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { loadAutoSuite } from "../../src/front_door/auto_suite.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { call, dumpOf, getJson, post } from "./client.ts";
@@ -17,7 +18,7 @@ test.each(["expected", "digests", "events", "trace", "episodes"])(
     const answers = [];
     for (const query of [PARAMETERS, "scenario=R042", "scenario=raft/R042"]) {
       const response = await call(`/v1/labs/raft/${route}?${query}`);
-      answers.push([response.status, await response.text()]);
+      answers.push([response.status, await sha256Hex(await response.bytes())]);
     }
     expect(answers).toEqual(Array(3).fill([200, answers[0][1]]));
   },

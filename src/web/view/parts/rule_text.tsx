@@ -1,6 +1,7 @@
 import { type ComponentChildren, toChildArray } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
+import { withCourseLink } from "./course_link.tsx";
 
 /** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */
 export function withoutHyphenBreaks(children: ComponentChildren): ComponentChildren {
@@ -14,7 +15,7 @@ export function withoutHyphenBreaks(children: ComponentChildren): ComponentChild
 /** Renders text between backticks as code. */
 export function RuleText({ children: text }: { children: string }) {
   const renderPart = (part: string, i: number) =>
-    i % 2 === 0 ? withoutHyphenBreaks(part) : <code key={i}>{part}</code>;
+    i % 2 === 0 ? withoutHyphenBreaks(withCourseLink(part)) : <code key={i}>{part}</code>;
   return <>{text.split("`").map(renderPart)}</>;
 }
 

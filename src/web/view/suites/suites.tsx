@@ -11,6 +11,7 @@ import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
+import { withCourseLink } from "../parts/course_link.tsx";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
@@ -30,7 +31,7 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
       <h1>Suites</h1>
       <p class="about">
         Run your program in all scenarios of a suite. Each scenario catches different bugs. Only the
-        published hashes are the course's. The others come {FROM_SPECIFICATION}.
+        published hashes are {withCourseLink("the course's")}. The others come {FROM_SPECIFICATION}.
       </p>
       <div class="subject">
         <LabSelect labs={labs} value={lab} onChange={(next) => change({ subject: next }, "push")} />
@@ -49,7 +50,7 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
         </p>
         <p>{IF_SPECIFICATION}:</p>
         <CopyLine text={examLine(lab, AUTO, program)} label={`the command for ${AUTO}`} isPrimary />
-        <p>{IF_COURSE}:</p>
+        <p>{withCourseLink(IF_COURSE)}:</p>
         <CopyLine text={crossLine(lab, AUTO, program)} label="the command that compares ports" />
       </section>
       {suites?.map((suite) => (

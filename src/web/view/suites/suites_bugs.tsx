@@ -3,6 +3,7 @@ import { describeStance, STANCE_CAVEAT } from "../../../report/course/course_wor
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Tab } from "../../../report/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
+import { withCourseLink } from "../parts/course_link.tsx";
 
 /** The address of a scenario on another tab, with the run of a bug if one is given. */
 export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | null = null): string {
@@ -51,7 +52,7 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
           <b>{difference ? "To match" : "Fix"}:</b> {fix}
         </p>
         <p class="hint">
-          The course {describeStance(course, difference)}. {STANCE_CAVEAT}
+          {withCourseLink("The course")} {describeStance(course, difference)}. {STANCE_CAVEAT}
         </p>
       </details>
       <span>

@@ -6,6 +6,7 @@ import { BEYOND_COURSE } from "../../../report/course/course_words.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
+import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 
@@ -22,7 +23,7 @@ export function Causes({
   const [first, ...others] = causes;
   return (
     <section class="causes" aria-label="Why">
-      {mayFollowCourse && !isWorking && <p class="note course">{BEYOND_COURSE}</p>}
+      {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
       {first === undefined && !isWorking && seen !== null && (
         <h3>{capitalise(describeNotFound(seen))}.</h3>
       )}

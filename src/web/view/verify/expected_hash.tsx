@@ -7,6 +7,7 @@ import type { RunHash } from "../../engine/protocol.ts";
 import { labOfCommand } from "../../model/run_command.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
 import { CopyLine } from "../parts/copy.tsx";
+import { withCourseLink } from "../parts/course_link.tsx";
 import { FlagsField } from "./flags_field.tsx";
 
 /** Half-typed flags would start simulations, and show errors. */
@@ -77,7 +78,7 @@ export function ExpectedHash({ sha256, run, beyond_course }: RunHash) {
     <div class="expected-hash">
       <p class="hint">Expected hash of {run}</p>
       <CopyLine text={sha256} label="the expected hash" />
-      {beyond_course && <p class="course">{BEYOND_COURSE}</p>}
+      {beyond_course && <p class="course">{withCourseLink(BEYOND_COURSE)}</p>}
     </div>
   );
 }

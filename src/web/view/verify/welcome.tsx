@@ -5,12 +5,13 @@ import type { LabPreview, ServedPreview } from "../../../report/exam/lab_preview
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { CURL, postCommand } from "../../../report/words/curl_command.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
+import { withCourseLink } from "../parts/course_link.tsx";
 import { FilesButton } from "../parts/drop.tsx";
 
 /** A button that copies a text. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 
-/** The first screen: test in CI, ask for an expected hash, test locally. It has no state, because the build writes it into the HTML. */
+/** The first screen: choose a dump, or else test in CI, ask for an expected hash, test locally. It has no state, because the build writes it into the HTML. */
 export function Welcome({
   labs,
   served,
@@ -24,7 +25,7 @@ export function Welcome({
   onExample,
   onScript,
   onTwoFiles,
-}: Pick<ComponentProps<typeof FileDropPanel>, "error" | "onFiles"> & {
+}: Pick<ComponentProps<typeof DropZone>, "error" | "onFiles"> & {
   labs: readonly LabPreview[];
   served: readonly ServedPreview[];
   /** The id of the lab whose scenarios are shown. */
@@ -57,6 +58,11 @@ export function Welcome({
         Assay checks your ZAB, Raft, Multi-Paxos or key/value store against its own simulation, and
         names the first wrong byte, its field and often the bug.
       </p>
+      <DropZone
+        {...{ error, onFiles }}
+        label="Choose a dump, or drop it here"
+        what="A dump is your program's final state. A folder of dumps works too, and so do any two files that should be equal."
+      />
       <p class="actions labs">
         {[...served, ...labs].map(({ id, name }) => (
           <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
@@ -67,9 +73,10 @@ export function Welcome({
       </p>
       {"departs" in lab && lab.departs && (
         <p class="course">
-          <b>Written from the course?</b> Use the suite <code>published</code>, and compare your
-          ports: <code>{crossLine(lab.id, AUTO, lab.program)}</code>. The commands below are for
-          programs written from Assay's specification, which departs from the course in places.
+          <b>{withCourseLink("Written from the course?")}</b> Use the suite <code>published</code>,
+          and compare your ports: <code>{crossLine(lab.id, AUTO, lab.program)}</code>. The commands
+          below are for programs written from Assay's specification, which departs from the course
+          in places.
         </p>
       )}
       <div class="doors">
@@ -84,19 +91,14 @@ export function Welcome({
           )}
           {own && <ServedHint lab={own} />}
         </section>
-        <FileDropPanel
-          {...{ error, onFiles }}
-          title="Test locally"
-          what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
-          before={
-            !own && (
-              <div>
-                <p>With Assay installed, this runs the exam without a server:</p>
-                {line("the command for an exam", examLine(lab.id, AUTO, lab.program))}
-              </div>
-            )
-          }
-        >
+        <section class="door" aria-labelledby="local">
+          <h2 id="local">Test locally</h2>
+          {!own && (
+            <div>
+              <p>With Assay installed, this runs the exam without a server:</p>
+              {line("the command for an exam", examLine(lab.id, AUTO, lab.program))}
+            </div>
+          )}
           {!own && <DumpScriptHint {...{ lab, onScript }} />}
           <div>
             <Example onClick={onExample} title="A ZAB with a bug">
@@ -115,7 +117,7 @@ export function Welcome({
               `${CURL} -F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy '${origin}/v1/diff?format=text&fail=1'`,
             )}
           </div>
-        </FileDropPanel>
+        </section>
       </div>
     </div>
   );
@@ -240,42 +242,54 @@ export function TwoFilesExample({ onClick }: { onClick(): void }) {
 }
 
 /** The drop zone for dumps, digests, event logs, layouts and hashes. */
-export function FileDropPanel({
-  title,
+function DropZone({
+  label = "Drop files here, or choose them",
   error,
   what = "",
-  before = null,
-  children = null,
   onFiles,
 }: {
-  title: string;
+  label?: string;
   /** Why the last file or hash was refused. */
   error: string | null;
   /** Tells the user which files to drop. */
   what?: string;
+  onFiles(files: readonly File[]): void;
+}) {
+  return (
+    <div class="dropzone">
+      <FilesButton isPrimary onFiles={onFiles}>
+        {label}
+      </FilesButton>
+      <p>
+        {what} <span class="hint">Your files stay in your browser.</span>
+      </p>
+      {error !== null && (
+        <p class="error" role="alert">
+          {error}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** A panel around the drop zone. */
+export function FileDropPanel({
+  title,
+  before = null,
+  children = null,
+  ...zone
+}: ComponentProps<typeof DropZone> & {
+  title: string;
   /** Shown above the drop zone. */
   before?: ComponentChildren;
   /** Shown below the drop zone. */
   children?: ComponentChildren;
-  onFiles(files: readonly File[]): void;
 }) {
   return (
     <section class="door" aria-labelledby="files">
       <h2 id="files">{title}</h2>
       {before}
-      <div class="dropzone">
-        <FilesButton isPrimary onFiles={onFiles}>
-          Drop files here, or choose them
-        </FilesButton>
-        {error !== null && (
-          <p class="error" role="alert">
-            {error}
-          </p>
-        )}
-        <p>
-          {what} <span class="hint">Your files stay in your browser.</span>
-        </p>
-      </div>
+      <DropZone {...zone} />
       {children}
     </section>
   );
