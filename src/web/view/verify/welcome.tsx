@@ -74,9 +74,10 @@ export function Welcome({
       {"departs" in lab && lab.departs && (
         <p class="course">
           <b>{withCourseLink("Written from the course?")}</b> Use the suite <code>published</code>,
-          and compare your ports: <code>{crossLine(lab.id, AUTO, lab.program)}</code>. The commands
-          below are for programs written from Assay's specification, which departs from the course
-          in places.
+          and compare your ports: <code>{crossLine(lab.id, AUTO, lab.program)}</code>
+          <br />
+          The commands below are for programs written from Assay's specification, which departs from
+          the course in places.
         </p>
       )}
       <div class="doors">
