@@ -21,7 +21,7 @@ inputs:
     description: "auto (the strongest; for programs written from the course, only with cross), thorough, basic (only published flags), catalogue, published (in a folder: all cases), or a file with the program's flags, one scenario a line."
     default: published
   scenario:
-    description: "Only the scenarios whose name matches this glob. Empty for all."
+    description: "Only the scenarios whose name matches this glob, or one case of any built-in suite, such as R042. Empty for all."
     default: ""
   require:
     description: "Outputs and optional flags that the program must have, such as dump,digests,outage. Empty for none."
