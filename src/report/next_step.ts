@@ -1,5 +1,4 @@
 import { plural } from "../base/text/plural.ts";
-import { shellWord } from "../base/text/shell_word.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { isEncodingOrTransport, isSure } from "./cause.ts";
@@ -17,7 +16,15 @@ import {
   type SuggestedStep,
 } from "./report_summary.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
-import { givenParameters, parameterOptions } from "./words/local_commands.ts";
+import {
+  givenParameters,
+  type ProgramCommand,
+  parameterOptions,
+  quotedOption,
+  type RunSettings,
+  settingsFor,
+  settingsOptions,
+} from "./words/local_commands.ts";
 
 /** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 
@@ -163,8 +170,7 @@ export function suggestDigestsUpload(command: string, stepName: string): Suggest
 }
 
 /** The program under test, its lab, and the command that starts Assay. */
-export interface ProgramUnderTest {
-  readonly without?: readonly string[] | undefined;
+export interface ProgramUnderTest extends RunSettings {
   readonly assay?: string | undefined;
   readonly lab: string;
   readonly program: string;
@@ -176,12 +182,16 @@ function programIn(command: string): string {
   return command.split(" --")[0] ?? command;
 }
 
-function commandOf(
-  name: string,
-  { assay = "assay", lab, program }: ProgramUnderTest,
+/** The `assay NAME` command for a program in a built-in lab. `options` have quoted values, and `more` follows the program. */
+export function commandOf(
+  name: ProgramCommand,
+  examined: ProgramUnderTest,
   options: Options,
-) {
-  return `${assay} ${name} ${parameterOptions([["lab", lab], ...options])} --program ${shellWord(program)}`;
+  more = "",
+): string {
+  const { assay = "assay", lab, program } = examined;
+  const subject = `${parameterOptions([["lab", lab], ...options])} ${quotedOption("program", program)}`;
+  return `${assay} ${name} ${subject}${more}${settingsOptions(settingsFor(name, examined))}`;
 }
 
 export function suggestBisect(
@@ -202,12 +212,8 @@ export function examCommand(
   [program = "", ...others]: readonly string[],
   suite: string,
 ): string {
-  const more = others.map((other) => ` --program ${shellWord(other)}`).join("");
-  return `${commandOf("exam", { ...examined, program }, [])}${more} --suite ${suite}${withoutOption(examined)}`;
-}
-
-function withoutOption({ without }: ProgramUnderTest): string {
-  return without ? ` --without ${without.map((flag) => flag.slice(2))}` : "";
+  const more = others.map((other) => ` ${quotedOption("program", other)}`).join("");
+  return commandOf("exam", { ...examined, program }, [], `${more} --suite ${suite}`);
 }
 
 export function suggestFullExam(text: string, examined: ProgramUnderTest): SuggestedStep {
@@ -215,7 +221,7 @@ export function suggestFullExam(text: string, examined: ProgramUnderTest): Sugge
 }
 
 export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
-  const command = `${commandOf("random", examined, [])} --count 1000${withoutOption(examined)}`;
+  const command = commandOf("random", examined, [], " --count 1000");
   return {
     text: "Look for rare differences from Assay's specification in random scenarios:",
     command,

@@ -1,4 +1,5 @@
 import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
+import { settingsMembers } from "../../front_door/verdict/offers.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
@@ -90,7 +91,7 @@ export function writeCrossExam<One extends NamedCase>(
   }: CrossResults,
   interruption: Interruption,
 ): number {
-  const { lab, programs, without } = examiner;
+  const { lab, programs, settings } = examiner;
   const found = examiner.findings(suite);
   const notes = [...new Set([...runNotes, ...found.notes])];
   const program = joinList(programs.map(({ name }) => name));
@@ -107,7 +108,7 @@ export function writeCrossExam<One extends NamedCase>(
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
     not_run,
     ...leftOutOf(lab),
-    ...(without.length > 0 && { without: without.map((name) => `--${name}`) }),
+    ...settingsMembers(settings),
     compared: { ...found.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });

@@ -4,7 +4,12 @@ import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../front_door/pl
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
 import { EMPTY_TALLY, findingsOf, knownOffers } from "../../front_door/verdict/decide_suite.ts";
-import { commonOffers, missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
+import {
+  commonOffers,
+  type FlagSettings,
+  missingFlags,
+  type Offers,
+} from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
@@ -74,8 +79,8 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     }
   }
 
-  get without(): readonly string[] {
-    return this.planner.settings.without;
+  get settings(): FlagSettings {
+    return this.planner.settings;
   }
 
   get offers(): Offers {

@@ -2,7 +2,7 @@ import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
-import type { Offers } from "../../front_door/verdict/offers.ts";
+import type { FlagSettings, Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
@@ -53,7 +53,7 @@ export interface CrossRunner<One> {
   readonly programs: readonly NamedProgram[];
   /** What all of them offer. */
   readonly offers: Offers;
-  readonly without: readonly string[];
+  readonly settings: FlagSettings;
   /** Runs two of them on one more case; null unless both give a final state, and those differ. */
   comparePair(one: One, from: string, name: string): Promise<GroupDifference | null>;
 }

@@ -63,7 +63,7 @@ export async function simulatedCrossLab(
     conclude: async (runner, results, interruption) => ({
       ...(await searchSplits(runner, results, line, interruption)),
       ...(auto && {
-        auto: describeChoice(auto, [...results.keys()], runner.offers, runner.without),
+        auto: describeChoice(auto, [...results.keys()], runner.offers, runner.settings.without),
       }),
     }),
 

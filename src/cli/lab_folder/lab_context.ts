@@ -147,11 +147,13 @@ export function folderInfoOf({
 }: RecordedLabContext): NonNullable<Exam["folder"]> {
   const ignored = line.texts("ignore");
   const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
+  const suite = line.text("suite") ?? "published";
   return {
     path: folder,
     flags: isAdHocCase ? (lab.cases[0]?.flags ?? "") : null,
     reference: expectedDumps.reference?.command ?? null,
     recorded_by: lab.manifest?.program ?? null,
+    ...(suite !== "published" && !isAdHocCase && { suite }),
     ...(ignored.length > 0 && { ignored: [...ignored] }),
     ...(options.length > 0 && { options: options.map(([name, value]) => ({ name, value })) }),
   };

@@ -3,7 +3,13 @@ import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
 import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
-import { type FlagSettings, missingFlags, type Offers, offersAfter } from "./offers.ts";
+import {
+  type FlagSettings,
+  missingFlags,
+  type Offers,
+  offersAfter,
+  settingsMembers,
+} from "./offers.ts";
 import {
   type CaseOutputs,
   type GivenOutput,
@@ -110,19 +116,19 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
 export function findingsOf(
   tally: SuiteTally,
   hasLargeRun = false,
-): Pick<Exam, "compared" | "lacks" | "refused_flags" | "without" | "notes"> {
+): Pick<Exam, "compared" | "lacks" | "refused_flags" | "required" | "without" | "notes"> {
   const compared: Compared = { ...(hasLargeRun && { large_run: "not-run" }), ...tally.compared };
   const notes = [noteOnSameOutput(tally), noteOnRejections(tally)].filter((note) => note !== null);
   if (tally.refusedDumpFlag && tally.states === 0) notes.push(OUTPUT_ADVICE);
   if (tally.unusableFlags?.length) notes.push(adviseWithout(tally.unusableFlags));
   if (tally.isStopped) notes.push(STOPPED_NOTE);
-  const without = tally.without.map((name) => `--${name}`);
+  const settings = settingsMembers(tally);
   const missing = missingFlags(tally.offers);
   return {
     compared,
     ...missing,
-    lacks: missing.lacks.filter((flag) => !without.includes(flag)),
-    ...(without.length > 0 && { without }),
+    lacks: missing.lacks.filter((flag) => !settings.without?.includes(flag)),
+    ...settings,
     ...(notes.length > 0 && { notes }),
   };
 }

@@ -16,6 +16,18 @@ export interface FlagSettings {
 
 export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 
+/** The members of a report that repeat the settings. */
+export function settingsMembers({ required, without }: FlagSettings): {
+  required?: string[];
+  without?: string[];
+} {
+  const flagsOf = (names: readonly string[]) => names.map((name) => `--${name}`);
+  return {
+    ...(required.length > 0 && { required: flagsOf(required) }),
+    ...(without.length > 0 && { without: flagsOf(without) }),
+  };
+}
+
 /** The offers of a program that has only its hash and what is required, for commands that start no program. */
 export function assumedOffers({ required }: FlagSettings): Offers {
   return Object.fromEntries(["hash", ...required].map((name) => [name, "offered"]));

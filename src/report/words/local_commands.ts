@@ -54,26 +54,56 @@ export function localReproduceCommands(
   };
 }
 
+/** The members of a report that say how its program was run. */
+export interface RunSettings {
+  readonly required?: readonly string[] | undefined;
+  readonly without?: readonly string[] | undefined;
+  readonly timeout_seconds?: number | undefined;
+}
+
+/** The options that run a program in the same way again, each after a space: ` --require dump --without outage`. */
+export function settingsOptions({ required, without, timeout_seconds }: RunSettings): string {
+  const option = (name: string, flags: readonly string[] = []) =>
+    flags.length === 0 ? "" : ` --${name} ${flags.map((flag) => flag.slice(2))}`;
+  const timeout = timeout_seconds === undefined ? "" : ` --timeout ${timeout_seconds}`;
+  return `${option("require", required)}${option("without", without)}${timeout}`;
+}
+
+/** The commands that are printed with a program. */
+export type ProgramCommand = "exam" | "random" | "bisect" | "explain";
+
+/** The settings that a command takes: only an exam has --require. */
+export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSettings {
+  return name === "exam" ? settings : { ...settings, required: undefined };
+}
+
+/** An option with any value. Without `=`, a value such as `--steps 5` would be read as an option. */
+export function quotedOption(name: string, value: string): string {
+  return `--${name}${value.startsWith("-") ? "=" : " "}${shellWord(visible(value))}`;
+}
+
 /**
  * The `assay NAME` command for one case of a lab in a folder. `reference` is the program that writes the expected dump; null to use
  * the recorded dump.
  */
 export function folderCommand(
-  name: string,
-  { assay = "assay", program }: Pick<Exam, "assay" | "program">,
-  { path, flags, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
+  name: "exam" | "bisect",
+  exam: Pick<Exam, "assay" | "program"> & RunSettings,
+  { path, flags, suite, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
   { reference, steps = null }: { reference: string | null; steps?: string | null },
 ): string {
+  const { assay = "assay", program } = exam;
   const options = [
     ["lab", path],
+    ...(suite === undefined ? [] : [["suite", suite]]),
     ...(flags === null ? [["scenario", scenario]] : []),
     ...(reference === null ? [] : [["reference", reference]]),
     ["program", program],
     ...(steps === null ? [] : [["steps", steps]]),
     ...ignored.map((one) => ["ignore", one]),
     ...others.map(({ name, value }) => [name, value]),
-  ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);
+  ].map(([option = "", value = ""]) => quotedOption(option, value));
   const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
-  return `${assay} ${name} ${options.join(" ")}${end}`;
+  return `${assay} ${name} ${options.join(" ")}${settingsOptions(settingsFor(name, exam))}${end}`;
 }
