@@ -47,6 +47,7 @@ export async function reportOn(program: string, scenario: Scenario): Promise<str
     checker: new LocalChecker(),
     effort: FULL_EFFORT,
     timeoutMilliseconds: TIMEOUT_MILLISECONDS,
+    without: [],
   };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "", scenario });
   return report === null ? `${trouble?.message}\n${trouble?.stderr}` : renderText(report);
@@ -64,7 +65,7 @@ export async function examineDamage(
   scenario: Scenario,
 ): Promise<string> {
   const checker = new RemoteChecker(origin);
-  const timed = { program, timeoutMilliseconds: TIMEOUT_MILLISECONDS };
+  const timed = { program, timeoutMilliseconds: TIMEOUT_MILLISECONDS, without: [] };
   const output = await runProgram(timed, `${scenario.flags} --dump`);
   const dump = output.kind === "output" ? output.stdout : Buffer.alloc(0);
   const { verdict } = await checker.onDump(scenario, dump, "place");

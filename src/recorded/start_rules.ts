@@ -8,6 +8,7 @@ import {
   printedHashOf,
 } from "./case_output.ts";
 import type { Manifest, ManifestCase, StartRules } from "./manifest.ts";
+import { recordingProgram } from "./manifest.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
 /**
@@ -113,9 +114,10 @@ export function adviceOnRules(
       edits.push(`${one.hashCell.line}s/${one.hashCell.text}/${known.sha256}/`);
     }
   }
-  if (manifest === null || reasons.size === 0) return [];
+  const program = recordingProgram(manifest?.program);
+  if (program === null || reasons.size === 0) return [];
   const edit = `sed -i.old '${edits.join(";")}' ${shellWord(`${folder}/cases.tsv`)} && `;
-  const record = `assay record --lab ${shellWord(folder)} --program ${shellWord(manifest.program)}`;
+  const record = `assay record --lab ${shellWord(folder)} --program ${shellWord(program)}`;
   return [
     `the lab's files don't say whether Assay 0.8.0 or 0.9.0 recorded it. 0.8.0 ${[...reasons].join(", and ")}. If it was 0.8.0, run this once with the unchanged program; the dumps stay: ${edits.length > 0 ? edit : ""}${record}`,
   ];

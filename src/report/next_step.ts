@@ -95,11 +95,15 @@ function fixOf({ causes: [first], mayFollowCourse }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
-/** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
+/**
+ * The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl.
+ * `bisected` is the program, if the report is the result of `assay bisect`.
+ */
 export function nextStepAfterDump(
   report: Report,
   summary: ReportSummary,
   isWeb = false,
+  bisected?: ProgramUnderTest,
 ): SuggestedStep | null {
   switch (nextStepKind(report, summary)) {
     case null:
@@ -109,7 +113,7 @@ export function nextStepAfterDump(
       if (summary.causes[0]?.kind === "transport") return null;
       return textStep(`${fixOf(summary)}, and check the new dump.`);
     case "dump":
-      if (report.expected.size_bytes === null) return null;
+      if (report.expected.size_bytes === null || bisected) return null;
       return textStep("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
       return textStep("Write the dump alone: all other output belongs on standard error.");
@@ -118,7 +122,9 @@ export function nextStepAfterDump(
     case "command":
       return CHECK_COMMAND;
     case "step":
-      return suggestInspectingRun(report, isWeb);
+      return bisected
+        ? suggestExplain(bisected, runOf(report))
+        : suggestInspectingRun(report, isWeb);
   }
 }
 
@@ -141,7 +147,7 @@ function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): Suggested
 
 /** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
 function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | null {
-  const { lab, scenario, after, reproduce } = report;
+  const { lab, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
   if (command === undefined) return null;
   if (isWeb) return suggestDigestsUpload(command, stepNameOf(report));
@@ -153,10 +159,14 @@ function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | n
     return { text: `${findStep(stepNameOf(report))}:`, command: `${command} --digests | ${post}` };
   }
   const examined = { assay: assay?.split(" verify --lab ")[0], lab, program: programIn(command) };
-  const run = scenario === null ? givenParameters(report) : [["scenario", scenario] as const];
+  const run = runOf(report);
   return after === null
     ? suggestBisect(examined, run, stepNameOf(report))
     : suggestExplain(examined, run);
+}
+
+function runOf(report: Report): Options {
+  return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
 }
 
 function findStep(stepName: string): string {
@@ -258,6 +268,7 @@ export function summarizeRunLog(
   { lab, diagnosis, reproduce, beyond_course }: RunLogReport,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
+  examined: ProgramUnderTest = { lab, program: programIn(reproduce.program) },
 ): ReportSummary {
   const summary = withWhoseRule(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,
@@ -268,8 +279,7 @@ export function summarizeRunLog(
     const more = summary.untried === undefined ? " Another cause may then show." : "";
     return { ...summary, next: textStep(`${fixOf(summary)} and check again.${more}`) };
   }
-  if (hasAssay)
-    return { ...summary, next: suggestExplain({ lab, program: programIn(reproduce.program) }) };
+  if (hasAssay) return { ...summary, next: suggestExplain(examined) };
   const next = textStep("Submit the program's --events to see the first wrong event and its rule.");
   return of === "digests" ? { ...summary, next } : summary;
 }

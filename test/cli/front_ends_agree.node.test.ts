@@ -53,6 +53,7 @@ async function inAnExam(scenario: Scenario, dump: Uint8Array): Promise<Report> {
     program: command,
     checker: new LocalChecker(),
     timeoutMilliseconds: 30_000,
+    without: [],
   };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "x", scenario });
   if (report === null) throw new Error(trouble?.message);

@@ -3,14 +3,17 @@ import { stateDifference } from "../../front_door/compare_states.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+import { capitalise } from "../../labs/parts/narration.ts";
 import { areComparable, compareDigests } from "../../recorded/digest_list.ts";
+import { recordingProgram } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { Case } from "../../report/exam/exam.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
 import { block, textOf } from "../../report/words/block.ts";
-import { labelled, type Paint } from "../../report/words/labelled.ts";
-import { folderCommand } from "../../report/words/local_commands.ts";
+import { labelled, type Paint, paragraphs } from "../../report/words/labelled.ts";
+import { folderCommand, referenceToBisect } from "../../report/words/local_commands.ts";
+import { visible } from "../../report/words/visible.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
@@ -31,36 +34,42 @@ import {
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
 
-/** Bisects a case of a recorded lab: against the reference program if there is one, else against the recorded digests. */
+/** Bisects a case of a recorded lab: against the states of a reference program if possible, else by digests alone. */
 export function bisectRecordedLab(
   context: RecordedLabContext,
   program: UserProgram,
   one: RecordedCase,
 ): Promise<BisectResult> {
   const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
-  return context.expectedDumps.reference === null
-    ? bisectByRecordedDigests(context, program, one)
+  return context.expectedDumps.reference === null || program.settings.without.includes("dump-after")
+    ? bisectByDigests(context, program, one)
     : bisect(new ReferenceSteps(context, program, one, steps));
 }
 
-/** Only final dumps are recorded, so there is nothing to search. A normal exam of the case finds the first wrong digest. */
-async function bisectByRecordedDigests(
+/** Without the dumps after steps, there is nothing to search. A normal exam of the case finds the first wrong digest. */
+async function bisectByDigests(
   context: RecordedLabContext,
   program: UserProgram,
   one: RecordedCase,
 ): Promise<BisectResult> {
-  const { line, lab, expectedDumps } = context;
-  const known = lab.manifest?.program ?? "";
-  const example = known === "" ? "" : `, such as ${shellWord(known)}`;
+  const { lab, expectedDumps } = context;
+  const { without } = program.settings;
+  const known = recordingProgram(lab.manifest?.program);
+  const example =
+    known === null || known === program.command ? "" : `, such as ${shellWord(known)}`;
+  const missing = without.includes("dump-after")
+    ? "--without leaves out --dump-after"
+    : `--reference is missing; expected the reference program${example}`;
   const refuse = (why: string): never => {
-    throw new UsageError(
-      `--reference is missing; expected the reference program${example}. ${why}`,
-    );
+    throw new UsageError(`${missing}. ${why}`);
   };
+  if (without.includes("digests"))
+    return refuse("Without it, your program needs --digests, which --without leaves out");
+  const source = expectedDumps.reference === null ? "recorded digests" : "the reference's digests";
   if (!ignoresNothing(context.settings))
-    return refuse("Recorded digests can't be used, because they may include ignored fields");
+    return refuse(`${capitalise(source)} can't be used, because they may include ignored fields`);
   const expected = await expectedDumps.digestsOf(one);
-  if (expected === null) return refuse("Without it, bisect needs recorded digests");
+  if (expected === null) return refuse(`Without it, bisect needs ${source}`);
   const named = folderCase(context.lab, one);
   const run = await new RecordedLabProgram(context, program).run(named);
   const result = caseOfRun(named.name, run);
@@ -69,7 +78,7 @@ async function bisectByRecordedDigests(
     return refuse(
       digests?.kind === "failed"
         ? `Without it, your program needs --digests; ${digests.failure.message}`
-        : "None of your program's digests is like a recorded one: it makes them in another way, or is wrong from the first step on",
+        : "None of your program's digests is like an expected one: it makes them in another way, or is wrong from the first step on",
     );
   }
   if (result.outcome === "passed") {
@@ -79,25 +88,61 @@ async function bisectByRecordedDigests(
   const step = listing?.first_step ?? null;
   if (report === null || step === null) return result;
   const again = listing?.agrees_again ?? null;
-  const called = { assay: line.assay, program: program.command };
-  const reference = known || "REFERENCE";
-  const next = folderCommand("bisect", called, folderInfoOf(context), one.name, { reference });
   const isFinalDumpCorrect = isDigestsFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,
     ...(again === null ? [] : [`step ${again} is correct again`]),
     ...(isFinalDumpCorrect ? ["the final dump is correct"] : []),
   ];
-  const advice = labelled(
-    "next",
-    "See what is wrong there, if both programs have --dump-after:",
-    next,
-  );
-  const text = (paint: Paint, isDetailed?: boolean): string => {
+  const text: BisectResult["text"] = (paint, isDetailed, exam) => {
     const shown = isFinalDumpCorrect ? [] : [renderText(report, paint, isDetailed).trimEnd()];
-    return `${[sentence.join("; "), ...shown, advice.join("\n")].join("\n\n")}\n`;
+    const advice = adviceOnStates(exam, folderInfoOf(context), one.name);
+    return paragraphs([[sentence.join("; ")], shown, advice]);
   };
   return { ...result, text };
+}
+
+/** Says how to see the fields behind a wrong digest. */
+function adviceOnStates(exam: Exam, folder: NonNullable<Exam["folder"]>, name: string): string[] {
+  if (exam.without?.includes("--dump-after")) return [];
+  const reference = referenceToBisect(exam, folder);
+  if (reference === null) {
+    return labelled(
+      "next",
+      "To see what is wrong there, add --reference CMD: a correct program. Both need --dump-after.",
+    );
+  }
+  return labelled(
+    "next",
+    "See what is wrong there, if both programs have --dump-after:",
+    folderCommand("bisect", exam, folder, name, { reference }),
+  );
+}
+
+/** A step after which two programs write the same dump, but print different digests. */
+interface DigestMismatch {
+  readonly step: number;
+  readonly expected: string;
+  readonly actual: string;
+}
+
+function digestMismatchResult(command: string, { step, expected, actual }: DigestMismatch) {
+  const sentence = `only the digests differ in step ${step}: the dumps after it are equal, and so are the final dumps`;
+  const blocks = [
+    block("expected", visible(expected)),
+    block("actual", visible(actual)),
+    block("rerun", visible(command)),
+    block(
+      "next",
+      "Check how your program computes and prints its digests. They may also cover state that the dump leaves out.",
+      "To compare only dumps, add --without digests.",
+    ),
+  ];
+  return {
+    command,
+    note: `${sentence}; the digest is ${actual}, expected ${expected}`,
+    text: (paint: Paint) => `${paint("bad", "MISMATCH")}  ${sentence}\n${textOf([blocks])}`,
+  };
 }
 
 /** The expected and the actual state after a step. */
@@ -123,6 +168,10 @@ class ReferenceSteps implements SteppedCase {
   private wrong: StatePair | null = null;
   /** The comparison of the digests, if both programs make them in the same way. */
   private digests: Pick<Case, "listing"> = {};
+  /** The first wrong digest, if the dumps of its step are equal. */
+  private digestMismatch: DigestMismatch | null = null;
+  /** Why the digests can't stand for the states; null if one of the programs has none. */
+  private whyDigestsFail: string | null = null;
   /** Appended to the sentence that names the wrong step. */
   private remark = "";
 
@@ -157,6 +206,18 @@ class ReferenceSteps implements SteppedCase {
       this.remark = ", by --digests";
       return { ...run, byDigests: { step: check.first_step, isComplete: true } };
     }
+    const step = isAlike ? check.first_step : null;
+    if (expected && actual && step !== null && !(await this.isWrongAfter(step))) {
+      const digestIn = ({ first, words }: DigestList) => words[step - first] ?? "";
+      this.digestMismatch = { step, expected: digestIn(expected), actual: digestIn(actual) };
+    }
+    if (check) {
+      this.whyDigestsFail = isAlike
+        ? "the digests and the dumps disagree"
+        : ignoresNothing(context.settings)
+          ? "the programs seem to make their digests in different ways"
+          : "the digests may include ignored fields";
+    }
     const warning = await this.checkDumpAfterSupport(run, expected);
     if (warning !== null) this.remark = `. But ${warning}`;
     return { ...run, byDigests: null };
@@ -167,9 +228,13 @@ class ReferenceSteps implements SteppedCase {
   }
 
   async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
+    const advice = this.program.settings.without.includes("digests")
+      ? ""
+      : ". To be sure, give both programs --digests";
+    const why = this.whyDigestsFail === null ? advice : `, because ${this.whyDigestsFail}`;
     const place = isComplete
       ? `the first wrong step is ${step}`
-      : `step ${step} is wrong and step ${step - 1} correct; earlier steps may be wrong too. To be sure, give both programs --digests`;
+      : `step ${step} is wrong and step ${step - 1} correct; earlier steps may be wrong too${why}`;
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
@@ -191,8 +256,19 @@ class ReferenceSteps implements SteppedCase {
       await context.expectedDumps.dumpOf(one),
       dump,
     );
-    const isOther = digests.listing?.verdict === "mismatch";
-    return { report, ...digests, ...(isOther && { wrong_digests: program.digestsCommand(one) }) };
+    const why = this.whyDigestsFail;
+    const end = {
+      report,
+      ...digests,
+      whyIncomplete: why === null ? undefined : `others may be wrong, because ${why}`,
+    };
+    if (digests.listing?.verdict !== "mismatch") return end;
+    const command = program.digestsCommand(one);
+    const { digestMismatch } = this;
+    return {
+      ...end,
+      wrongDigests: digestMismatch ? digestMismatchResult(command, digestMismatch) : { command },
+    };
   }
 
   private stepsOf(known: DigestList | null): RunSteps {

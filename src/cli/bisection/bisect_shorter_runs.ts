@@ -1,5 +1,5 @@
 import { isBinary } from "../../front_door/verdict/answers.ts";
-import { offersAfter } from "../../front_door/verdict/offers.ts";
+import { offersAfter, untriedOffers } from "../../front_door/verdict/offers.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
@@ -46,25 +46,31 @@ export async function bisectByShorterRuns(
     return { outcome: "trouble", command: differing.command, report: null, trouble, note: null };
   }
 
-  const finder = new DivergenceSearch(examination, offersAfter({}, run.outputs));
+  const finder = new DivergenceSearch(
+    examination,
+    offersAfter(untriedOffers(examination), run.outputs),
+  );
   const firstWrongStep = async () => listing?.first_step ?? null;
   await finder.addShorterRuns([{ scenario, report, firstWrongStep }]);
   const [wrong] = finder.divergences;
+  const isLeftOut = examination.without.includes("dump-after");
   if (wrong === undefined) {
+    const advice = isLeftOut ? "" : "; add --dump-after to your program";
     const known =
       listing?.first_step == null
         ? ""
         : `the first wrong ${step_name} is ${listing.first_step}, but `;
     return {
       ...result,
-      note: `${known}no failing run could be shortened; add --dump-after to your program`,
+      note: `${known}no failing run could be shortened${advice}`,
     };
   }
   const mayFollowCourse =
     report?.verdict === "match" ||
     (report !== null && summarizeReport(report).mayFollowCourse === true);
   const blocks = diagnosisBlocks({ ...EMPTY_SUMMARY, mayFollowCourse, wrong, rule: wrong.rule });
+  const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
   const text = (paint: Paint) =>
-    `${paint("bad", "MISMATCH")}  the program has no --dump-after, so this run or another that fails was made shorter\n${textOf([blocks], { paint })}`;
+    `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${textOf([blocks], { paint })}`;
   return { ...result, note: `with ${wrong.command}: ${wrong.sentence}`, text };
 }

@@ -111,9 +111,10 @@ export class SimulatedSteps implements SteppedCase {
     }
     const report = await this.reportOnWrongDigest(step, wrong, dumped);
     const diagnosis = mergeDiagnoses(wrong.diagnosis, report, await this.reportOnHash());
-    const remark = isComplete
-      ? wrong.remark
-      : "; earlier ones may be wrong too. To be sure, give your program --digests";
+    const advice = this.target.without.includes("digests")
+      ? ""
+      : ". To be sure, give your program --digests";
+    const remark = isComplete ? wrong.remark : `; earlier ones may be wrong too${advice}`;
     const note = `${place} (${this.runs} runs of the program)${remark}`;
     // If the layout is wrong, the step's events are irrelevant.
     const account = hasMoved(report)
@@ -142,10 +143,11 @@ export class SimulatedSteps implements SteppedCase {
     throw failureWithFlag(output === "" ? "the hash" : output, result.trouble);
   }
 
-  /** Returns null if the program refuses --digests. */
+  /** Returns null if the program refuses --digests, or never gets it. */
   private async byDigests(): Promise<StepSearchResult | null> {
     const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
+    if (target.without.includes("digests")) return null;
     let report: DigestsReport;
     try {
       this.runs++;

@@ -1,7 +1,7 @@
 import { nextFinding } from "../../labs/digests/search.ts";
-import type { Case, RunFailure } from "../../report/exam/exam.ts";
+import type { Case, Exam, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
-import { renderText } from "../../report/text.ts";
+import { renderText, summarizeWithNextStep } from "../../report/text.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
@@ -43,13 +43,16 @@ interface FinalOutput extends Pick<Case, "listing"> {
   readonly report: Report;
   /** Appended to the summary sentence. */
   readonly remark?: string;
-  /** The command that prints the digests, if they differ although no dump does. */
-  readonly wrong_digests?: string;
+  /** Why the digests don't show that every state is correct, if both programs have them. */
+  readonly whyIncomplete?: string | undefined;
+  /** The result if the final output is correct, and the digests differ although no dump does. */
+  readonly wrongDigests?: Pick<BisectResult, "command"> &
+    Partial<Pick<BisectResult, "note" | "text">>;
 }
 
 /** Without `text`, the result is printed like an exam. */
 export interface BisectResult extends UnnamedCase {
-  readonly text?: (paint: Paint, isDetailed?: boolean) => string;
+  readonly text?: (paint: Paint, isDetailed: boolean | undefined, exam: Exam) => string;
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
@@ -92,10 +95,15 @@ async function checkFinalOutput(
   isComplete: boolean,
 ): Promise<BisectResult> {
   const { command, step_name } = stepped;
-  const { remark = "", wrong_digests, ...end } = await stepped.checkEnd();
+  const {
+    remark = "",
+    whyIncomplete = "without --digests no other was compared",
+    wrongDigests,
+    ...end
+  } = await stepped.checkEnd();
   const note = isComplete
     ? `the states after all ${steps} ${step_name}s are correct${remark}`
-    : `the state after the last ${step_name} is correct; without --digests no other was compared${remark}`;
+    : `the state after the last ${step_name} is correct; ${whyIncomplete}${remark}`;
   if (end.report.verdict !== "match") {
     return {
       ...mismatchResult(command, `${note}, but the final output is wrong`, end.report),
@@ -103,9 +111,7 @@ async function checkFinalOutput(
     };
   }
   const found = { outcome: "failed", command, trouble: null, note, ...end } as const;
-  return wrong_digests === undefined
-    ? matchResult(found, note)
-    : { ...found, command: wrong_digests };
+  return wrongDigests === undefined ? matchResult(found, note) : { ...found, ...wrongDigests };
 }
 
 /** `note` says what was found; `more` is text that follows the report. */
@@ -115,8 +121,10 @@ export function mismatchResult(
   report: Report,
   more = "",
 ): BisectResult {
-  const text = (paint: Paint, isDetailed?: boolean) =>
-    `${note}\n\n${renderText(report, paint, isDetailed)}${more && `\n${more}`}`;
+  const text: BisectResult["text"] = (paint, isDetailed, exam) => {
+    const summary = summarizeWithNextStep(report, false, exam);
+    return `${note}\n\n${renderText(report, paint, isDetailed, summary)}${more && `\n${more}`}`;
+  };
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 

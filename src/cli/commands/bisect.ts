@@ -1,6 +1,8 @@
-import type { Versions } from "../../labs/version.ts";
+import { settingsMembers } from "../../front_door/verdict/offers.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
+import { BISECTION } from "../../report/words/local_commands.ts";
 import { artifactOf } from "../artifact.ts";
 import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
@@ -11,14 +13,15 @@ import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   labOf,
+  PROGRAM_OPTIONS,
   REPORT_OPTIONS,
   readScenarioCommandLine,
   scenarioOf,
-  timeoutOf,
 } from "../options.ts";
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { programOf } from "../program/program_command.ts";
+import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
@@ -36,9 +39,11 @@ In JSON dumps, a wrong value is reported before a different member order.
   --endpoint URL        ask an oracle over HTTP instead of the built-in engine
   --reference CMD       for a lab in a folder: the program that gives the correct states. Both need --dump-after.
                         Without it, recorded digests show the first wrong step, but not its fields.
+  --suite FILE          for a lab in a folder: the file that has the case, as for assay exam
   --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
   --ignore NAME         for a lab in a folder: what may differ, as for assay diff
                         --tolerance, --as, --proto and --message apply too
+  --without NAMES       flags that the program never gets, as for assay exam. A reference gets all flags.
   --timeout SECONDS     for each run of the program (default 60)
   --format F, --output FILE, --color WHEN   as for assay exam
 `;
@@ -46,13 +51,13 @@ In JSON dumps, a wrong value is reported before a different member order.
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
   if (folder === null) return bisectSimulatedLab(call);
-  const { selectedCase, DUMP_OPTIONS, readLabContext } = await import(
+  const { selectedCase, DUMP_OPTIONS, folderInfoOf, readLabContext } = await import(
     "../lab_folder/lab_context.ts"
   );
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
   const context = await readLabContext(folder, call, [
-    "program",
+    ...PROGRAM_OPTIONS,
     "steps",
     ...DUMP_OPTIONS,
     ...REPORT_OPTIONS,
@@ -63,33 +68,40 @@ export async function run(call: Invocation): Promise<number> {
     throw new UsageError(
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
-  const program = new UserProgram(programOf(line), timeoutOf(line));
+  const program = new UserProgram(programOf(line), context.programSettings);
   const one = selectedCase(context);
   const found = await bisectRecordedLab(context, program, one);
-  return write(line, lab.id, one.name, recordedVersions(lab), found);
+  return write(line, lab.id, one.name, found, {
+    ...settingsMembers(context.programSettings),
+    folder: folderInfoOf(context),
+    versions: recordedVersions(lab),
+  });
 }
 
 async function bisectSimulatedLab(call: Invocation): Promise<number> {
   const line = await readScenarioCommandLine(call, [
-    "program",
-    "timeout",
+    ...PROGRAM_OPTIONS,
     "endpoint",
     ...REPORT_OPTIONS,
   ]);
   checkOutputs(line);
   const lab = await labOf(line);
-  const program = programOf(line);
+  const timed = { ...settingsOf(line, lab), program: programOf(line) };
   const scenario = scenarioOf(line, lab);
+  checkScenarioFlags(scenario, timed);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
-    ...examinationOf(line, program, await checkerOf(line)),
+    ...examinationOf(line, timed, await checkerOf(line)),
     oracle: stateOracleOf(line.text("endpoint")),
   };
   const found = (await lacksDumpAfter(target, scenario))
     ? await bisectByShorterRuns(target, scenario)
     : await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
-  return write(line, lab.id, name, await oracleVersions([found], lab), found);
+  return write(line, lab.id, name, found, {
+    ...settingsMembers(timed),
+    versions: await oracleVersions([found], lab),
+  });
 }
 
 /** Writes the result as an exam of one case. Returns the exit code. */
@@ -97,17 +109,18 @@ function write(
   line: CommandLine,
   lab: string,
   name: string,
-  versions: Versions,
   { text, ...found }: BisectResult,
+  { versions, ...more }: Pick<Exam, "versions" | "without" | "folder">,
 ): number {
   const program = programOf(line);
-  const facts = { assay: line.assay, program, lab, suite: "bisection", versions };
+  const facts = { ...callMembers(line), program, lab, suite: BISECTION, versions };
   const result = { name: `${lab}/${name}`, seconds: null, ...found };
-  const exam = examOf(facts, [result], [], { artifact: artifactOf(program) });
+  const exam = examOf(facts, [result], [], { ...more, artifact: artifactOf(program) });
   writeOutputs(
     line,
     exam,
-    text ?? ((paint, isDetailed) => renderExamText(exam, { paint, isDetailed })),
+    (paint, isDetailed) =>
+      text?.(paint, isDetailed, exam) ?? renderExamText(exam, { paint, isDetailed }),
   );
   return exitCodeOf(exam);
 }

@@ -6,14 +6,15 @@ import {
   jobsOf,
   labOf,
   namesScenario,
+  PROGRAM_OPTIONS,
   readScenarioCommandLine,
   scenarioOf,
-  timeoutOf,
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { programOf } from "../program/program_command.ts";
+import { checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
 import { EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]
@@ -26,6 +27,7 @@ Optional flags may be missing.
 Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
 
   --program CMD         the command that starts your program, as a shell takes it
+  --without NAMES       flags that the program never gets, as for assay exam
   --jobs N              how many programs run at a time (default: one for each core)
   --timeout SECONDS     for each run of the program (default 60)
   --format F            text or json
@@ -39,9 +41,8 @@ const RENDERERS: Renderers<[Contract]> = {
 
 export async function run(call: Invocation): Promise<number> {
   const line = await readScenarioCommandLine(call, [
-    "program",
+    ...PROGRAM_OPTIONS,
     "jobs",
-    "timeout",
     "format",
     "output",
   ]);
@@ -56,7 +57,8 @@ export async function run(call: Invocation): Promise<number> {
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
   }
-  const timed = { program, timeoutMilliseconds: timeoutOf(line) };
+  const timed = { ...settingsOf(line, lab), program };
+  checkScenarioFlags(scenario, timed);
   let checks = await runContractChecks(timed, scenario);
   if (checks.every(({ outcome }) => outcome !== "trouble")) {
     const scenarios = namesScenario(line) ? [scenario] : contractScenarios(lab);

@@ -1,18 +1,22 @@
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
+import { settingsMembers } from "../../front_door/verdict/offers.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { summarizeRunLog } from "../../report/next_step.ts";
+import type { ReportSummary } from "../../report/report_summary.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { checkProgramEvents } from "../exam/first_event.ts";
 import {
   type CommandLine,
   labOf,
+  PROGRAM_OPTIONS,
   readScenarioCommandLine,
   scenarioOf,
-  timeoutOf,
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_command.ts";
-import { EXIT, type Invocation, notice } from "../usage.ts";
+import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export const help = `assay events --lab LAB (--scenario ID | parameters) [options]
 
@@ -25,23 +29,23 @@ line in another form.
 
   --program CMD         the command that starts your program; it runs with --events
   --from T, --until T   from tick (operation) T, up to before T (default: the whole run)
+  --without NAMES       flags that the program never gets, as for assay exam
   --timeout SECONDS     for the run of the program (default 60)
   --details             also print the state and the events before, and the versions
   --format F            of the report on your program: text or json
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean]> = {
+const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportSummary]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };
 
 export async function run(call: Invocation): Promise<number> {
   const line = await readScenarioCommandLine(call, [
-    "program",
+    ...PROGRAM_OPTIONS,
     "from",
     "until",
-    "timeout",
     "details",
     "format",
     "output",
@@ -59,13 +63,24 @@ async function compareProgramEvents(
   scenario: Scenario,
   range: EventRange,
 ): Promise<number> {
-  const timed = { program: programOf(line), timeoutMilliseconds: timeoutOf(line) };
+  const timed = { ...settingsOf(line, scenario.lab), program: programOf(line) };
+  checkScenarioFlags(scenario, timed);
+  if (timed.without.includes("events")) {
+    throw new UsageError("--without events leaves nothing to compare; use assay bisect");
+  }
   const report = await checkProgramEvents(timed, scenario, range);
   if ("trouble" in report) {
     const { message, stderr } = report.trouble;
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
     return EXIT.noVerdict;
   }
-  writeFormats(line, RENDERERS, scenario, report, line.has("details"));
+  const examined = {
+    ...callMembers(line),
+    ...settingsMembers(timed),
+    lab: scenario.lab.id,
+    program: timed.program,
+  };
+  const summary = summarizeRunLog(report, "events", true, examined);
+  writeFormats(line, RENDERERS, scenario, report, line.has("details"), summary);
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

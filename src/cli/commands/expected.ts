@@ -13,6 +13,7 @@ Prints what a correct program gives in a scenario: the hash, the dump's bytes, e
 each step.
 With --after T, it is the state after tick (operation) T, counted from 0.
 For a lab in a folder, --reference CMD runs that program instead of reading recorded dumps. Any flags for it may follow --.
+--suite FILE names the file that has the case, as for assay exam.
 `;
 
 const FORMATS = { hash: null, dump: null, annotated: null, digests: null };

@@ -21,10 +21,10 @@ import { recordingRows } from "../lab_folder/recording_rows.ts";
 import {
   type CommandLine,
   jobsOf,
+  PROGRAM_OPTIONS,
   REPORT_OPTIONS,
   readCommandLine,
   requireText,
-  timeoutOf,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { programOf } from "../program/program_command.ts";
@@ -53,6 +53,7 @@ A change in ignored fields alone doesn't count. If another assay record works in
                         renew are removed. Other cases stay, and a report shows what changed.
   --force               record a dump even if the layout doesn't fit
   --scenario GLOB       record only cases whose name matches; * is any text, ? any character
+  --without NAMES       flags that the program never gets, as for assay exam. Without dump, only hashes are recorded.
   --jobs N              how many programs run at a time (default: one for each core)
   --timeout SECONDS     for each run of the program (default 60)
   --format F, --output FILE, --color WHEN   as for assay exam
@@ -69,7 +70,7 @@ const OUTCOMES = {
 
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, [
-    ...(["lab", "program", "update", "force", "scenario", "jobs", "timeout"] as const),
+    ...([...PROGRAM_OPTIONS, "lab", "update", "force", "scenario", "jobs"] as const),
     ...REPORT_OPTIONS,
   ]);
   checkOutputs(line);
@@ -78,11 +79,11 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
-  const program = new UserProgram(programOf(line), timeoutOf(line));
-  return withFolderLock(folder, () => recordIn(folder, line, program));
+  const command = programOf(line);
+  return withFolderLock(folder, () => recordIn(folder, line, command));
 }
 
-async function recordIn(folder: string, line: CommandLine, program: UserProgram): Promise<number> {
+async function recordIn(folder: string, line: CommandLine, command: string): Promise<number> {
   const lab = await openLabFolder(folder);
   if (!lab.cases.some(needsRecording)) {
     throw new UsageError(
@@ -93,6 +94,7 @@ async function recordIn(folder: string, line: CommandLine, program: UserProgram)
   const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
   const updated = new Set(named.map(({ one }) => one.name));
   const context = await createLabContext(line, folder, lab);
+  const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (one: RecordedCase) => updated.has(one.name);
   const recorder = { context, golden, program, mayChange, isForced: line.has("force") };

@@ -13,6 +13,7 @@ import type { ExamPlanner } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
+import { callMembers } from "../program/program_settings.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import type { CrossFindings } from "./cross_lab.ts";
@@ -91,11 +92,11 @@ export function writeCrossExam<One extends NamedCase>(
   }: CrossResults,
   interruption: Interruption,
 ): number {
-  const { lab, programs, settings } = examiner;
+  const { lab, programs } = examiner;
   const found = examiner.findings(suite);
   const notes = [...new Set([...runNotes, ...found.notes])];
   const program = joinList(programs.map(({ name }) => name));
-  const facts = { program, lab: lab.id, suite, versions: lab.versions, assay: line.assay };
+  const facts = { program, lab: lab.id, suite, versions: lab.versions, ...callMembers(line) };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
   const alerted = programs.find(({ name }) => name === differing) ?? programs[0];
   const exam = examOf(facts, cases, stale_entries, {
@@ -108,7 +109,7 @@ export function writeCrossExam<One extends NamedCase>(
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
     not_run,
     ...leftOutOf(lab),
-    ...settingsMembers(settings),
+    ...settingsMembers(lab.settings),
     compared: { ...found.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });

@@ -3,13 +3,8 @@ import { groupOutputs, type PairDifference } from "../../front_door/group_output
 import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../front_door/plan/plan_suite.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
-import { EMPTY_TALLY, findingsOf, knownOffers } from "../../front_door/verdict/decide_suite.ts";
-import {
-  commonOffers,
-  type FlagSettings,
-  missingFlags,
-  type Offers,
-} from "../../front_door/verdict/offers.ts";
+import { findingsOf, knownOffers, startTally } from "../../front_door/verdict/decide_suite.ts";
+import { commonOffers, missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
@@ -21,7 +16,7 @@ import { type ExamSchedule, joinedNotes } from "../exam/examine.ts";
 import { PlannedRuns, type Planner } from "../exam/planned_runs.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { inParallel } from "../in_parallel.ts";
-import { type CommandLine, timeoutOf } from "../options.ts";
+import type { CommandLine } from "../options.ts";
 import { showProgress } from "../output.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
@@ -68,19 +63,15 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     this.lab = lab;
     this.planner = planner;
     this.programs = programsOf(line).map((named) => {
-      const program = new UserProgram(named.command, timeoutOf(line), planner.settings.without);
+      const program = new UserProgram(named.command, lab.settings);
       const runner = new PlannedRuns(planner, (one, plan) => lab.collect(program, one, plan));
-      return { ...named, program, runner, tally: EMPTY_TALLY };
+      return { ...named, program, runner, tally: startTally(lab.settings) };
     });
     if (this.programs.length < 2) {
       throw new UsageError(
         "--cross compares programs with each other; expected --program at least twice",
       );
     }
-  }
-
-  get settings(): FlagSettings {
-    return this.planner.settings;
   }
 
   get offers(): Offers {
@@ -166,7 +157,10 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
         ...(findingsOf(tally).notes ?? []),
         ...(uninitialised ? [uninitialised.message] : []),
       ].map((note) => `${name}: ${note}`),
-      ...describeMissingFlags({ ...missingFlags(tally.offers), ...ignored, suite }, name),
+      ...describeMissingFlags(
+        { ...missingFlags(tally.offers, tally.without), ...ignored, suite },
+        name,
+      ),
     ]);
     const min = (key: Exclude<keyof Compared, "large_run">) =>
       Math.min(...programs.map(({ tally }) => tally.compared[key]));

@@ -2,7 +2,7 @@ import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
-import type { FlagSettings, Offers } from "../../front_door/verdict/offers.ts";
+import type { Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
@@ -13,11 +13,13 @@ import type { NamedProgram } from "../exam/program_names.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
+import type { ProgramSettings } from "../program/program_settings.ts";
 import type { UserProgram } from "../program/user_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {
   readonly id: string;
+  readonly settings: ProgramSettings;
   /** How many cases the lab itself leaves out. */
   readonly leftOut?: number;
   readonly versions: Versions;
@@ -53,7 +55,7 @@ export interface CrossRunner<One> {
   readonly programs: readonly NamedProgram[];
   /** What all of them offer. */
   readonly offers: Offers;
-  readonly settings: FlagSettings;
+  readonly lab: Pick<CrossLab<One>, "settings">;
   /** Runs two of them on one more case; null unless both give a final state, and those differ. */
   comparePair(one: One, from: string, name: string): Promise<GroupDifference | null>;
 }

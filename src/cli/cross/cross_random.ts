@@ -10,6 +10,7 @@ import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
+import type { ProgramSettings } from "../program/program_settings.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
 import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
@@ -22,11 +23,12 @@ import { searchSplits } from "./split_search.ts";
 export async function crossRandomScenarios(
   lab: Lab,
   line: CommandLine,
+  settings: ProgramSettings,
   suite: string,
   planner: Planner<SuiteCase>,
   interruption: Interruption,
 ): Promise<number> {
-  const examiner = new CrossExaminer(await simulatedCrossLab(lab, line), line, planner);
+  const examiner = new CrossExaminer(await simulatedCrossLab(lab, line, settings), line, planner);
   const schedule = { jobs: jobsOf(line), interruption, isLast };
   const plan = await examiner.open(schedule);
   const undrawn = notesOnUndrawnFlags(examiner.offers, planner.settings, "at least one program");
@@ -64,7 +66,7 @@ export async function crossRandomFlags(
   const examiner = new CrossExaminer<DrawnCase>(
     folderCrossLab(context),
     context.line,
-    ownLabPlanner<DrawnCase>([]),
+    ownLabPlanner<DrawnCase>([], context.programSettings),
   );
   const caseOf = (drawn: DrawnFlags) => ({
     ...folderCase(context.lab, caseOfFlags(flagText(drawn), context.lab)),

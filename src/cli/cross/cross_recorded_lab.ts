@@ -26,6 +26,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
   const advised = new Set<string>();
   return {
     id: lab.id,
+    settings: context.programSettings,
     leftOut: lab.leftOut,
     versions: recordedVersions(lab),
     stepName: "step",

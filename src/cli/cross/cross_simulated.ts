@@ -18,9 +18,10 @@ import { digestText } from "../../recorded/digest_list.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
 import { commandOf } from "../exam/examine_scenario.ts";
-import { type CommandLine, timeoutOf } from "../options.ts";
+import type { CommandLine } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
+import type { ProgramSettings } from "../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
@@ -31,6 +32,7 @@ import { searchSplits } from "./split_search.ts";
 export async function simulatedCrossLab(
   lab: Lab,
   line: CommandLine,
+  settings: ProgramSettings,
   auto: AutoSuite | null = null,
 ): Promise<CrossLab<SuiteCase>> {
   if (line.text("endpoint") !== undefined) {
@@ -39,11 +41,12 @@ export async function simulatedCrossLab(
   const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
   const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => {
-    const usual = { program: command, timeoutMilliseconds: timeoutOf(line) };
+    const usual = { ...settings, program: command };
     return is_large ? withLargeRunTimeout(usual, line.effort) : usual;
   };
   return {
     id: lab.id,
+    settings,
     versions: await versionsOf(lab),
     stepName: lab.step_name,
     hasSpecifiedDigests: true,
@@ -63,7 +66,7 @@ export async function simulatedCrossLab(
     conclude: async (runner, results, interruption) => ({
       ...(await searchSplits(runner, results, line, interruption)),
       ...(auto && {
-        auto: describeChoice(auto, [...results.keys()], runner.offers, runner.settings.without),
+        auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
       }),
     }),
 

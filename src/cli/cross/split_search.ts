@@ -4,7 +4,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { Case, GroupDifference, Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";
-import { type CommandLine, timeoutOf } from "../options.ts";
+import type { CommandLine } from "../options.ts";
 import { findDifferingHashes } from "../program/differing_runs.ts";
 import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
 import type { CrossFindings, CrossRunner } from "./cross_lab.ts";
@@ -26,8 +26,8 @@ export async function searchSplits(
   const end = line.effort.now() + 1000 * DIVERGENCE_SEARCH_SECONDS;
   const shouldContinue = () => !interruption.isOver && line.effort.now() <= end;
   const timed = (name: string) => ({
+    ...runner.lab.settings,
     program: programs.find((one) => one.name === name)?.command ?? "",
-    timeoutMilliseconds: timeoutOf(line),
   });
   const peerOf = (name: string): Peer => ({
     name,

@@ -1,7 +1,6 @@
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
@@ -28,7 +27,7 @@ import {
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { detectNondeterminism, findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
 import { warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
-import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
+import { jobsOf, type OptionName } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import {
   collectCase,
@@ -57,18 +56,17 @@ export async function examRecordedLab(
   const context = await readLabContext(folder, call, [...optionNames, ...DUMP_OPTIONS], {
     repeated: ["program"],
   });
-  const { line, lab, expectedDumps } = context;
+  const { line, lab, expectedDumps, programSettings } = context;
   checkOutputs(line);
   const suite = line.text("suite") ?? "published";
-  const settings = readFlagSettings((option) => line.texts(option), lab);
-  const own = (command: string) => new UserProgram(command, timeoutOf(line), settings.without);
+  const own = (command: string) => new UserProgram(command, programSettings);
   return {
     line,
     id: lab.id,
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
     leftOut: lab.leftOut,
-    plannerFor: async (selected) => ownLabPlanner(selected, settings),
+    plannerFor: async (selected) => ownLabPlanner(selected, programSettings),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async examinersOf(programs) {

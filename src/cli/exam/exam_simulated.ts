@@ -1,6 +1,5 @@
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { describeChoice, suiteOfChoice } from "../../front_door/auto_suite.ts";
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
 import { planSuite } from "../../front_door/plan/plan_suite.ts";
 import { requestSuite } from "../../front_door/plan/suite_request.ts";
 import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
@@ -12,6 +11,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
+import { settingsOf } from "../program/program_settings.ts";
 import type { Invocation } from "../usage.ts";
 import { notice } from "../usage.ts";
 import {
@@ -36,7 +36,7 @@ export async function simulatedExam(
   checkOutputs(line);
   const lab = await labOf(line);
   const suite = line.text("suite") ?? defaultSuite(lab, line.text("scenario"));
-  const settings = readFlagSettings((option) => line.texts(option), lab);
+  const settings = settingsOf(line, lab);
   const auto = await autoSuiteIn(lab, suite);
   const cases = auto?.cases ?? suiteCases(lab, suite);
   // --list runs nothing, so it can't find out what the program offers.
@@ -51,11 +51,11 @@ export async function simulatedExam(
     plannerFor: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
-      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, auto),
+      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
     async examinersOf(programs, interruption) {
       const checker = await checkerOf(line);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
-        const examination = { ...examinationOf(line, program, checker), without: settings.without };
+        const examination = examinationOf(line, { ...settings, program }, checker);
         return {
           ...examinerOf(examination),
           async conclude(results, _, tally) {

@@ -10,7 +10,7 @@ import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import type { Effort } from "../effort.ts";
-import { type CommandLine, timeoutOf } from "../options.ts";
+import type { CommandLine } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
@@ -28,9 +28,12 @@ export interface Examination extends TimedProgram {
   readonly digestChecker?: DigestChecker;
 }
 
-/** Applies --timeout and --endpoint. */
-export function examinationOf(line: CommandLine, program: string, checker: Checker): Examination {
-  const timed = { program, timeoutMilliseconds: timeoutOf(line) };
+/** Applies --endpoint. */
+export function examinationOf(
+  line: CommandLine,
+  timed: TimedProgram,
+  checker: Checker,
+): Examination {
   return {
     ...timed,
     checker,
@@ -40,7 +43,7 @@ export function examinationOf(line: CommandLine, program: string, checker: Check
 }
 
 export function examinerOf(exam: Examination): Examiner<SuiteCase> {
-  const collector = new OutputCollector({ without: exam.without });
+  const collector = new OutputCollector(exam);
   return {
     async run(one, plan) {
       const began = performance.now();

@@ -7,7 +7,7 @@ import { wrongRunOf } from "../../front_door/divergence_finder.ts";
 import { findUnbegunRun } from "../../front_door/shorter_runs/unbegun_run.ts";
 import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
 import { findIgnoredFlags } from "../../front_door/verdict/ignored_flags.ts";
-import { lacks, missingFlags, withAnswer } from "../../front_door/verdict/offers.ts";
+import { lacks, missingFlags, untriedOffers, withAnswer } from "../../front_door/verdict/offers.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
@@ -99,9 +99,9 @@ export class Explainer {
 
   async run(): Promise<ExplainReport> {
     const { lab, examination, interruption } = this.input;
-    const { program } = examination;
+    const { program, without } = examination;
     const newObserver = (): ProgramObserver =>
-      new ProgramObserver(examination, {}, () => this.isOver);
+      new ProgramObserver(examination, untriedOffers(examination), () => this.isOver);
     const first = newObserver();
     logProgress("looks for the first wrong scenario");
     const lines = await findEarlyDivergence(this.input, first);
@@ -118,7 +118,7 @@ export class Explainer {
       schema_version: SCHEMA_VERSION,
       program,
       contract: summariseContract(checks),
-      lacks: missingFlags(observer.offers).lacks,
+      lacks: missingFlags(observer.offers, without).lacks,
     } as const;
     if (hash?.outcome !== "kept") {
       const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
@@ -166,7 +166,7 @@ export class Explainer {
     return {
       ...facts,
       contract,
-      ...missingFlags(observer.offers),
+      ...missingFlags(observer.offers, without),
       ...(await findIgnoredFlags(lab, listedHashes(observer))),
       ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
       is_ended,
@@ -231,7 +231,7 @@ export class Explainer {
       ...EMPTY_REPORT,
       faults: [...finder.divergences],
       ...dump,
-      lacks: missingFlags(observer.offers).lacks,
+      lacks: missingFlags(observer.offers, examination.without).lacks,
     };
   }
 

@@ -4,6 +4,7 @@ import {
   UNLIMITED,
 } from "../../diagnose/explain/observations.ts";
 import { loadAutoSuite } from "../../front_door/auto_suite.ts";
+import { usesAny } from "../../front_door/plan/plan_suite.ts";
 import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
 import { missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
@@ -85,7 +86,7 @@ export async function runExtraScenarios(
 /** Examines the large run as an exam does. null unless the program fails it. */
 export async function failedLargeRun(lab: Lab, examination: Examination): Promise<Scenario | null> {
   const large = largeCaseOf(lab);
-  if (large === null) return null;
+  if (large === null || usesAny(examination.without, large)) return null;
   const result = await examine(examination, large);
   if (largeRunOf(result) === "compared") return result.outcome === "passed" ? null : large.scenario;
   const why = largeRunOf(result) === "refused" ? "the program refused" : "took too long";

@@ -31,9 +31,7 @@ export function notesOnUndrawnFlags(
   { without }: FlagSettings,
   who: string,
 ): string[] {
-  const flags = (missingFlags(offers).refused_flags ?? []).filter(
-    (flag) => !without.includes(flag.slice(2)),
-  );
+  const flags = missingFlags(offers, without).refused_flags ?? [];
   return flags.length === 0
     ? []
     : [`the scenarios were drawn without ${joinList(flags)}, which ${who} lacks`];

@@ -7,7 +7,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { CONFIG_FILE, LAYOUT_FILE } from "../../recorded/lab_files.ts";
-import { MANIFEST, type ManifestCase, manifestText } from "../../recorded/manifest.ts";
+import { exportedBy, MANIFEST, type ManifestCase, manifestText } from "../../recorded/manifest.ts";
 import {
   CASES_FILE,
   digestsSha256,
@@ -72,7 +72,7 @@ export async function exportLab(
     const digests_sha256 = await digestsSha256(text);
     cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256, digests_sha256 });
   }
-  const program = `assay export --lab ${lab.id}`;
+  const program = exportedBy(lab.id);
   files.set(MANIFEST, manifestText({ program, revision: null, layout_sha256, cases }));
   // A folder is no lab without its cases, so they are written last.
   const ordered = [...files].sort(

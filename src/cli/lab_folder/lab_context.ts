@@ -3,7 +3,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
-import { checkLabOptions, labSettingsWith } from "../../front_door/lab_settings.ts";
+import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../front_door/lab_settings.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
@@ -17,9 +17,9 @@ import {
   integerOption,
   type OptionName,
   readCommandLine,
-  timeoutOf,
 } from "../options.ts";
 import { quoteProgram } from "../program/program_command.ts";
+import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { ExpectedDumpSource } from "./expected_dumps.ts";
@@ -36,6 +36,8 @@ export interface RecordedLabContext {
   readonly expectedDumps: ExpectedDumpSource;
   /** The differences to tolerate, in addition to the fields that the layout ignores. */
   readonly settings: CompareSettings;
+  /** For the programs under test, or the one that is recorded. */
+  readonly programSettings: ProgramSettings;
 }
 
 /** The comparison options that apply to the dumps of a recorded lab. */
@@ -63,9 +65,12 @@ export async function createLabContext(
   lab: RecordedLab,
   isAdHocCase = false,
 ): Promise<RecordedLabContext> {
-  const timeout = timeoutOf(line);
+  // Random flags come without the lab's cases.
+  const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
+  const programSettings = settingsOf(line, { cases });
   const typed = line.text("reference");
-  const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), timeout);
+  const withAllFlags = { ...programSettings, without: [] };
+  const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), withAllFlags);
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
@@ -76,7 +81,13 @@ export async function createLabContext(
     ...lists,
     lab: undefined,
   });
-  return { line, folder, isAdHocCase, lab, expectedDumps, settings };
+  const needsDump = !ignoresNothing(settings) && cases.some((one) => one.mayPrintHash);
+  if (needsDump && programSettings.without.includes("dump")) {
+    throw new UsageError(
+      "--without dump leaves only the hash, which can't decide if some fields may differ",
+    );
+  }
+  return { line, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
@@ -88,7 +99,15 @@ export async function readLabContext(
 ): Promise<RecordedLabContext> {
   const { args } = call;
   const end = endOfOptions(args);
-  const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...optionNames] as const;
+  const all = [
+    "lab",
+    "suite",
+    "scenario",
+    "reference",
+    "timeout",
+    "endpoint",
+    ...optionNames,
+  ] as const;
   const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
   // The URL of a served lab already names the oracle.
   if (line.text("endpoint") !== undefined && !isServedLab(folder)) {

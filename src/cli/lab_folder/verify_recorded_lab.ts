@@ -20,7 +20,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const after = selectedStep(line);
   const given = readDumpOrHash(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
-  const program = new UserProgram("PROGRAM", 0);
+  const program = new UserProgram("PROGRAM", context.programSettings);
   const reproduce = recordedLabCommands(context, program, one, after);
   const expected = await expectedDumps.dumpOf(one, after);
   const sha256 = "dump" in given ? hashInsteadOf(expected, given.dump) : null;

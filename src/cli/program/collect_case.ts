@@ -89,7 +89,7 @@ export async function collectDigests(
   one: RecordedCase,
   dump: Uint8Array | null = null,
 ): Promise<ReadDigests | null> {
-  if (one.input !== undefined || program.without.includes("digests")) return null;
+  if (one.input !== undefined || program.settings.without.includes("digests")) return null;
   const start = await program.startWith(one, "--digests");
   return isEmpty(start) ? null : readDigestList(start, dump);
 }

@@ -50,7 +50,7 @@ export async function collectScenario(
   scenario: Scenario,
   options: CollectOptions = {},
 ): Promise<Collected> {
-  const { collector = new OutputCollector(), isCorrect, digestChecker, ...plan } = options;
+  const { collector = new OutputCollector(timed), isCorrect, digestChecker, ...plan } = options;
   const { flags, steps } = scenario;
   const fits = digestChecker !== undefined || steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes;
   const hasDigests = steps > 0 && fits && !plan.isLarge;

@@ -66,7 +66,10 @@ class ContractRunner {
   async unlessAbsent(flag: string, start: ProgramResult, finding: Finding): Promise<Finding> {
     const isAbsent =
       finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, start));
-    const message = `the program doesn't have ${flag.split(" ")[0]}, which is optional`;
+    const [name = ""] = flag.split(" ");
+    const message = this.timed.without.includes(name.slice(2))
+      ? `${name} was left out, as you asked`
+      : `the program doesn't have ${name}, which is optional`;
     return isAbsent ? { outcome: "absent", message } : finding;
   }
 

@@ -2,6 +2,7 @@ import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { leftOutFlagOf } from "../../front_door/verdict/scenario_flags.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -36,8 +37,9 @@ export async function findBadScenario(
   { jobs, interruption }: ExamSchedule,
 ): Promise<BadScenario | null> {
   let hasFailed = false;
-  const collector = new OutputCollector();
-  const collected = await inParallel(scenarios, jobs, async (scenario) => {
+  const collector = new OutputCollector(timed);
+  const allowed = scenarios.filter((one) => leftOutFlagOf(one, timed.without) === undefined);
+  const collected = await inParallel(allowed, jobs, async (scenario) => {
     if (hasFailed || interruption?.isOver) return [];
     const { outputs } = await collectScenario(timed, scenario, { collector });
     hasFailed ||= isFault(decideCase(outputs), outputs);

@@ -10,7 +10,7 @@ import {
 } from "../../front_door/verdict/decide_case.ts";
 import { lacks, type Offers, offersAfter, withAnswer } from "../../front_door/verdict/offers.ts";
 import { badOutput, givenOutput } from "../../front_door/verdict/outputs.ts";
-import { ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
+import { leftOutFlagOf, ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -40,7 +40,7 @@ export class ProgramObserver {
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
   private readonly seen = new Map<string, StoredObservation>();
-  private readonly collector = new OutputCollector();
+  private readonly collector: OutputCollector;
   private readonly timeouts = new TimeoutLimit();
   /** The program isn't asked again for what it lacks. */
   offers: Offers;
@@ -54,6 +54,7 @@ export class ProgramObserver {
     this.trouble = trouble;
     this.run = run;
     this.timed = timed;
+    this.collector = new OutputCollector(timed);
     this.offers = offers;
     this.isOver = isOver;
   }
@@ -75,11 +76,7 @@ export class ProgramObserver {
 
   /** Runs the program on the scenarios that have no observation yet. Interrupted runs are discarded. */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
-    const fresh = scenarios.filter(
-      (one) =>
-        !this.seen.has(one.flags) &&
-        !ownFlagsOf(one).some((flag) => this.timed.without?.includes(flag)),
-    );
+    const fresh = scenarios.filter((one) => !this.seen.has(one.flags));
     await inParallel(fresh, jobs, async (scenario) => {
       const seen =
         this.isOver() || this.timeouts.isReached ? null : await this.runScenario(scenario);
@@ -101,6 +98,9 @@ export class ProgramObserver {
 
   private async runScenario(scenario: Scenario): Promise<StoredObservation> {
     const { flags, steps } = scenario;
+    // As after a refusal, the diagnosis learns that this scenario has no output.
+    if (leftOutFlagOf(scenario, this.timed.without) !== undefined)
+      return { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
     this.run.add(flags);
     const isShort = steps > 0 && steps <= LIMITS.kept_lines;
     const { outputs, digests } = await collectScenario(this.timed, scenario, {

@@ -16,6 +16,7 @@ import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import { requireDump } from "../../front_door/verdict/read_outputs.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import {
+  askingFor,
   DUMP_FILE,
   DUMP_PLACEHOLDER,
   needsDumpFlag,
@@ -35,7 +36,13 @@ import {
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
-import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
+import {
+  type ProgramResult,
+  programEnvironment,
+  refusalIfLeftOut,
+  runProgram,
+  type StartSettings,
+} from "./program.ts";
 
 type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
 
@@ -49,16 +56,13 @@ interface DumpOptions {
 export class UserProgram {
   readonly command: string;
   readonly collector: OutputCollector;
-  /** The flags that it never gets. */
-  readonly without: readonly string[];
-  private readonly timeoutMilliseconds: number;
+  readonly settings: StartSettings;
   private readonly environment = { ...programEnvironment() };
 
-  constructor(command: string, timeoutMilliseconds: number, without: readonly string[] = []) {
-    this.without = without;
-    this.collector = new OutputCollector({ without });
+  constructor(command: string, settings: StartSettings) {
+    this.collector = new OutputCollector({ without: settings.without });
     this.command = command;
-    this.timeoutMilliseconds = timeoutMilliseconds;
+    this.settings = settings;
   }
 
   /** Runs a case and returns the dump: the final one, or that after a step. */
@@ -69,10 +73,11 @@ export class UserProgram {
 
   /** `stdout` is the dump, wherever the program wrote it, or the hash that stands in for it. An empty dump is a failure, unless the case has an input. */
   async startForDump(
-    one: CaseArguments,
+    wanted: CaseArguments,
     { after = null, isPerturbed = false }: DumpOptions = {},
   ): Promise<ProgramResult> {
-    const start = await this.run(one, this.dumpFlags(one, after), readWrittenDump, isPerturbed);
+    const one = this.permitted(wanted);
+    const start = await this.run(one, this.dumpFlag(one, after), readWrittenDump, isPerturbed);
     if (start.kind === "output" && one.printsHash && after === null) {
       const read = await readPrintedHash(null, start.stdout);
       return read.kind === "hash"
@@ -94,14 +99,17 @@ export class UserProgram {
 
   /** Runs a case, perhaps with one more flag. */
   startWith(one: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
-    return this.run(one, joinWords(one.flags, flag), undefined, isPerturbed);
+    return this.run(one, flag, undefined, isPerturbed);
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: CaseArguments, after: number | null = null): string {
     const command = joinWords(
       this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
-      withDumpPath({ ...one, flags: this.dumpFlags(one, after) }),
+      withDumpPath({
+        ...one,
+        flags: joinWords(one.flags, this.dumpFlag(this.permitted(one), after)),
+      }),
     );
     return one.input ? commandWithInput(command, one.input) : command;
   }
@@ -111,18 +119,28 @@ export class UserProgram {
     return joinWords(this.command, withDumpPath(one), "--digests");
   }
 
-  private dumpFlags(one: CaseArguments, after: number | null): string {
+  /** Where the program may choose, --without dump leaves only the hash. */
+  private permitted(one: CaseArguments): CaseArguments {
+    const isHashOnly =
+      this.settings.without.includes("dump") && requiredOutput(this.command, one) === "either";
+    return isHashOnly ? askingFor("hash", one) : one;
+  }
+
+  private dumpFlag(one: CaseArguments, after: number | null): string {
     const isImplied = after === null && !needsDumpFlag(this.command, one);
-    return isImplied ? one.flags : joinWords(one.flags, outputFlag(after));
+    return isImplied ? "" : outputFlag(after);
   }
 
   /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
   private async run(
     one: CaseArguments,
-    args: string,
+    flag: string,
     read?: typeof readWrittenDump,
     isPerturbed = false,
   ): Promise<ProgramResult> {
+    const refusal = refusalIfLeftOut(this.settings.without, flag);
+    if (refusal !== null) return refusal;
+    const args = joinWords(one.flags, flag);
     let folder: string | undefined;
     const temporary = (name: string): string => {
       folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
@@ -134,11 +152,12 @@ export class UserProgram {
         : "";
       const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
       const fed = one.input && (await provideInput(program, one.input, temporary));
-      const { timeoutMilliseconds, environment } = this;
       const timed = {
+        ...this.settings,
+        // The case's own flags are the user's, whatever they are called.
+        without: [],
         program,
-        timeoutMilliseconds,
-        environment,
+        environment: this.environment,
         isPerturbed,
         inputCase: one,
         ...fed,

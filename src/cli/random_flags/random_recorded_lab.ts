@@ -2,6 +2,7 @@ import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
+import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
 import { programsOf } from "../exam/program_names.ts";
@@ -15,11 +16,11 @@ import {
   type CommandLine,
   integerOption,
   jobsOf,
+  PROGRAM_OPTIONS,
   REPORT_OPTIONS,
   readCommandLine,
   requireText,
   seedOf,
-  timeoutOf,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { UserProgram } from "../program/user_program.ts";
@@ -31,7 +32,7 @@ import { keepFindings } from "./keep_findings.ts";
 import { runRandomFlags } from "./random_runs.ts";
 
 const OPTIONS = [
-  ...(["program", "lab", "jobs", "timeout", "names", "reference"] as const),
+  ...([...PROGRAM_OPTIONS, "lab", "jobs", "names", "reference"] as const),
   ...(["count", "minutes", "seed", "list", "keep", "cross"] as const),
   ...DUMP_OPTIONS,
   ...REPORT_OPTIONS,
@@ -56,7 +57,7 @@ export async function randomRecordedLab(
   const plan = {
     context,
     reference: context.expectedDumps.reference as UserProgram,
-    programs: programs.map(({ command }) => new UserProgram(command, timeoutOf(line))),
+    programs: programs.map(({ command }) => new UserProgram(command, context.programSettings)),
     pattern,
     draws,
     jobs: jobsOf(line),
@@ -109,7 +110,7 @@ function boundsOf(line: CommandLine, interruption: Interruption) {
 /** Opens the lab for its layout. Its cases play no part. */
 async function openLabContext(folder: string, line: CommandLine): Promise<RecordedLabContext> {
   const lab = await openLabFolder(folder, () => []);
-  const recordedBy = lab.manifest?.program;
+  const recordedBy = recordingProgram(lab.manifest?.program);
   const hint = recordedBy
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`
     : "";

@@ -2,7 +2,7 @@ import { errorSummary } from "../../base/text/error_output.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
-import { decideSuite, EMPTY_TALLY } from "../../front_door/verdict/decide_suite.ts";
+import { decideSuite, startTally } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
@@ -72,7 +72,7 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
       agreed: 0,
       both_failed: 0,
       failure: null,
-      tally: EMPTY_TALLY,
+      tally: startTally(plan.context.programSettings),
     }),
   );
   let runs = 0;

@@ -44,7 +44,10 @@ function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[
 
 function namesInOwnLab({ cases }: OwnLab): Record<Option, readonly string[]> {
   const takesHashes = cases.every((one) => one.printsHash || one.mayPrintHash);
-  return { require: OUTPUT_NAMES, without: takesHashes ? ["dump", "digests"] : ["digests"] };
+  return {
+    require: OUTPUT_NAMES,
+    without: [...(takesHashes ? ["dump"] : []), "dump-after", "digests"],
+  };
 }
 
 function refuse(parameter: Option, detail: string): never {

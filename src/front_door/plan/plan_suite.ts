@@ -2,7 +2,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { PlannedCase } from "../verdict/case_starts.ts";
 import { type FlagSettings, lacks, type Offers } from "../verdict/offers.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
-import { ownFlagsIn, ownFlagsOf } from "../verdict/scenario_flags.ts";
+import { leftOutFlagOf, ownFlagsIn, ownFlagsOf } from "../verdict/scenario_flags.ts";
 import type { LabCase } from "./suite_case.ts";
 
 /** Chooses the cases of an exam and their outputs, for every command and for the job. start_plan.ts then plans each case. */
@@ -78,7 +78,7 @@ export function takesParameters(
 }
 
 export function usesAny(flags: readonly string[], one: LabCase): boolean {
-  return flags.length > 0 && ownFlagsOf(one.scenario).some((flag) => flags.includes(flag));
+  return flags.length > 0 && leftOutFlagOf(one.scenario, flags) !== undefined;
 }
 
 /** A case that `auto` shares with a fixed suite gets all outputs, as it does there. The others mostly need one start. */

@@ -9,6 +9,7 @@ import {
   type Offers,
   offersAfter,
   settingsMembers,
+  untriedOffers,
 } from "./offers.ts";
 import {
   type CaseOutputs,
@@ -49,8 +50,7 @@ export function startTally(
   { required, without }: FlagSettings,
   opened: readonly CaseOutputs[] = [],
 ): SuiteTally {
-  const untried: Offers = Object.fromEntries(without.map((name) => [name, "missing"]));
-  const opening = opened.reduce(offersAfter, untried);
+  const opening = opened.reduce(offersAfter, untriedOffers({ without }));
   // A scenario's flag is only reported as refused if a case that counts has it.
   const outputs = Object.entries(opening).filter(([name]) =>
     OUTPUT_NAMES.some((one) => one === name),
@@ -122,13 +122,10 @@ export function findingsOf(
   if (tally.refusedDumpFlag && tally.states === 0) notes.push(OUTPUT_ADVICE);
   if (tally.unusableFlags?.length) notes.push(adviseWithout(tally.unusableFlags));
   if (tally.isStopped) notes.push(STOPPED_NOTE);
-  const settings = settingsMembers(tally);
-  const missing = missingFlags(tally.offers);
   return {
     compared,
-    ...missing,
-    lacks: missing.lacks.filter((flag) => !settings.without?.includes(flag)),
-    ...settings,
+    ...missingFlags(tally.offers, tally.without),
+    ...settingsMembers(tally),
     ...(notes.length > 0 && { notes }),
   };
 }

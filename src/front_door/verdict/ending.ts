@@ -12,7 +12,7 @@ export interface ProcessEnd {
 export type CaseKind = Pick<RecordedCase, "input" | "isRejected" | "rejectionCodes">;
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
-const USAGE_EXIT_CODE = 2;
+export const USAGE_EXIT_CODE = 2;
 /** The exit codes of `timeout` and of shells. A program that a signal killed gets 128 plus the signal's number. */
 export const SHELL = { timedOut: 124, notExecutable: 126, notFound: 127, signal: 128 };
 const MAX_SIGNAL = 64;

@@ -17,7 +17,10 @@ export interface FlagSettings {
 export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 
 /** The members of a report that repeat the settings. */
-export function settingsMembers({ required, without }: FlagSettings): {
+export function settingsMembers({
+  required = [],
+  without,
+}: Partial<FlagSettings> & Pick<FlagSettings, "without">): {
   required?: string[];
   without?: string[];
 } {
@@ -31,6 +34,11 @@ export function settingsMembers({ required, without }: FlagSettings): {
 /** The offers of a program that has only its hash and what is required, for commands that start no program. */
 export function assumedOffers({ required }: FlagSettings): Offers {
   return Object.fromEntries(["hash", ...required].map((name) => [name, "offered"]));
+}
+
+/** The offers of a program before its first start. */
+export function untriedOffers({ without }: Pick<FlagSettings, "without">): Offers {
+  return Object.fromEntries(without.map((name) => [name, "missing"]));
 }
 
 /** What several programs all offer. A flag is missing if one of them lacks it. */
@@ -70,10 +78,15 @@ export function lacks(offers: Offers, name: string): boolean {
 /** The flags that choose an output, in the order in which a program should get them. */
 export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 
-/** The members of a report that name missing flags: those that choose an output, and those of scenarios. */
-export function missingFlags(offers: Offers): { lacks: string[]; refused_flags?: string[] } {
+/** The members of a report that name missing flags: those that choose an output, and those of scenarios. Those of `without` weren't tried. */
+export function missingFlags(
+  offers: Offers,
+  without: readonly string[] = [],
+): { lacks: string[]; refused_flags?: string[] } {
   const flagsOf = (names: readonly string[]) =>
-    names.filter((name) => lacks(offers, name)).map((name) => `--${name}`);
+    names
+      .filter((name) => lacks(offers, name) && !without.includes(name))
+      .map((name) => `--${name}`);
   const others = Object.keys(offers).filter((name) => ![...OUTPUT_FLAGS, "hash"].includes(name));
   const refused_flags = flagsOf(others.sort());
   return { lacks: flagsOf(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };

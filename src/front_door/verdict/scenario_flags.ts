@@ -25,6 +25,11 @@ export function ownFlagsOf({ lab, query }: Scenario): string[] {
   );
 }
 
+/** The first flag of a scenario that --without names. */
+export function leftOutFlagOf(scenario: Scenario, without: readonly string[]): string | undefined {
+  return ownFlagsOf(scenario).find((flag) => without.includes(flag));
+}
+
 /** Like {@link ownFlagsOf}, for names of parameters. */
 export function ownFlagsIn(lab: Lab, names: readonly string[]): string[] {
   return names.flatMap((name) => {

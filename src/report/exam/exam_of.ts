@@ -3,7 +3,7 @@ import type { Case, Exam, Outcome } from "./exam.ts";
 
 /** Builds an exam from its cases and computes the totals. */
 export function examOf(
-  facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay">,
+  facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay" | "timeout_seconds">,
   cases: readonly Case[],
   staleEntries: readonly string[] = [],
   more: Partial<Omit<Exam, keyof typeof facts | "cases" | "totals" | "stale_entries">> = {},

@@ -1,6 +1,7 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
+import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "./visible.ts";
@@ -80,6 +81,19 @@ export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSet
 /** An option with any value. Without `=`, a value such as `--steps 5` would be read as an option. */
 export function quotedOption(name: string, value: string): string {
   return `--${name}${value.startsWith("-") ? "=" : " "}${shellWord(visible(value))}`;
+}
+
+/** The `suite` of the exam that `assay bisect` writes. */
+export const BISECTION = "bisection";
+
+/** The reference with which `assay bisect` can show a program's first wrong state; null if none is known, or it gets no --dump-after. */
+export function referenceToBisect(
+  { program, without }: Pick<Exam, "program"> & RunSettings,
+  { reference, recorded_by }: NonNullable<Exam["folder"]>,
+): string | null {
+  const known = reference ?? recordingProgram(recorded_by);
+  // A program that has changed since it was recorded would agree with itself.
+  return known === program || without?.includes("--dump-after") ? null : known;
 }
 
 /**

@@ -19,7 +19,7 @@ const A = published("A");
 const checker = new LocalChecker();
 
 async function outcomeOf(command: string, scenario: Scenario = A) {
-  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000, without: [] };
   return examine(exam, { name: "x", scenario });
 }
 
@@ -166,7 +166,7 @@ test.each([
   ["the program's wrong hash", "0".repeat(64), "0".repeat(64), "the program's hash"],
 ])("a note says if a suite file is wrong: it has %s", async (_, stated_sha256, hash, words) => {
   const program = `p() { case "$*" in *--dump) exit 2;; esac; printf ${hash}; }; p`;
-  const exam = { checker, timeoutMilliseconds: 30_000, program };
+  const exam = { checker, timeoutMilliseconds: 30_000, without: [], program };
   const { note } = await examine(exam, { name: "x", scenario: A, stated_sha256 });
   if (words === null) expect(note).toBeNull();
   else expect(note).toContain(`the suite's file has ${words}; the expected one is ${HASH_OF_A}`);
@@ -184,7 +184,7 @@ test.each([
     throw error;
   };
   const unable = { onHash: refuse, onDump: refuse };
-  const exam = { checker: unable, timeoutMilliseconds: 30_000 };
+  const exam = { checker: unable, timeoutMilliseconds: 30_000, without: [] };
   const one = await examine(
     { ...exam, program: `printf ${HASH_OF_A} #` },
     { name: "x", scenario: A },
@@ -310,7 +310,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
     scenarioOfFlags(findLab("zab"), `--seed ${seed} --nodes 1 --rounds 9 --proposals 1`),
   );
   const command = program(temporaryFolder(), "wrong", scenarios, flip(13));
-  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000, without: [] };
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
   const planned = await planProgram(examinerOf(exam), ownLabPlanner(named), { jobs: 4 });
   const { rows } = await examineAll([planned], named, { jobs: 4 });

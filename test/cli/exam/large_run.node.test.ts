@@ -29,6 +29,7 @@ async function outcomeOf(program: string, effort = BRIEF, before = "passed") {
     program,
     checker: new LocalChecker(),
     timeoutMilliseconds: 600_000,
+    without: [],
     effort,
   });
   const planned = { examiner, plan: withEveryOutput([large]) };

@@ -26,7 +26,7 @@ async function byExam(answers) {
       `"${args}") printf '${octal(stdout)}'; printf %s "${stderr.replaceAll('"', '\\"')}" >&2; exit ${code} ;;`,
   );
   const program = script(folder, "drawn.sh", `case "$*" in\n${branches.join("\n")}\nesac`);
-  const timed = { program, timeoutMilliseconds: 600_000 };
+  const timed = { program, timeoutMilliseconds: 600_000, without: [] };
   const digestChecker = new DigestChecker(timed, stateOracleOf(undefined));
   const { run } = examinerOf({ ...timed, checker: new LocalChecker(), digestChecker });
   const planned = await planProgram({ run }, ownLabPlanner(cases), { jobs: 2 });

@@ -35,10 +35,16 @@ function programOf(name: string, answer: string): Examination {
   const body = `case "$*" in *--digests) ${answer} ;; *) printf ${HASH_OF_A} ;; esac`;
   const program = script(folder, name, body);
   const digestChecker = new DigestChecker(
-    { program, timeoutMilliseconds: 30_000 },
+    { program, timeoutMilliseconds: 30_000, without: [] },
     stateOracleOf(undefined),
   );
-  return { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, digestChecker };
+  return {
+    program,
+    checker: new LocalChecker(),
+    timeoutMilliseconds: 30_000,
+    without: [],
+    digestChecker,
+  };
 }
 
 const printing = async (name: string, wrong: readonly number[]): Promise<string> =>
@@ -135,13 +141,14 @@ describe("a run with more steps than fit into one response", () => {
     const answer = `case "$*" in *--digests) cat ${file} ;; *) printf ${hash} ;; esac`;
     const program = script(folder, "long.sh", answer);
     const digestChecker = new DigestChecker(
-      { program, timeoutMilliseconds: 30_000 },
+      { program, timeoutMilliseconds: 30_000, without: [] },
       stateOracleOf(endpoint),
     );
     const exam = {
       program,
       checker: new LocalChecker(),
       timeoutMilliseconds: 30_000,
+      without: [],
       digestChecker,
     };
     return examine(exam, { name: "x", scenario: LONG });

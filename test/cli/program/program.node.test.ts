@@ -24,7 +24,7 @@ const IMPATIENCE = 150;
 type FailedRun = Extract<Awaited<ReturnType<typeof runProgram>>, { kind: "trouble" }>;
 
 function timed(program: string, timeoutMilliseconds = PATIENCE) {
-  return { program, timeoutMilliseconds };
+  return { program, timeoutMilliseconds, without: [] };
 }
 
 const HOUR = 3_600_000;

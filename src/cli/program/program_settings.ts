@@ -1,0 +1,36 @@
+import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
+import type { FlagSettings } from "../../front_door/verdict/offers.ts";
+import { leftOutFlagOf } from "../../front_door/verdict/scenario_flags.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Exam } from "../../report/exam/exam.ts";
+import { type CommandLine, timeoutOf } from "../options.ts";
+import { UsageError } from "../usage.ts";
+import type { StartSettings } from "./program.ts";
+
+/** How a command runs the programs under test. */
+export interface ProgramSettings extends StartSettings, FlagSettings {}
+
+/** Reads --timeout, --without and --require. */
+export function settingsOf(
+  line: CommandLine,
+  lab: Parameters<typeof readFlagSettings>[1],
+): ProgramSettings {
+  const flags = readFlagSettings((option) => line.texts(option), lab);
+  return { ...flags, timeoutMilliseconds: timeoutOf(line) };
+}
+
+/** The members of a report that say how Assay was called, for the commands that it prints. */
+export function callMembers(line: CommandLine): Pick<Exam, "assay" | "timeout_seconds"> {
+  const isGiven = line.text("timeout") !== undefined;
+  return { assay: line.assay, ...(isGiven && { timeout_seconds: timeoutOf(line) / 1000 }) };
+}
+
+/** Throws a UsageError if the scenario that the user names needs a flag of --without. */
+export function checkScenarioFlags(scenario: Scenario, { without }: StartSettings): void {
+  const name = leftOutFlagOf(scenario, without);
+  if (name !== undefined) {
+    throw new UsageError(
+      `the scenario needs --${name}, which --without leaves out; expected another scenario`,
+    );
+  }
+}
