@@ -65,7 +65,8 @@ async function bisectByDigests(
   };
   if (without.includes("digests"))
     return refuse("Without it, your program needs --digests, which --without leaves out");
-  const source = expectedDumps.reference === null ? "recorded digests" : "the reference's digests";
+  const isRecorded = expectedDumps.reference === null;
+  const source = isRecorded ? "recorded digests" : "the reference's digests";
   if (!ignoresNothing(context.settings))
     return refuse(`${capitalise(source)} can't be used, because they may include ignored fields`);
   const expected = await expectedDumps.digestsOf(one);
@@ -78,7 +79,7 @@ async function bisectByDigests(
     return refuse(
       digests?.kind === "failed"
         ? `Without it, your program needs --digests; ${digests.failure.message}`
-        : "None of your program's digests is like an expected one: it makes them in another way, or is wrong from the first step on",
+        : `None of your program's digests is like ${isRecorded ? "a recorded one" : "the reference's"}: it makes them in another way, or is wrong from the first step on`,
     );
   }
   if (result.outcome === "passed") {

@@ -56,10 +56,13 @@ export async function searchSplits(
       runner.comparePair({ name: "", scenario: shorter }, from, name),
     );
     const { step_name } = scenario.lab;
+    const advice = runner.lab.settings.without.includes("digests")
+      ? ""
+      : "; --digests in both would";
     if (split !== null) splits.push(split);
     else if (differing.length > 0 && !cases.some(({ digests }) => digests))
       notes.push(
-        `shorter runs didn't show the ${step_name} in which ${from} and ${name} part; --digests in both would`,
+        `shorter runs didn't show the ${step_name} in which ${from} and ${name} part${advice}`,
       );
   }
   return { splits, notes };

@@ -68,9 +68,13 @@ export function remarkBlocks(exam: Exam): Block[] {
   return [
     block("note", ...(exam.notes ?? [])),
     block("ran", parts && joinList(parts)),
-    block("left out", exam.without && `${joinList(exam.without)}, as you asked`),
+    leftOutBlock(exam),
     block("compared", describeCompared(exam)),
   ];
+}
+
+export function leftOutBlock({ without }: Pick<Exam, "without">): Block {
+  return block("left out", without && `${joinList(without)}, as you asked`);
 }
 
 const AUTO_PARTS: Readonly<Record<AutoPart, string>> = {

@@ -2,7 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
-import type { Exam } from "../exam/exam.ts";
+import type { Case, Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "./visible.ts";
 
@@ -76,6 +76,25 @@ export type ProgramCommand = "exam" | "random" | "bisect" | "explain";
 /** The settings that a command takes: only an exam has --require. */
 export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSettings {
   return name === "exam" ? settings : { ...settings, required: undefined };
+}
+
+/** The flags to require if one case runs alone. There, a program may decline an output that its other cases showed it to have. */
+export function requiredInRerun(
+  { required = [], compared, folder }: Exam,
+  { trouble, command }: Case,
+): string[] {
+  // Most labs in folders require the dump anyway.
+  const optional =
+    folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
+  const declined = optional.filter(
+    (name) => trouble && compared?.[name] && command.endsWith(` --${name}`),
+  );
+  return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
+}
+
+/** Whether --require names a flag of scenarios. The exam may then add a case that --scenario can't select in a suite file. */
+export function mayAddCases({ required = [] }: RunSettings): boolean {
+  return required.some((flag) => !["--hash", "--dump", "--digests"].includes(flag));
 }
 
 /** An option with any value. Without `=`, a value such as `--steps 5` would be read as an option. */
