@@ -1,5 +1,4 @@
 import { plural } from "../base/text/plural.ts";
-import { shellWord } from "../base/text/shell_word.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { isEncodingOrTransport, isSure } from "./cause.ts";
@@ -17,7 +16,15 @@ import {
   type SuggestedStep,
 } from "./report_summary.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
-import { givenParameters, parameterOptions } from "./words/local_commands.ts";
+import {
+  givenParameters,
+  type ProgramCommand,
+  parameterOptions,
+  quotedOption,
+  type RunSettings,
+  settingsFor,
+  settingsOptions,
+} from "./words/local_commands.ts";
 
 /** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 
@@ -88,11 +95,15 @@ function fixOf({ causes: [first], mayFollowCourse }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
-/** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
+/**
+ * The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl.
+ * `bisected` is the program, if the report is the result of `assay bisect`.
+ */
 export function nextStepAfterDump(
   report: Report,
   summary: ReportSummary,
   isWeb = false,
+  bisected?: ProgramUnderTest,
 ): SuggestedStep | null {
   switch (nextStepKind(report, summary)) {
     case null:
@@ -102,7 +113,7 @@ export function nextStepAfterDump(
       if (summary.causes[0]?.kind === "transport") return null;
       return textStep(`${fixOf(summary)}, and check the new dump.`);
     case "dump":
-      if (report.expected.size_bytes === null) return null;
+      if (report.expected.size_bytes === null || bisected) return null;
       return textStep("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
       return textStep("Write the dump alone: all other output belongs on standard error.");
@@ -111,7 +122,9 @@ export function nextStepAfterDump(
     case "command":
       return CHECK_COMMAND;
     case "step":
-      return suggestInspectingRun(report, isWeb);
+      return bisected
+        ? suggestExplain(bisected, runOf(report))
+        : suggestInspectingRun(report, isWeb);
   }
 }
 
@@ -137,7 +150,7 @@ function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): Suggested
 
 /** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
 function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | null {
-  const { lab, scenario, after, reproduce } = report;
+  const { lab, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
   if (command === undefined) return null;
   if (isWeb) return suggestDigestsUpload(command, stepNameOf(report));
@@ -149,10 +162,14 @@ function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | n
     return { text: `${findStep(stepNameOf(report))}:`, command: `${command} --digests | ${post}` };
   }
   const examined = { assay: assay?.split(" verify --lab ")[0], lab, program: programIn(command) };
-  const run = scenario === null ? givenParameters(report) : [["scenario", scenario] as const];
+  const run = runOf(report);
   return after === null
     ? suggestBisect(examined, run, stepNameOf(report))
     : suggestExplain(examined, run);
+}
+
+function runOf(report: Report): Options {
+  return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
 }
 
 function findStep(stepName: string): string {
@@ -166,8 +183,7 @@ export function suggestDigestsUpload(command: string, stepName: string): Suggest
 }
 
 /** The program under test, its lab, and the command that starts Assay. */
-export interface ProgramUnderTest {
-  readonly without?: readonly string[] | undefined;
+export interface ProgramUnderTest extends RunSettings {
   readonly assay?: string | undefined;
   readonly lab: string;
   readonly program: string;
@@ -179,12 +195,16 @@ function programIn(command: string): string {
   return command.split(" --")[0] ?? command;
 }
 
-function commandOf(
-  name: string,
-  { assay = "assay", lab, program }: ProgramUnderTest,
+/** The `assay NAME` command for a program in a built-in lab. `options` have quoted values, and `more` follows the program. */
+export function commandOf(
+  name: ProgramCommand,
+  examined: ProgramUnderTest,
   options: Options,
-) {
-  return `${assay} ${name} ${parameterOptions([["lab", lab], ...options])} --program ${shellWord(program)}`;
+  more = "",
+): string {
+  const { assay = "assay", lab, program } = examined;
+  const subject = `${parameterOptions([["lab", lab], ...options])} ${quotedOption("program", program)}`;
+  return `${assay} ${name} ${subject}${more}${settingsOptions(settingsFor(name, examined))}`;
 }
 
 export function suggestBisect(
@@ -205,12 +225,8 @@ export function examCommand(
   [program = "", ...others]: readonly string[],
   suite: string,
 ): string {
-  const more = others.map((other) => ` --program ${shellWord(other)}`).join("");
-  return `${commandOf("exam", { ...examined, program }, [])}${more} --suite ${suite}${withoutOption(examined)}`;
-}
-
-function withoutOption({ without }: ProgramUnderTest): string {
-  return without ? ` --without ${without.map((flag) => flag.slice(2))}` : "";
+  const more = others.map((other) => ` ${quotedOption("program", other)}`).join("");
+  return commandOf("exam", { ...examined, program }, [], `${more} --suite ${suite}`);
 }
 
 export function suggestFullExam(text: string, examined: ProgramUnderTest): SuggestedStep {
@@ -218,7 +234,7 @@ export function suggestFullExam(text: string, examined: ProgramUnderTest): Sugge
 }
 
 export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
-  const command = `${commandOf("random", examined, [])} --count 1000${withoutOption(examined)}`;
+  const command = commandOf("random", examined, [], " --count 1000");
   return {
     text: "Look for rare differences from Assay's specification in random scenarios:",
     command,
@@ -255,6 +271,7 @@ export function summarizeRunLog(
   { lab, diagnosis, reproduce, beyond_course }: RunLogReport,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
+  examined: ProgramUnderTest = { lab, program: programIn(reproduce.program) },
 ): ReportSummary {
   const summary = withWhoseRule(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,
@@ -265,8 +282,7 @@ export function summarizeRunLog(
     const more = summary.untried === undefined ? " Another cause may then show." : "";
     return { ...summary, next: textStep(`${fixOf(summary)} and check again.${more}`) };
   }
-  if (hasAssay)
-    return { ...summary, next: suggestExplain({ lab, program: programIn(reproduce.program) }) };
+  if (hasAssay) return { ...summary, next: suggestExplain(examined) };
   const next = textStep("Submit the program's --events to see the first wrong event and its rule.");
   return of === "digests" ? { ...summary, next } : summary;
 }

@@ -13,11 +13,13 @@ import type { NamedProgram } from "../exam/program_names.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
+import type { ProgramSettings } from "../program/program_settings.ts";
 import type { UserProgram } from "../program/user_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {
   readonly id: string;
+  readonly settings: ProgramSettings;
   /** How many cases the lab itself leaves out. */
   readonly leftOut?: number;
   readonly versions: Versions;
@@ -53,7 +55,7 @@ export interface CrossRunner<One> {
   readonly programs: readonly NamedProgram[];
   /** What all of them offer. */
   readonly offers: Offers;
-  readonly without: readonly string[];
+  readonly lab: Pick<CrossLab<One>, "settings">;
   /** Runs two of them on one more case; null unless both give a final state, and those differ. */
   comparePair(one: One, from: string, name: string): Promise<GroupDifference | null>;
 }

@@ -1,6 +1,5 @@
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { describeChoice, suiteOfChoice } from "../../front_door/auto_suite.ts";
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
 import { planSuite } from "../../front_door/plan/plan_suite.ts";
 import { requestSuite } from "../../front_door/plan/suite_request.ts";
 import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
@@ -13,6 +12,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
+import { settingsOf } from "../program/program_settings.ts";
 import type { Invocation } from "../usage.ts";
 import { notice } from "../usage.ts";
 import {
@@ -39,7 +39,7 @@ export async function simulatedExam(
   checkOutputs(line);
   const lab = await labOf(line);
   const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
-  const settings = readFlagSettings((option) => line.texts(option), lab);
+  const settings = settingsOf(line, lab);
   const auto = await autoSuiteIn(lab, suite);
   const own = auto?.cases ?? suiteCases(lab, suite);
   const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
@@ -62,11 +62,11 @@ export async function simulatedExam(
     plannerFor: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
-      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, auto),
+      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
     async examinersOf(programs, interruption) {
       const checker = await checkerOf(line);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
-        const examination = { ...examinationOf(line, program, checker), without: settings.without };
+        const examination = examinationOf(line, { ...settings, program }, checker);
         return {
           ...examinerOf(examination),
           async conclude(results, _, tally) {
