@@ -3,7 +3,12 @@ import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { type FieldBytes, fieldsOf } from "../../src/formats/dump/fields.ts";
+import {
+  dumpParseError,
+  endsEarly,
+  type FieldBytes,
+  fieldsOf,
+} from "../../src/formats/dump/fields.ts";
 import { findStateContext } from "../../src/front_door/divergence_context.ts";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";
@@ -12,10 +17,10 @@ import { REGISTRY } from "../../src/labs/registry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf, reportOfTwoDumps } from "../../src/report/build.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
-import { describeShift } from "../../src/report/diagnosis/shift_words.ts";
+import { describeShift, wrongWidthIn } from "../../src/report/diagnosis/shift_words.ts";
 import { stateDivergence } from "../../src/report/exam/divergence_words.ts";
 import { shownDivergence } from "../../src/report/exam/summary.ts";
-import { summarizeReport } from "../../src/report/report_summary.ts";
+import { isMalformed, summarizeReport } from "../../src/report/report_summary.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
@@ -232,4 +237,37 @@ test("a key more in a well-formed dump is an entry, not inserted bytes", async (
   const [empty, ...others] = runs.toSorted((a, b) => a.dump.length - b.dump.length);
   const report = await reportOn(empty, others.at(-1).dump);
   expect([describeShift(report), report.first_divergence?.field]).toEqual([null, "live_keys"]);
+});
+
+describe("a value that is as long as its value_len says is no encoding bug", () => {
+  const ONE_ZERO = "--seed 21288764 --ops 2 --keys 1 --scenario default";
+  const sized = (size: number, entry = ""): Writers => ({
+    [`entries[${entry}].value_len`]: () => [size, 0, 0, 0],
+    [`entries[${entry}].value`]: (bytes) => [...bytes, 0, 0, 0, 0].slice(0, size),
+  });
+
+  test.each<[string, string, number, Writers]>([
+    ["A", "entries[0].value_len", 0, sized(0)],
+    ["A", "entries[0].value_len", 2, sized(2)],
+    ["A", "entries[24].value_len", 0, sized(0, "24")],
+    [ONE_ZERO, "entries[0].value_len", 0, sized(0)],
+    [ONE_ZERO, "entries[0].value_len", 12, sized(12)],
+  ])("%s: %s is %i", async (run, field, size, writers) => {
+    const lab = findLab("kv");
+    const expected = await (run === "A" ? scenarioA("kv") : expectedOf(scenarioOfFlags(lab, run)));
+    const dump = written(expected, writers);
+    const report = await reportOn(expected, dump, "bugs");
+    expect(report.first_divergence).toMatchObject({ field, actual_value: size, expected_value: 8 });
+    expect(isMalformed(report)).toBe(false);
+    expect(wrongWidthIn(report)).toBeNull();
+    expect(stateDivergence(lab, report)?.layoutPlaces).toBeUndefined();
+    expect(endsEarly(lab.field_map, dump)).toBe(false);
+    expect(dumpParseError(lab.field_map, dump)).toBe(`${field} is ${size}, expected 8`);
+  });
+
+  test("a short value after value_len 8 still is one", async () => {
+    const expected = await scenarioA("kv");
+    const dump = written(expected, { "entries[].value": (bytes) => bytes.slice(0, 2) });
+    expect(isMalformed(await reportOn(expected, dump, "bugs"))).toBe(true);
+  });
 });

@@ -4,7 +4,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { lightRunContext, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { unitsOfDump, type Work } from "../../base/work.ts";
 import type { Comparison } from "../../diff/stream/comparator.ts";
-import { dumpParseError } from "../../formats/dump/fields.ts";
+import { dumpParseError, isWellFormed } from "../../formats/dump/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Lab, RunbookRow } from "../../labs/lab.ts";
 import { findLabByMagic, loadLabs, type Registry } from "../../labs/lab_entry.ts";
@@ -191,7 +191,9 @@ class DumpDiagnoser {
     }
     const diagnosis = await this.buildDiagnosis(findings, classes);
     const { bytes } = this.mismatch;
-    const unreadable = this.isUnexplained && bytes && dumpParseError(this.lab.field_map, bytes);
+    const { field_map } = this.lab;
+    const isBroken = this.isUnexplained && bytes !== null && !isWellFormed(field_map, bytes);
+    const unreadable = isBroken && dumpParseError(field_map, bytes);
     return unreadable ? { ...diagnosis, unreadable } : diagnosis;
   }
 

@@ -8,7 +8,7 @@ import {
   type Leaf,
 } from "../../formats/dump/field_map.ts";
 import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
-import { isReadable } from "../../formats/dump/fields.ts";
+import { isWellFormed } from "../../formats/dump/fields.ts";
 import type { WalkProgram } from "../../formats/dump/walk.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
@@ -66,7 +66,7 @@ export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | nu
   if (Math.max(expected.length, actual.length) > maxSearchedBytes(work)) return null;
   const isSmall = actual.length <= LIMITS.weighed_dump_bytes;
   // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
-  const mustBeExact = isReadable(map, actual);
+  const mustBeExact = isWellFormed(map, actual);
   if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
   const all = yield* new GapSearch(dumps).findFits(isSmall && !mustBeExact);
   const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
@@ -104,8 +104,8 @@ export function shiftOfAlignment(
   if (first === undefined) return null;
   const { root, site, detail } = first;
   if (root.kind !== "inserted" && root.kind !== "removed") return null;
-  // If a dump can be read, its lengths and counts account for the bytes.
-  if (dumps.comparison.verdict !== "mismatch" || isReadable(dumps.map, dumps.actual)) return null;
+  // The lengths and counts of a well-formed dump account for the bytes.
+  if (dumps.comparison.verdict !== "mismatch" || isWellFormed(dumps.map, dumps.actual)) return null;
   // If most of the dump is missing, the few remaining bytes align somewhere by chance.
   if (2 * dumps.actual.length < dumps.expected.length) return null;
   const growth = root.actual_size - root.expected_size;

@@ -1,4 +1,5 @@
 import { type FieldMap, LayoutMismatch, type Leaf, TruncatedDump } from "./field_map.ts";
+import { findWrongLength } from "./wrong_length.ts";
 
 /** A field with its bytes. */
 export interface FieldBytes {
@@ -32,17 +33,25 @@ export function fieldsOf(map: FieldMap, dump: Uint8Array): FieldBytes[] | null {
 
 /** Whether `dump` can be read by the counts and lengths in it. */
 export function isReadable(map: FieldMap, dump: Uint8Array): boolean {
-  return map.isReadable && dumpParseError(map, dump) === null;
+  return map.isReadable && mismatchIn(map, dump) === null;
+}
+
+/** Whether the counts and lengths in `dump` account for its bytes. Unlike in a readable dump, a number may have a wrong length. */
+export function isWellFormed(map: FieldMap, dump: Uint8Array): boolean {
+  return isReadable(map, dump) || findWrongLength(map, dump) !== null;
 }
 
 /** Why bytes can't be read as a dump of this layout; null if they can. */
 export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
-  return mismatchIn(map, dump)?.message ?? null;
+  const mismatch = mismatchIn(map, dump);
+  const wrong = mismatch && findWrongLength(map, dump);
+  if (wrong) return `${wrong.field} is ${wrong.actual}, expected ${wrong.expected}`;
+  return mismatch?.message ?? null;
 }
 
 /** Whether a field reaches beyond the dump. */
 export function endsEarly(map: FieldMap, dump: Uint8Array): boolean {
-  return mismatchIn(map, dump) instanceof TruncatedDump;
+  return mismatchIn(map, dump) instanceof TruncatedDump && findWrongLength(map, dump) === null;
 }
 
 function mismatchIn(map: FieldMap, dump: Uint8Array): LayoutMismatch | null {

@@ -1,0 +1,47 @@
+import { FieldCursor, type FieldMap, LayoutMismatch, type Leaf } from "./field_map.ts";
+import { type Instruction, NO_REGISTER, type WalkProgram } from "./walk.ts";
+
+/** A layout may give a field of a fixed size a length too, as `value_len` before a u64 `value`. A program can disagree about both. */
+
+/** A length field, and the size of the field after it. */
+export interface WrongLength {
+  readonly field: string;
+  readonly expected: number;
+  readonly actual: number;
+}
+
+const LENGTH_SUFFIX = "_len";
+
+/** The first such length that is wrong, if reading by these lengths accounts for the whole dump. Otherwise null. */
+export function findWrongLength(map: FieldMap, dump: Uint8Array): WrongLength | null {
+  const walk = walkByLengths(map.walk);
+  if (walk === null) return null;
+  const cursor = new FieldCursor(walk, dump);
+  let first: WrongLength | null = null;
+  try {
+    while (cursor.next()) {
+      const expected = map.leaves[(cursor.leaf as Leaf).index]?.size ?? cursor.size;
+      if (cursor.size !== expected)
+        first ??= { field: cursor.path() + LENGTH_SUFFIX, expected, actual: cursor.size };
+    }
+    return first;
+  } catch (error) {
+    if (error instanceof LayoutMismatch) return null;
+    throw error;
+  }
+}
+
+/** The layout in which those fields take their size from their length. Null if it has none. */
+function walkByLengths(walk: WalkProgram): WalkProgram | null {
+  const program: Instruction[] = [...walk.program];
+  let { registers } = walk;
+  for (const [at, step] of walk.program.entries()) {
+    const length = walk.program[at - 1];
+    if (step.op !== "leaf" || step.leaf.size === null || length?.op !== "leaf") continue;
+    if (length.leaf.kind !== step.leaf.kind + LENGTH_SUFFIX || length.keep !== NO_REGISTER)
+      continue;
+    program[at - 1] = { ...length, keep: registers };
+    program[at] = { ...step, leaf: { ...step.leaf, size: null }, length: registers++ };
+  }
+  return walk.isReadable && registers > walk.registers ? { ...walk, program, registers } : null;
+}
