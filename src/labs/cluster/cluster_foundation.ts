@@ -5,6 +5,7 @@ import {
   findGeneratorDefect,
   PROBABILITY_SCALE,
   type RandomSample,
+  randomOf,
   toBigInt,
 } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
@@ -24,6 +25,21 @@ interface SentMessage {
   readonly to: number;
 }
 
+type Arrival = ArrivedMessage & { readonly tick: number };
+
+/** Finds the first two messages of a tick that aren't in the order of sender and seq. */
+class OrderWatcher {
+  defect: Extract<FoundationDefect, { kind: "order" }> | null = null;
+  private latest: Arrival | null = null;
+
+  take(second: Arrival): void {
+    const [first, { tick, from, seq }] = [this.latest, second];
+    this.latest = second;
+    if (first?.tick === tick && (first.from - from || first.seq - seq) > 0)
+      this.defect ??= { kind: "order", tick, first, second };
+  }
+}
+
 /** Watches the delays of messages, the first election timers, and the order in which the messages of a tick arrive. */
 export class ClusterFoundation implements FoundationWatcher {
   private readonly seed: bigint;
@@ -34,8 +50,9 @@ export class ClusterFoundation implements FoundationWatcher {
   private readonly previous = new Map<string, number>();
   /** The nodes whose timer may have been set again. */
   private readonly reached = new Set<unknown>();
-  private latest: (ArrivedMessage & { readonly tick: number }) | null = null;
-  private orderDefect: FoundationDefect | null = null;
+  private readonly arrivals = new OrderWatcher();
+  private readonly deliveries = new OrderWatcher();
+  private areLossesOnTime = true;
 
   constructor(values: object, rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">) {
     this.seed = toBigInt((values as { readonly seed: U64 }).seed);
@@ -48,38 +65,36 @@ export class ClusterFoundation implements FoundationWatcher {
       const { tick, from, to, seq } = event as unknown as SentMessage & ArrivedMessage;
       this.in_flight.set(seq, { tick, from, to });
     } else if (kind === "delivered" || kind === "lost") {
-      this.arrive(event as unknown as ArrivedMessage & { tick: number });
+      this.arrive(event as unknown as Arrival, kind === "delivered");
       if (kind === "delivered") this.reached.add(event["to"]);
     } else if (kind === "timer") this.expire(event as unknown as { tick: number; node: number });
   }
 
   defect(): FoundationDefect | null {
     const found = findGeneratorDefect(this.samples, this.seed);
-    return found === null ? this.orderDefect : { kind: "generator", ...found };
+    if (found !== null) return { kind: "generator", ...found };
+    // A loss in the wrong tick looks out of order, whatever order the program has.
+    return (this.areLossesOnTime ? this.arrivals : this.deliveries).defect;
   }
 
-  private arrive(event: ArrivedMessage & { readonly tick: number }): void {
-    const { tick, from, to, seq, type } = event;
-    const { latest } = this;
-    const arrived = { tick, from, to, seq, type };
-    this.latest = arrived;
-    if (latest?.tick === tick && (latest.from - from || latest.seq - seq) > 0) {
-      this.orderDefect ??= { kind: "order", tick, first: latest, second: arrived };
-    }
+  private arrive({ tick, from, to, seq, type }: Arrival, isDelivered: boolean): void {
     const sent = this.in_flight.get(seq);
     this.in_flight.delete(seq);
+    // A message that is lost or delivered in the tick of its sending hasn't waited in the queue.
+    if (sent?.tick === tick) return;
+    const arrived = { tick, from, to, seq, type };
+    this.arrivals.take(arrived);
+    if (isDelivered) this.deliveries.take(arrived);
     const link = `${from} ${to}`;
     const before = this.previous.get(link) ?? 0;
     this.previous.set(link, tick);
     if (sent === undefined || (this.rules.linksAreFifo && before >= tick)) return;
     const key = this.rules.delayKey === "sequence" ? seq : sent.tick;
     const delay = BigInt(tick - sent.tick - 1);
-    this.addSample({
-      use: "delay",
-      x: this.seed ^ BigInt(from ^ to ^ key),
-      fits: (random) => random % BigInt(DELAYS) === delay,
-      chance: DELAY_MATCH_PROBABILITY,
-    });
+    const x = this.seed ^ BigInt(from ^ to ^ key);
+    const fits = (random: bigint): boolean => random % BigInt(DELAYS) === delay;
+    if (!isDelivered) this.areLossesOnTime &&= fits(randomOf(x));
+    this.addSample({ use: "delay", x, fits, chance: DELAY_MATCH_PROBABILITY });
   }
 
   /** A node sets its first timer in tick 0. */

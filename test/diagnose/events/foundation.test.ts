@@ -1,6 +1,8 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import type { EventRecord } from "../../../src/diagnose/events/event_lines.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import type { FoundationDefect } from "../../../src/labs/parts/events.ts";
@@ -43,4 +45,39 @@ test.each(LABS)(
 test("delivering a tick's messages in sending order is reported as a wrong order", () => {
   const defect = findDefect(published(findLab("paxos"), "B"), { misreading: "arrivals-by-seq" });
   expect(defect).toMatchObject({ kind: "order" });
+});
+
+describe.each(["zab", "raft", "paxos"])("a lost message in %s", (id) => {
+  const flags = "--seed 1 --nodes 5 --rounds 400 --proposals 3 --partition 4,0,3,1,2,1,1,3,0,2";
+  const scenario = scenarioOfFlags(findLab(id), flags);
+  const range = { from: 0, until: scenario.steps };
+
+  /** The findings about the correct log with each loss at the start of the tick that `tickOf` gives, or else right after its sending. */
+  async function checkWithLosses(tickOf: (sent: number, due: number) => number) {
+    const lines = [...streamEventLog(scenario, range)].join("").trimEnd().split("\n");
+    const events = lines.map((line) => JSON.parse(line));
+    const placed = events.map((event, at) => {
+      if (event.kind !== "lost") return { event, at };
+      const sentAt = events.findIndex(({ kind, seq }) => kind === "sent" && seq === event.seq);
+      const sent = events[sentAt].tick;
+      const tick = tickOf(sent, event.tick);
+      return { event: { ...event, tick }, at: tick === sent ? sentAt + 0.5 : -1 };
+    });
+    const log = placed
+      .toSorted((a, b) => a.event.tick - b.event.tick || a.at - b.at)
+      .map(({ event }) => `${JSON.stringify(event)}\n`);
+    return checkEvents(scenario, range, async (push) =>
+      push(new TextEncoder().encode(log.join(""))),
+    );
+  }
+
+  test.each([0, 1])("is no wrong order if it is lost %i ticks after its sending", async (delay) => {
+    const { foundation, comparison } = await checkWithLosses((sent) => sent + delay);
+    expect(foundation).toBeNull();
+    expect(comparison.difference?.actual).toMatchObject({ kind: "lost" });
+  });
+
+  test("is a wrong order if it only changes places within its tick", async () => {
+    expect((await checkWithLosses((_, due) => due)).foundation).toMatchObject({ kind: "order" });
+  });
 });
