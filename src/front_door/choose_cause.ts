@@ -95,7 +95,8 @@ export async function chooseCause(
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
   if ((isUnexplained || mayFitTimers || mayBeRefuted) && !inquiry.isOver())
     diagnosis = (await diagnose(all)) ?? diagnosis;
-  if (diagnosis?.findings.length === 0 && divergence?.state_only && !inquiry.isOver()) {
+  const isOnlyState = divergence?.state_only && divergence.section === null;
+  if (diagnosis?.findings.length === 0 && isOnlyState && !inquiry.isOver()) {
     const { withFirstBug } = await import("../diagnose/program/first_bug.ts");
     diagnosis = await withFirstBug(diagnosis, all, runContext);
   }

@@ -3,19 +3,17 @@ import { stateBefore } from "../diagnose/check/check_events.ts";
 import {
   intervalBefore,
   type SendInterval,
-  sinceLastChange,
   type WatchedValue,
 } from "../diagnose/events/node_actions.ts";
 import { type StateCause, stateCauses } from "../diagnose/events/state_cause.ts";
 import { inferWrongTimer, type StateTimer } from "../diagnose/events/state_timer.ts";
-import { actionsBefore } from "../diagnose/events/timer_cause.ts";
+import { actionsBefore, type Deadline, deadlineAfter } from "../diagnose/events/timer_cause.ts";
 import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
 import { summariseStep } from "../labs/trace/step_summary.ts";
 import type { StateContext } from "../report/exam/divergence_words.ts";
-import type { Deadline } from "../report/exam/state_only_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { Offers } from "./verdict/offers.ts";
@@ -59,20 +57,14 @@ export function reportOnField(report: Report, isCause: FieldPredicate): Report |
   return { ...report, first_divergence: shown, alignment: null };
 }
 
-/** The node's actions before an event that reveals state which isn't in the dump; null for other events. */
+/** The node's actions before a message that reveals state which isn't in the dump; null for other events. */
 export function intervalBeforeEvent(
   scenario: Scenario,
   first: EventDifferenceDocument,
 ): SendInterval | null {
-  const wrong = wrongEvent(first);
   const column = contentRuleOf(scenario.lab, first)?.column;
-  if (column !== undefined) return finished(intervalBefore(scenario, wrong, column));
-  const isRoleTimer = scenario.lab.timers?.some(
-    ({ name, role }) => role && name === wrong["timer"],
-  );
-  if (!isRoleTimer) return null;
-  const actions = finished(actionsBefore(scenario, wrong));
-  return actions.length === 0 ? null : { since: null, actions };
+  if (column === undefined) return null;
+  return finished(intervalBefore(scenario, wrongEvent(first), column));
 }
 
 /** Collects context for the first wrong field: its node's state and actions in that step, and any timer that may be the cause. */
@@ -133,9 +125,9 @@ function deadlineBehind(
     mayBeElection && !expired ? timers[0] : timers.find(({ name }) => name === expired?.["timer"]);
   if (timer?.deadline === undefined) return null;
   const actions = finished(actionsBefore(scenario, { node, tick: step, timer: timer.name }));
-  const since = sinceLastChange(actions);
+  const deadline = deadlineAfter(timer, actions);
   // An idle node can only have missed a reset if there was one.
-  return expired || since[0]?.cause.event ? { name: timer.deadline, actions: since } : null;
+  return expired || deadline?.cause.event ? deadline : null;
 }
 
 /** Whether the wrong field has the value that the correct run replaces in this step. */

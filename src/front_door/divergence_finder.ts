@@ -21,6 +21,7 @@ import type { Case } from "../report/exam/exam.ts";
 import { valuesOfRule } from "../report/exam/rule_values.ts";
 import { describeStateOnly } from "../report/exam/state_only_words.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
+import { describeDeadline } from "../report/runs/event_cause_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import {
@@ -30,7 +31,7 @@ import {
   intervalBeforeEvent,
   reportOnField,
 } from "./divergence_context.ts";
-import type { ProgramProbe, ReproducibleDivergence } from "./program_probe.ts";
+import type { FirstEvent, ProgramProbe, ReproducibleDivergence } from "./program_probe.ts";
 import { endedInStep, sizeOf } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
 import { lacks, type Offers, withAnswer } from "./verdict/offers.ts";
@@ -72,13 +73,16 @@ export function wrongRunOfCase(scenario: Scenario, result: Case): WrongRun {
 
 /** Limits the failing runs that an exam searches: their count, and their total {@link sizeOf} without the first. */
 const SEARCHED_RUNS = { count: 12, size: 20_000 };
+/** The same for the runs that follow if those leave a wrong timer unexplained. */
+const TIMER_RUNS = { count: 12, size: 60_000 };
 
 /** The failing runs that an exam looks into. Digests show more than a short run does. A small budget allows only one. */
 export function searchedRuns<Run extends WrongRun>(
   wrong: readonly Run[],
   runContext: RunContext | undefined,
+  max = SEARCHED_RUNS,
 ): Run[] {
-  const count = runContext?.diagnosis_work === undefined ? SEARCHED_RUNS.count : 1;
+  const count = runContext?.diagnosis_work === undefined ? max.count : 1;
   let size = 0;
   return wrong
     .filter(({ scenario }) => scenario.steps > 0)
@@ -91,7 +95,7 @@ export function searchedRuns<Run extends WrongRun>(
     .slice(0, count)
     .filter(({ scenario }, i) => {
       size += i === 0 ? 0 : sizeOf(scenario);
-      return size <= SEARCHED_RUNS.size;
+      return size <= max.size;
     });
 }
 
@@ -110,6 +114,16 @@ interface DivergenceGroup extends DivergenceDescription {
   readonly first: Set<string>;
   /** Whether at least one scenario proves this divergence. */
   readonly isCertain: boolean;
+}
+
+function isOpenTimer({ stateOnly }: DivergenceDescription): boolean {
+  return stateOnly?.isOfTimer === true;
+}
+
+/** How many places a divergence leaves open, in comparison with others of its kind. */
+function placesOf(found: DivergenceDescription | undefined): number {
+  const actions = found && isOpenTimer(found) ? found.deadline?.since.length : 0;
+  return found?.layoutPlaces ?? actions ?? 0;
 }
 
 /** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
@@ -136,7 +150,9 @@ export class DivergenceFinder {
     const found = [...this.found.values()];
     // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
     const isRetimed = found.some(({ timer }) => timer?.constants);
-    const all = found.filter(({ timer }) => !isRetimed || !timer || timer.constants);
+    const all = found.filter(
+      ({ timer, deadline }) => !isRetimed || !(timer || deadline) || timer?.constants,
+    );
     const rules = likeliestRules(all.map(({ rule, first }) => ({ rule, scenarios: first })));
     return all
       .map((found, i) => ({ ...found, ...(rules[i] as (typeof rules)[number]) }))
@@ -149,6 +165,7 @@ export class DivergenceFinder {
           Number(b.first.size > 0) - Number(a.first.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
           b.support - a.support ||
+          Number(isOpenTimer(a)) - Number(isOpenTimer(b)) ||
           a.suspects - b.suspects ||
           (a.shorter_runs?.events.length ?? 0) - (b.shorter_runs?.events.length ?? 0) ||
           b.first.size - a.first.size ||
@@ -171,6 +188,11 @@ export class DivergenceFinder {
         scenarios: found.seen.size,
         ...(found.name !== undefined && { case: found.name }),
         ...(found.shorter_runs && { shorter_runs: found.shorter_runs }),
+        ...(found.deadline &&
+          !stateOnly &&
+          !(found.isCertain && found.timer?.cause) && {
+            deadline: describeDeadline(found.scenario.lab, found.deadline),
+          }),
         ...(stateOnly && {
           state_only: describeStateOnly(found.scenario.lab, stateOnly, {
             path: found.path,
@@ -210,12 +232,30 @@ export class DivergenceFinder {
       if (run !== null) observed.push(run);
     }
     for (const run of isPending() ? [] : observed) this.group(run, await this.divergencesIn(run));
+    if (!isPending() && runContext?.diagnosis_work === undefined)
+      await this.addLongerTimers(wrong.filter((one) => !searched.includes(one)));
     // A job begins its shorter runs at once, unless the outputs that it awaits will likely show the step.
     if (isPending() && (!lacks(this.offers, "digests") || this.offers["events"] === "offered"))
       return;
     await this.addShorterRuns(
       wrong.filter((one) => searched.includes(one) || one.report?.verdict !== "match"),
     );
+  }
+
+  /** A late timer tells where it was set only if it still expires. Short runs often end before that. */
+  private async addLongerTimers(others: readonly WrongRun[]): Promise<void> {
+    const [first] = this.divergences;
+    const isOpen = first?.state_only ? first.section !== null : first?.deadline !== undefined;
+    const { program, runContext, isPending, prepare } = this.probe;
+    const events = new Map<WrongRun, FirstEvent>();
+    for (const run of isOpen ? searchedRuns(others, runContext, TIMER_RUNS) : []) {
+      if (prepare([])) events.set(run, await this.probe.firstEvent(run.scenario));
+    }
+    for (const [run, event] of isPending?.() ? [] : events) {
+      if (typeof event === "string" || !event?.deadline) continue;
+      const divergence = eventDivergence(run.scenario.lab, event);
+      this.group(run, [{ divergence, command: `${program} ${run.scenario.flags} --events` }]);
+    }
   }
 
   /** Finds the wrong step by shorter runs, unless events or states within a run have shown it. */
@@ -248,7 +288,7 @@ export class DivergenceFinder {
       if (known === undefined) onNew?.(divergence.sentence);
       seen.add(scenario.flags);
       const isCertain = divergence.confirmed === null || known?.isCertain === true;
-      const morePlaces = (divergence.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
+      const morePlaces = placesOf(divergence) - placesOf(known);
       const isClearer =
         known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
       const shown = isClearer ? { ...divergence, scenario, name, command } : known;

@@ -17,9 +17,9 @@ import type { EventRecord } from "../events/event_lines.ts";
 import type { EventRange } from "../events/events_of_run.ts";
 import { fitTimers } from "../events/fit_timers.ts";
 import {
+  type Deadline,
   type DeadlineSetting,
-  findLastDeadlineSetting,
-  findTimerCause,
+  examineTimer,
   type TimerCause,
   type WrongTimer,
   withConstants,
@@ -38,6 +38,8 @@ export interface EventsFindings {
   readonly put_off: DeadlineSetting | null;
   /** Why a timer expires in a wrong tick; null for other differences, or if the event log doesn't show the reason. */
   readonly timer: TimerCause | null;
+  /** For a timer that expires in a wrong tick: its deadline in the correct run. Otherwise null. */
+  readonly deadline: Deadline | null;
   /** A defect in the random generator or message order, which outranks protocol bugs. Null if none shows, or the log starts late. */
   readonly foundation: FoundationDefect | null;
   /** The bugs that give the event log; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
@@ -92,22 +94,20 @@ async function checkAndBuffer(
   const isMismatch = comparison.verdict === "mismatch";
   const seen = difference && { events, from: range.from, wrong: difference.tick };
   const wrong = difference && wrongTimer(difference);
-  const cause = wrong && (await runInSlices(findTimerCause(scenario, wrong), options.runContext));
+  const examined = wrong && (await runInSlices(examineTimer(scenario, wrong), options.runContext));
+  const { cause = null, deadline = null, setting = null } = examined ?? {};
   const mayFit = seen && wrong && comparison.verdict !== "truncated" && foundation === null;
   const fitted = mayFit ? await runInSlices(fitTimers(scenario, seen), options.runContext) : null;
   const timer = fitted === null ? cause : withConstants(cause, fitted, isWhole);
   const isEarly = difference?.kind === "additional" && timer?.constants === undefined;
-  const additional = isEarly ? timerOf(difference.actual) : null;
-  const put_off =
-    additional &&
-    (await runInSlices(findLastDeadlineSetting(scenario, additional), options.runContext));
+  const put_off = isEarly ? setting : null;
   const shouldDiagnose = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
   const found = shouldDiagnose
     ? await diagnoseEvents(scenario, seen, fitted, options.runContext)
     : null;
   const diagnosis =
     found && (await withEffects(found, scenario, { runContext: options.runContext }));
-  return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };
+  return { scenario, range, comparison, state, put_off, timer, deadline, foundation, diagnosis };
 }
 
 function timerOf(event: EventRecord | null): EventRecord | null {

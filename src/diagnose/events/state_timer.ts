@@ -2,7 +2,7 @@ import type { Work } from "../../base/work.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
 import type { StateCause } from "./state_cause.ts";
-import { findTimerCause, type TimerCause } from "./timer_cause.ts";
+import { examineTimer, type TimerCause } from "./timer_cause.ts";
 
 /** The timer behind a wrong state, for a program that doesn't print events. */
 export interface StateTimer {
@@ -30,13 +30,13 @@ export function* inferWrongTimer(
   const expired = causes.find(({ isChanging, cause }) => isChanging && cause.by === "timer");
   if (expired?.cause.event && isUnchanged) {
     const { event } = expired.cause;
-    const cause = yield* findTimerCause(scenario, { event, isMissing: true, next: null });
+    const { cause } = yield* examineTimer(scenario, { event, isMissing: true, next: null });
     return cause && { event, isMissing: true, cause };
   }
   if (causes.length > 0) return null;
   for (const { name } of scenario.lab.timers ?? []) {
     const event = { kind: "timer", tick: step, node, timer: name };
-    const cause = yield* findTimerCause(scenario, { event, isMissing: false, next: null });
+    const { cause } = yield* examineTimer(scenario, { event, isMissing: false, next: null });
     if (cause?.cause) return { event, isMissing: false, cause };
   }
   return null;

@@ -5,7 +5,7 @@ import type { WrongConstant } from "../../labs/parts/timer_constants.ts";
 import type { EventCause } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
 import type { FittedTimers } from "./fit_timers.ts";
-import { type Action, collectActions, isChanging } from "./node_actions.ts";
+import { type Action, collectActions, isChanging, sinceLastChange } from "./node_actions.ts";
 
 /** Why a timer expires in another tick than in the correct run. */
 export interface TimerCause {
@@ -36,15 +36,36 @@ export interface WrongTimer {
 /** In ticks. */
 const MAX_TIMER_TICKS = 1000;
 
+/** What the correct run tells about a wrong timer. All are null if the run is too large. */
+export interface TimerFindings {
+  /** Null too if the event log doesn't tell. */
+  readonly cause: TimerCause | null;
+  readonly deadline: Deadline | null;
+  /** The last time that the correct run sets the deadline, perhaps hundreds of ticks earlier; null if it keeps its first one. */
+  readonly setting: DeadlineSetting | null;
+}
+
 /**
  * Finds the mistake that made a timer expire in the wrong tick. Until then both runs have the same events, so the deadline tells
- * when the program set the timer. Null if the run is too large or the event log doesn't tell.
+ * when the program set the timer.
  */
-export function* findTimerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCause | null> {
+export function* examineTimer(scenario: Scenario, wrong: WrongTimer): Work<TimerFindings> {
   const form = formOf(scenario, wrong.event);
   const actions = yield* actionsBefore(scenario, wrong.event);
-  const found = form && actions.length > 0 ? inferCause(scenario, form, actions, wrong) : null;
-  return found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null };
+  if (!form || actions.length === 0) return { cause: null, deadline: null, setting: null };
+  const found = inferCause(scenario, form, actions, wrong);
+  // Skip the placeholder for the initial value.
+  const last = actions.slice(1).findLast(isChanging);
+  return {
+    cause: found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null },
+    deadline: deadlineAfter(form, actions),
+    setting: last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null,
+  };
+}
+
+/** Whether the event log gives no reason to suspect one rule more than another. */
+export function isUnexplainedTimer(cause: Pick<TimerCause, "kind" | "is_certain"> | null): boolean {
+  return cause === null || (cause.kind === "reckoned" && !cause.is_certain);
 }
 
 /** Chooses between `cause`, which assumes the expected constants, and the fitted constants. `isWhole`: the whole log was buffered. */
@@ -153,15 +174,22 @@ export interface DeadlineSetting {
   readonly cause: EventCause;
 }
 
-/**
- * For a timer that expires in an event log but shouldn't: the last time that the correct run sets its deadline. The program fails to
- * do that, perhaps hundreds of ticks earlier. Null if the run never sets the deadline after its start, or is too large.
- */
-export function* findLastDeadlineSetting(
-  scenario: Scenario,
-  event: EventRecord,
-): Work<DeadlineSetting | null> {
-  // Skip the placeholder for the initial value.
-  const last = (yield* actionsBefore(scenario, event)).slice(1).findLast(isChanging);
-  return last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null;
+/** A timer's deadline in the correct run: when and why it was last set, and what the node has done since. */
+export interface Deadline {
+  readonly name: string;
+  readonly tick: number;
+  readonly cause: EventCause;
+  /** The first action of each rule. */
+  readonly since: readonly EventCause[];
+}
+
+/** The deadline of a timer after a node's `actions`; null without any. */
+export function deadlineAfter(
+  { deadline: name }: TimerForm,
+  actions: readonly Action[],
+): Deadline | null {
+  const [last, ...later] = sinceLastChange(actions);
+  if (name === undefined || last === undefined) return null;
+  const since = [...Map.groupBy(later, kindOf).values()].map(([first]) => (first as Action).cause);
+  return { name, tick: last.tick, cause: last.cause, since };
 }

@@ -4,10 +4,16 @@ import type { EventRecord } from "./event_lines.ts";
 
 type Sides = Pick<EventDifference, "kind" | "expected" | "actual">;
 
-/** The event that must not be there, or that is missing. `timer` says why a timer is wrong, if one is. */
-export function wrongEvent(first: Sides & { readonly timer: object | null }): EventRecord {
-  const { kind, expected, actual, timer } = first;
-  const isOwnTimer = timer !== null && expected?.["kind"] !== "timer";
+/** Either is given if a timer is wrong. */
+interface OfTimer {
+  readonly timer: object | null;
+  readonly deadline?: object | undefined;
+}
+
+/** The event that must not be there, or that is missing. */
+export function wrongEvent(first: Sides & OfTimer): EventRecord {
+  const { kind, expected, actual, timer, deadline } = first;
+  const isOwnTimer = Boolean(timer ?? deadline) && expected?.["kind"] !== "timer";
   const isActual = kind === "additional" || isOwnTimer || isTooEarly(first);
   return (isActual ? actual : (expected ?? actual)) ?? {};
 }

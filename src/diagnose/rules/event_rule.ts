@@ -5,7 +5,7 @@ import type { ContentRule } from "../../labs/parts/rule_steps.ts";
 import type { EventDifference } from "../events/event_comparator.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import { isChanging, type SendInterval, sinceLastChange } from "../events/node_actions.ts";
-import type { TimerCause } from "../events/timer_cause.ts";
+import { type Deadline, isUnexplainedTimer, type TimerCause } from "../events/timer_cause.ts";
 import { isTooEarly, wrongEvent } from "../events/wrong_event.ts";
 import {
   lastRuleOf,
@@ -24,12 +24,13 @@ import {
   withInputs,
 } from "./suspect.ts";
 
-type WrongTimer = Pick<TimerCause, "kind" | "cause" | "constants">;
+type WrongTimer = Pick<TimerCause, "kind" | "cause" | "constants" | "is_certain">;
 
 /** The first wrong event of a program. */
 export interface WrongEvent
   extends Pick<EventDifference, "kind" | "expected" | "actual" | "members" | "cause"> {
   readonly timer: WrongTimer | null;
+  readonly deadline?: Deadline | undefined;
   readonly foundation?: Pick<FoundationDefect, "kind"> | null;
   /** The state of all nodes before the event's step. */
   readonly state?: readonly EventRecord[];
@@ -50,25 +51,40 @@ export function ruleOfEvent(
   areStatesCorrect = false,
   interval: SendInterval | null = null,
 ): SuspectedRules {
-  const { kind, expected, actual, timer, foundation } = first;
+  const { kind, expected, actual, timer, deadline, foundation } = first;
   if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
   const isLabEvent = lab.events.some((one) => one.kind === actual?.["kind"]);
   const isInserted = kind === "different" && expected?.["kind"] === "sent" && isLabEvent;
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
   const member = isInserted ? undefined : first.members[0]?.member;
-  const own = timer && ruleOfTimer(lab, timer, String(event["timer"]));
-  if (event["kind"] === "timer" && interval !== null && !timer?.constants) {
-    const sections = sinceLastChange(interval.actions).map(({ cause }) => cause.section);
-    const earlier = timerRulesIn(lab, sections, String(event["timer"]), "set");
-    return own === null || timer?.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };
-  }
-  if (own !== null) return own;
+  if (deadline !== undefined) return ruleOfExpiry(lab, first, deadline, event);
+  if (timer !== null) return ruleOfTimer(lab, timer, String(event["timer"]));
   const order = stepsOfOrder(lab, first);
   if (order.length > 0) return { paths: pathOf(order) };
   if (event["kind"] !== "sent") return { paths: pathsOfLabEvent(lab, first, event, member) };
   if (!member?.startsWith("contents.")) return { paths: pathsOfSending(lab, first, event) };
   return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesCorrect, interval);
+}
+
+/** The rules for a timer that expires in a wrong tick. Any action since its deadline was last set may have moved it. */
+function ruleOfExpiry(
+  lab: Lab,
+  { timer }: WrongEvent,
+  { cause, since }: Deadline,
+  event: EventRecord,
+): SuspectedRules {
+  const name = String(event["timer"]);
+  const sections = [cause, ...since].map(({ section }) => section);
+  const earlier = timerRulesIn(lab, sections, name, "set");
+  const inTick = (kind: WrongTimer["kind"]) =>
+    timerRulesIn(lab, [lab.event_rules.tick], name, kind);
+  if (timer === null || isUnexplainedTimer(timer))
+    return { ...inTick("compared"), rivals: [...earlier.paths, ...inTick("reckoned").paths] };
+  const own = ruleOfTimer(lab, timer, name);
+  const isRoleTimer = lab.timers?.some((one) => one.role && one.name === name);
+  if (!isRoleTimer || timer.constants) return own;
+  return timer.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };
 }
 
 /** The specification steps that order two swapped events. Empty if the rule that causes the events also orders them. */

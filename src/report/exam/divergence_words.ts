@@ -3,6 +3,7 @@ import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { SendInterval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
 import type { StateTimer } from "../../diagnose/events/state_timer.ts";
+import { type Deadline, isUnexplainedTimer } from "../../diagnose/events/timer_cause.ts";
 import { isTooEarly, wrongEvent } from "../../diagnose/events/wrong_event.ts";
 import {
   contentRuleOf,
@@ -25,13 +26,18 @@ import {
   describeTimer,
 } from "../runs/event_cause_words.ts";
 import { describeEventBriefly } from "../runs/event_words.ts";
-import { type EventDifferenceDocument, ruleOf, wrongEventBlocks } from "../runs/events_report.ts";
+import {
+  type EventDifferenceDocument,
+  openDeadline,
+  ruleOf,
+  wrongEventBlocks,
+} from "../runs/events_report.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
 import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
-import type { Deadline, StateOnly } from "./state_only_words.ts";
+import type { StateOnly } from "./state_only_words.ts";
 
 /** Describes the first wrong event or state in a program's output. */
 export interface DivergenceDescription {
@@ -54,6 +60,8 @@ export interface DivergenceDescription {
   readonly is_foundation?: true;
   /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
+  /** The deadline of a wrong timer, if the event log doesn't show where it went wrong. */
+  readonly deadline?: Deadline | null;
   /** For a wrong dump layout, the number of possible locations. */
   readonly layoutPlaces?: number;
   /** Whether only the final state is known to be wrong, which points to no rule. */
@@ -76,25 +84,37 @@ export function eventDivergence(
   const { kind, cause, timer, foundation } = first;
   const section = ruleOf(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
+  const shown = { section, rule, lines: storedLines(rows.wrong), around: storedLines(rows.around) };
   if (foundation !== null) {
     const reported = describeFoundation(lab, foundation);
     return {
       kind: `foundation ${foundation.kind}`,
       sentence: `${reported.charAt(0).toUpperCase()}${reported.slice(1)}.`,
       confirmed: null,
-      section,
-      rule,
-      lines: storedLines(rows.wrong),
-      around: storedLines(rows.around),
+      ...shown,
       inputs: null,
       is_foundation: true,
     };
   }
   const wrong = wrongEvent(first);
+  const deadline = openDeadline(first);
+  if (deadline !== null && isUnexplainedTimer(timer)) {
+    return {
+      ...shown,
+      kind: `timer ${wrong["timer"]} ${wrong === first.expected ? "missing" : "additional"}`,
+      timer,
+      deadline,
+      sentence: sentenceOf(lab, { ...first, timer: null }),
+      confirmed: null,
+      inputs: null,
+      stateOnly: { causes: null, deadline, hasEvents: true, isOfTimer: true },
+    };
+  }
   // One wrong rule has many symptoms, so group by rule. A node's tick runs many rules, so there the event is part of the key.
   const isOfTick = cause.by === "tick" || cause.by === "timer";
   const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
-  const suspects = interval === null ? [] : entryRules(rule).toSorted();
+  const hasSuspects = interval !== null || (timer !== null && rule.paths.length > 1);
+  const suspects = hasSuspects ? entryRules(rule).toSorted() : [];
   const how = timer === null ? what : [timer.kind, wrong["timer"]];
   return {
     kind: (timer?.constants
@@ -102,15 +122,13 @@ export function eventDivergence(
       : ["event", section, ...how, ...suspects]
     ).join(" "),
     timer,
+    deadline,
     sentence: `${sentenceOf(lab, first)}${describeUnexpectedChange(lab, first, interval)}`,
     confirmed:
       timer === null || timer.is_certain
         ? null
         : sentenceOf(lab, { ...first, timer: { ...timer, is_certain: true } }),
-    section,
-    rule,
-    lines: storedLines(rows.wrong),
-    around: storedLines(rows.around),
+    ...shown,
     inputs: timer === null ? inputsOf(first, wrong) : null,
   };
 }

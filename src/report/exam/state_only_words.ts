@@ -1,5 +1,5 @@
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
-import type { Action } from "../../diagnose/events/node_actions.ts";
+import type { Deadline } from "../../diagnose/events/timer_cause.ts";
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -8,15 +8,9 @@ import { describeHidden } from "../blocks.ts";
 import { namesOfRules, quoteOf } from "../diagnosis/rule_quote.ts";
 import { eventsLink, ruleLink } from "../diagnosis/specification_address.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
-import { describeEventBriefly } from "../runs/event_words.ts";
+import { describeDeadline, messageTypes } from "../runs/event_cause_words.ts";
 
-/** A wrong state tells where a mistake shows, not where it is. This lists what may lie before it. */
-
-/** A timer's deadline: the action of the correct run that last sets it, and the node's actions since. */
-export interface Deadline {
-  readonly name: string;
-  readonly actions: readonly Action[];
-}
+/** A wrong state or timer tells where a mistake shows, not where it is. This lists what may lie before it. */
 
 /** What the wrong step reads. */
 export interface StateOnly {
@@ -27,6 +21,8 @@ export interface StateOnly {
   readonly isGuessed?: boolean;
   /** Whether the program has events, and they are correct. */
   readonly hasEvents?: boolean;
+  /** Whether the wrong event is a timer. Events show all that its step reads, except the deadline. */
+  readonly isOfTimer?: boolean;
 }
 
 interface Suspected {
@@ -38,7 +34,7 @@ interface Suspected {
 
 export function describeStateOnly(
   lab: Lab,
-  { causes, deadline, isGuessed, hasEvents }: StateOnly,
+  { causes, deadline, isGuessed, hasEvents, isOfTimer }: StateOnly,
   { path, others, origin }: Suspected,
 ): NonNullable<RunDivergence["state_only"]> {
   const quoted = isGuessed ? null : quoteOf(path);
@@ -47,13 +43,14 @@ export function describeStateOnly(
     others.flatMap(({ rules: [first] }) => (first === path?.rules[0] ? [] : (first ?? []))),
   );
   const hidden = quoted?.unseen;
+  const inputs = hasEvents
+    ? [`how the flags are read (${lab.id}.md, "Parameters")`]
+    : describeInputs(lab, causes);
   const suspects = [
     rule && rivals.length > 0 ? `${joinList(rivals, "or")}, in the same ${lab.step_name}` : null,
     deadline && describeDeadline(lab, deadline),
     hidden && describeHidden(hidden),
-    ...(hasEvents
-      ? [`how the flags are read (${lab.id}.md, "Parameters")`]
-      : describeInputs(lab, causes)),
+    ...(isOfTimer ? [] : inputs),
   ].filter((text) => typeof text === "string");
   return {
     place: rule ? quoted.place + describeCalls(path) : null,
@@ -67,15 +64,6 @@ export function describeStateOnly(
 function describeCalls({ rules, steps }: RulePath): string {
   const called = steps.flatMap((id) => stepOf(id)?.calls ?? []).filter((id) => !rules.includes(id));
   return called.length === 0 ? "" : `, with its call of ${joinList(namesOfRules(called))}`;
-}
-
-function describeDeadline(lab: Lab, { name, actions: [last, ...since] }: Deadline): string {
-  if (last === undefined) return name;
-  const { step_name, scope } = lab;
-  const when = last.cause.event && `, when ${describeEventBriefly(lab, last.cause.event)}`;
-  const types = messageTypes(since.map(({ cause }) => cause));
-  const got = types.length === 0 ? "" : `; since then the ${scope.row_name} got ${joinList(types)}`;
-  return `${name}: a correct run last sets it in ${step_name} ${last.tick}${when ?? ""}${got}`;
 }
 
 /** The messages, commands or draws that reach the node. */
@@ -97,9 +85,4 @@ function describeInputs(lab: Lab, causes: readonly EventCause[] | null): string[
     ...(types.length > 0 ? [messages] : []),
     ...(causes.some(({ by }) => by === "command") ? [schedule] : []),
   ];
-}
-
-function messageTypes(causes: readonly EventCause[]): string[] {
-  const messages = causes.filter(({ by }) => by === "message");
-  return [...new Set(messages.map(({ event }) => String(event?.["type"])))];
 }

@@ -1,9 +1,10 @@
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
-import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
+import type { Deadline, TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { ArrivedMessage, FoundationDefect } from "../../labs/parts/events.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
 import { describeEventBriefly } from "./event_words.ts";
 
@@ -43,6 +44,23 @@ export function describeTimer(
     case "compared":
       return `it is one ${step_name} off, as with > instead of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }
+}
+
+/** Where a correct run last sets a deadline, and what has arrived since. */
+export function describeDeadline(
+  lab: LabVocabulary,
+  { name, tick, cause, since }: Deadline,
+): string {
+  const { step_name, scope } = lab;
+  const when = cause.event && `, when ${describeEventBriefly(lab, cause.event)}`;
+  const types = messageTypes(since);
+  const got = types.length === 0 ? "" : `; since then the ${scope.row_name} got ${joinList(types)}`;
+  return `${name}: a correct run last sets it in ${step_name} ${tick}${when ?? ""}${got}`;
+}
+
+export function messageTypes(causes: readonly EventCause[]): string[] {
+  const messages = causes.filter(({ by }) => by === "message");
+  return [...new Set(messages.map(({ event }) => String(event?.["type"])))];
 }
 
 /** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */

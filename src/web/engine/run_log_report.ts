@@ -1,7 +1,8 @@
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
-import { eventDivergence } from "../../report/exam/divergence_words.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { type DivergenceDescription, eventDivergence } from "../../report/exam/divergence_words.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import {
@@ -9,6 +10,7 @@ import {
   digestsVerdict,
   renderDigestsReport,
 } from "../../report/runs/digests_report.ts";
+import { describeDeadline } from "../../report/runs/event_cause_words.ts";
 import {
   eventsBlocks,
   eventsVerdict,
@@ -49,10 +51,20 @@ export async function reportEventLog({
     sentence: `Your event log${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
     blocks: eventsBlocks(scenario.lab, report, EMPTY_SUMMARY).flat(),
     report: renderEventsReport(scenario, report, true, answer),
-    divergence: divergence && {
-      sentence: divergence.sentence,
-      rules: divergence.rule.paths.flatMap((path) => shownRule(path) ?? []),
-    },
+    divergence: divergence && shownDivergence(scenario.lab, divergence),
+  };
+}
+
+/** A timer that nothing explains gets its deadline instead of a rule. */
+function shownDivergence(
+  lab: Lab,
+  { sentence, rule, deadline, stateOnly }: DivergenceDescription,
+): NonNullable<RunLogReport["divergence"]> {
+  return {
+    sentence: deadline
+      ? `${sentence} The mistake may lie in ${describeDeadline(lab, deadline)}.`
+      : sentence,
+    rules: stateOnly ? [] : rule.paths.flatMap((path) => shownRule(path) ?? []),
   };
 }
 

@@ -7,10 +7,7 @@ import {
   type EventDifference,
 } from "../../../src/diagnose/events/event_comparator.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
-import {
-  findLastDeadlineSetting,
-  findTimerCause,
-} from "../../../src/diagnose/events/timer_cause.ts";
+import { examineTimer } from "../../../src/diagnose/events/timer_cause.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -168,9 +165,8 @@ function withSetting(scenario: Scenario, first: EventDifference | null): EventDi
   const isMissing = first.kind !== "additional";
   const event = isMissing ? first.expected : first.actual;
   if (event?.["kind"] !== "timer") return first;
-  const found = finished(findTimerCause(scenario, { event, isMissing, next: first.late_timer }));
-  const cause =
-    found?.cause ?? (isMissing ? null : finished(findLastDeadlineSetting(scenario, event))?.cause);
+  const found = finished(examineTimer(scenario, { event, isMissing, next: first.late_timer }));
+  const cause = found.cause?.cause ?? (isMissing ? null : found.setting?.cause);
   return cause ? { ...first, cause } : first;
 }
 

@@ -42,7 +42,11 @@ export function RunLogResult({
       (line, i) =>
         [
           i === 0 ? label : "",
-          label === "rule" ? <SectionLink key={line} section={line} /> : line,
+          label === "rule" || label === "shows in" ? (
+            <SectionLink key={line} section={line} />
+          ) : (
+            line
+          ),
         ] as const,
     ),
   );
