@@ -1,7 +1,7 @@
 /**
  * `npm run planted` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
  * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
- * a bug can't be built. Results are cached in build/planted.
+ * a bug can't be built. Results are cached in build/planted, and the job's logs saved in its folder logs.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
  *   -- jobs: only runs the curl job, for each of the three kinds of program.
  *   -- jobs pairs: the same, for programs with two of the bugs.
@@ -21,7 +21,7 @@ import { deployedSettings } from "../support/deployment.ts";
 import { type BuiltProgram, buildSequentially } from "./planted_builds.ts";
 import { CachedEngine } from "./planted_claims.ts";
 import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
-import { plantedJobsText, runPlantedJobs } from "./planted_jobs.ts";
+import { plantedJobsText, runPlantedJobs, savePlantedLogs } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
 import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
 import { plantedText } from "./planted_text.ts";
@@ -93,9 +93,9 @@ if (seekCount > 0) await seek(seekCount);
 else {
   if (all.length > 0) console.log(plantedText(LABS, all));
   const oracle = await startOracle(deployedSettings());
-  console.log(
-    plantedJobsText(await runPlantedJobs(oracle.url, programs).finally(() => oracle.stop())),
-  );
+  const outcomes = await runPlantedJobs(oracle.url, programs).finally(() => oracle.stop());
+  savePlantedLogs(outcomes);
+  console.log(plantedJobsText(outcomes));
   const unbuilt = wanted.filter((plant) => !programs.has(plant));
   for (const { id } of unbuilt) console.log(`not built: ${id}`);
   const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);

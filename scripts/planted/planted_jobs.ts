@@ -1,4 +1,6 @@
+import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { join } from "node:path";
 import { inParallel } from "../../src/cli/in_parallel.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -69,6 +71,17 @@ function classifyLog(
     return isNamedIn("cause|rule|or|if so|check|fix|to match") ? "named" : "names another";
   if (isNamedIn("shows in")) return "shows there";
   return isNamedIn("or|suspect|wrong|events") ? "among leads" : "no lead";
+}
+
+/** Saves each log with its result in the first line, so that two versions can be compared bug by bug. */
+export function savePlantedLogs(outcomes: readonly JobOutcome[]): void {
+  const folder = join(ROOT, "build/planted/logs");
+  mkdirSync(folder, { recursive: true });
+  for (const { plant, kind, result, log } of outcomes)
+    writeFileSync(
+      join(folder, `${plant.id.replaceAll("/", "_")}.${kind}.log`),
+      `${result}\n${log}`,
+    );
 }
 
 export function plantedJobsText(outcomes: readonly JobOutcome[]): string {
