@@ -21,7 +21,7 @@ import {
 import { quoteProgram } from "../program/program_command.ts";
 import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { type Invocation, UsageError } from "../usage.ts";
+import { type Invocation, notice, UsageError } from "../usage.ts";
 import { ExpectedDumpSource } from "./expected_dumps.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
@@ -67,9 +67,9 @@ export async function createLabContext(
 ): Promise<RecordedLabContext> {
   // Random flags come without the lab's cases.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
-  const programSettings = settingsOf(line, { cases });
+  const given = settingsOf(line, { cases });
   const typed = line.text("reference");
-  const withAllFlags = { ...programSettings, without: [] };
+  const withAllFlags = { ...given, without: [] };
   const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), withAllFlags);
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
@@ -82,11 +82,10 @@ export async function createLabContext(
     lab: undefined,
   });
   const needsDump = !ignoresNothing(settings) && cases.some((one) => one.mayPrintHash);
-  if (needsDump && programSettings.without.includes("dump")) {
-    throw new UsageError(
-      "--without dump leaves only the hash, which can't decide if some fields may differ",
-    );
-  }
+  const without = given.without.filter((name) => name !== "dump" || !needsDump);
+  if (without.length < given.without.length)
+    notice("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
+  const programSettings = { ...given, without };
   return { line, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { build, PORTS, programOf } from "../../../scripts/exam/ports.ts";
 import { BRIEF } from "../efforts.ts";
-import { runCli, script, temporaryFolder } from "../support.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
 /** Every command that runs a program takes --without. test/cli/exam/planned_runs.node.test.ts has the suites of a built-in lab. */
 
@@ -124,8 +124,10 @@ describe("in a folder", () => {
     expect(words()).toEqual(expect.arrayContaining(["--dump", "--digests"]));
   });
 
-  test("--without dump is refused if fields may differ, because a hash covers them", async () => {
-    const args = ["exam", `--lab=${exported}`, "--program=false", "--ignore=role"];
-    expect(await runCli([...args, "--without=dump"])).toMatchObject({ code: 2, stdout: "" });
+  test("--without dump doesn't apply if fields may differ, because a hash covers them", async () => {
+    const args = ["exam", `--lab=${exported}`, `--program=${mutantProgram("zab none")}`];
+    const { code, stderr } = await runCli([...args, "--ignore=role", "--without=dump"]);
+    expect(code).toBe(0);
+    expect(stderr).toContain("--without dump doesn't apply");
   });
 });
