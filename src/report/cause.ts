@@ -1,6 +1,6 @@
 import type { Certainty } from "../diagnose/findings.ts";
 import type { RuleId } from "../labs/parts/rule_id.ts";
-import type { FindingDocument } from "./schema.ts";
+import type { FindingDocument, Report } from "./schema.ts";
 
 /** A known bug, a broken rule, or a pattern in the differences. */
 export interface Cause {
@@ -41,6 +41,22 @@ export function certaintyLabel({ certainty, isOnly, bug, kind }: Cause): string 
 
 export function isSure(cause: Cause): boolean {
   return /^(proven|found)$/.test(certaintyLabel(cause));
+}
+
+/**
+ * The causes from a single scenario. Its final state can fit a known protocol bug by chance, so such a bug stays `found` only if the
+ * dump breaks an invariant. `report` is missing if only a hash was seen.
+ */
+export function fromOneScenario(
+  causes: readonly Cause[],
+  report?: Pick<Report, "violations" | "beyond_course"> | null,
+): Cause[] {
+  const isBroken = report?.violations.some(
+    ({ course_may_break }) => !(course_may_break && report.beyond_course),
+  );
+  return causes.map((one) =>
+    one.kind === "protocol" && one.bug !== null && !isBroken ? { ...one, isOnly: false } : one,
+  );
 }
 
 /** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */

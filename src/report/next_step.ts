@@ -1,7 +1,7 @@
 import { plural } from "../base/text/plural.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
-import { isEncodingOrTransport, isSure } from "./cause.ts";
+import { type Cause, isEncodingOrTransport, isSure } from "./cause.ts";
 import { IF_SPECIFICATION } from "./course/course_words.ts";
 import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
@@ -241,17 +241,21 @@ export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
   };
 }
 
-/** Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may have only curl or the web UI. */
+/**
+ * Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may have only curl or the web UI.
+ * `weigh` lowers the certainty of causes that rest on little evidence.
+ */
 export function summarizeDiagnosis(
   diagnosis: DiagnosisDocument | null,
   seen: string,
   hasAssay: boolean,
+  weigh = (causes: Cause[]) => causes,
 ): ReportSummary {
   if (diagnosis === null) return EMPTY_SUMMARY;
   const summary = {
     ...EMPTY_SUMMARY,
     seen,
-    causes: closestCauses(diagnosis),
+    causes: weigh(closestCauses(diagnosis)),
     untried: describeUntried(diagnosis),
   };
   return isExplained(summary)

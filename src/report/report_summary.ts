@@ -1,8 +1,8 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
-import type { Cause } from "./cause.ts";
-import { withWhoseRule } from "./course/whose_rule.ts";
+import { type Cause, fromOneScenario } from "./cause.ts";
+import { unexcusedViolation, withWhoseRule } from "./course/whose_rule.ts";
 import { describeMiscount } from "./diagnosis/entry_words.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
@@ -116,13 +116,16 @@ export function summarizeReport(report: Report): ReportSummary {
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;
+  const causes = causesOfDump(report);
+  // The case of an exam has the diagnosis of the program's whole output.
+  const isOfExam = causes[0]?.findings[0]?.gives === "output";
   const summary = {
     ...EMPTY_SUMMARY,
     seen,
-    causes: causesOfDump(report),
+    causes: isOfExam ? causes : fromOneScenario(causes, report),
     untried: describeUntried(report.diagnosis),
   };
-  return withWhoseRule(summary, isMalformed(report) ? {} : report);
+  return withWhoseRule(summary, isMalformed(report) || unexcusedViolation(report) ? {} : report);
 }
 
 /** Whether the bytes show that no rule of the protocol gives this dump. */
@@ -137,7 +140,7 @@ export function isMalformed({ verdict, first_divergence: first, diagnosis }: Rep
   );
 }
 
-/** For a log that already begins with the notice on the course, or that compares ports with each other. */
+/** For a log that has its own line on the course, or that compares ports with each other. */
 export function withoutCourseLine(summary: ReportSummary): ReportSummary {
   return { ...summary, mayFollowCourse: false };
 }

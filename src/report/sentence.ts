@@ -84,10 +84,10 @@ function describeField({ field, node }: Pick<WrongField, "field" | "node">): str
 
 /** One escaped line for each violated invariant, with its location and statement. */
 export function describeViolations({ violations }: Pick<Report, "violations">): string[] {
-  return violations.map(({ statement, details, total, course_may_break }) => {
+  return violations.map(({ invariant, statement, details, total, course_may_break }) => {
     const more = total > 1 ? `, and ${total - 1} more` : "";
     const whose = course_may_break ? " The course's rules can break it." : "";
-    return visible(`${details[0] ?? ""}${more}. Rule: ${statement}${whose}`);
+    return visible(`${details[0] ?? ""}${more}. Rule ${invariant}: ${statement}${whose}`);
   });
 }
 

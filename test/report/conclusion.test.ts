@@ -44,7 +44,7 @@ describe.each(ALL)("as %s, with a conclusion", (format) => {
 
 test.each(["github", "junit", "sarif"] as const)("as %s, the conclusion is included", (format) => {
   const text = rendered(concluding([]), format);
-  expect(text).toContain("not found: nothing Assay tried explains the failure and the passes");
+  expect(text).toMatch(/not found: nothing Assay tried explains the failure(?! and)/);
 });
 
 test("if nothing was tried for all cases together, each case keeps its bugs", () => {

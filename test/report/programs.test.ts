@@ -88,7 +88,7 @@ test("programs agree only if they have the same wrong bytes", () => {
     examOf([wrong("zab/A", "1"), wrong("zab/B", "1"), caseOf("zab/C", "passed")]),
   ] as const;
   expect(
-    describeSharedFailures(programsOf(a, b, c)).map((text) => text.replace(/\. .*/, "")),
+    describeSharedFailures(programsOf(a, b, c).programs).map((text) => text.replace(/\. .*/, "")),
   ).toEqual([
     "p0, p1 and p2 give the same wrong bytes in zab/A",
     "p0 and p2 give the same wrong bytes in zab/B",
@@ -108,9 +108,11 @@ test("programs agree even if an ignored clock differs", () => {
     };
     return { name: clock, exam: { ...examOf([]), cases: [caseOf("a/B", "failed", { report })] } };
   };
-  const [sentence, ...others] = describeSharedFailures({
-    programs: [at("1", "07"), at("2", "07"), at("3", "08")],
-  });
+  const [sentence, ...others] = describeSharedFailures([
+    at("1", "07"),
+    at("2", "07"),
+    at("3", "08"),
+  ]);
   expect(others).toEqual([]);
   expect(sentence).toMatch(
     /^1 and 2 give the same wrong nodes\[0\]\.last_committed\.epoch in a\/B\. /,

@@ -138,7 +138,8 @@ testRows(1, [
 );
 
 test("no cause is certain if another dump in the set contradicts it", async () => {
-  const dump = dumpWith(scenario, { bug: "append-no-reset", variant: 0 });
+  // This dump breaks an invariant, so alone it is enough for "found".
+  const dump = dumpWith(scenario, { bug: "payload-two-digits", variant: 0 });
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
     const { report, dumpSetNote } = await HANDLERS.explain({ ...given, beside });

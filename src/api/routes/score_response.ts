@@ -15,14 +15,12 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
 import { suiteSha256, versionsOf } from "../../labs/version.ts";
+import { answerTexts, remarkLines } from "../../report/answer/answer_text.ts";
+import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { causeSuffix } from "../../report/blocks.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import {
-  conclusionLines,
-  conclusionOf,
-  diagnosisForCase,
-  openingLines,
-} from "../../report/exam/conclusion.ts";
+import { conclusionOf, diagnosisForCase, hasOneCause } from "../../report/exam/conclusion.ts";
+import { examOf } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
 import { labelled } from "../../report/words/labelled.ts";
@@ -114,23 +112,27 @@ async function scoredDocument(
 }
 
 function renderScored(
-  { lab, scenarios, score, conclusion }: ScoredSuite,
+  { lab, scenarios, score, conclusion, versions }: ScoredSuite,
   isPassed: boolean,
   latest: Suite,
 ): string {
   const { suite } = score;
   const newer = latest.scenarios.slice(scenarios.length).map(({ id }) => id);
+  const facts = { program: "", lab, suite: suite.id, versions };
+  const answer = chooseAnswer(examOf(facts, [], [], { score, conclusion }));
   const lines = [
     `${isPassed ? "PASSED" : "FAILED"}  ${lab}`,
-    ...openingLines({ lab, score, conclusion }),
+    ...answerTexts([answer]).flat(),
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const onlyDigestsDiffer = verdict === "failed" && actual === expected;
       const what = onlyDigestsDiffer
         ? ": the final dump is correct, but an earlier state is wrong"
         : "";
-      return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
+      const causes =
+        diagnosis && hasOneCause(conclusion) ? answer.lead.causes : causesOf(diagnosis);
+      return `${id}  ${verdict}${what}${causeSuffix(causes)}`;
     }),
-    ...conclusionLines({ score, conclusion }),
+    ...remarkLines([answer]),
     ...(newer.length === 0
       ? []
       : labelled(

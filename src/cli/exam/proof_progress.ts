@@ -3,7 +3,7 @@ import type { ProofListener } from "../../diagnose/explain/diagnose_and_confirm.
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
-import { summaryBlocks } from "../../report/blocks.ts";
+import { findingBlocks } from "../../report/blocks.ts";
 import { withWhoseRule } from "../../report/course/whose_rule.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { summarizeDiagnosis } from "../../report/next_step.ts";
@@ -27,10 +27,8 @@ export class ProofProgress implements ProofListener {
   onCause(diagnosis: Diagnosis): void {
     this.isProving = true;
     const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
-    const lines = linesOf(
-      summaryBlocks(withWhoseRule({ ...summary, next: null }, this.course)),
-      {},
-    );
+    // Only the log knows enough for the line on the course.
+    const lines = linesOf(findingBlocks(withWhoseRule(summary, this.course)));
     const heading = "assay exam: this fits so far. More runs test it; press Ctrl-C to skip them";
     notice([heading, ...lines].join("\n  "));
   }

@@ -84,8 +84,8 @@ export async function checkSubmission(
 }
 
 /**
- * A shortcut for a report that shows only the first difference and its cause; null unless the cause index explains the dump. It leaves
- * out the broken invariants, and aligns the dumps only if fields may have moved in an unknown way.
+ * A shortcut for a report that shows only the first difference and its cause; null unless the cause index explains the dump. It checks
+ * the invariants only for a protocol bug, and aligns the dumps only if fields may have moved in an unknown way.
  */
 export async function checkByIndex(
   expected: Expected,
@@ -99,7 +99,8 @@ export async function checkByIndex(
   const { lookUpKind } = await import("../cause_index/look_up.ts");
   const blamed = await lookUpKind(expected.scenario, sha256, runContext);
   if (blamed === null) return null;
-  let located = locateDifference(expected, submission, registry, { checksInvariants: false });
+  const checksInvariants = blamed !== "encoding";
+  let located = locateDifference(expected, submission, registry, { checksInvariants });
   if (blamed === "encoding") {
     located = await addFound(located, findEntryAndShift, runContext);
     if (located.shift === null && !isInPlace(located))

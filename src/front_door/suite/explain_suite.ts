@@ -1,11 +1,16 @@
+import { LIMITS } from "../../base/limits.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
+import { type Violation, violationsOf } from "../../diagnose/check/violations.ts";
 import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
+import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
+import { chooseAnswer } from "../../report/answer/choose_answer.ts";
+import { rankFailures } from "../../report/answer/rank_failures.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { conclusionOf } from "../../report/exam/conclusion.ts";
-import type { Exam } from "../../report/exam/exam.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
@@ -15,7 +20,13 @@ import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
 import { commandOf, dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
-import { byLength, decidingDump, hashRequest, type ScenarioResult } from "./scenario_outputs.ts";
+import {
+  byLength,
+  decidingDump,
+  decidingDumpSize,
+  hashRequest,
+  type ScenarioResult,
+} from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
 /** Finds where and why a posted suite fails. It adds to the reports of the cases, and never changes an outcome. */
@@ -25,13 +36,15 @@ type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored
 /** A job's note that no known bug fits, so that the search isn't repeated while the job collects more. */
 const UNEXPLAINED = "unexplained";
 
+/** `exam` has the verdicts of `results`, and no conclusion yet. */
 export async function explainSuite(
   lab: Lab,
+  exam: Exam,
   results: readonly ScenarioResult[],
   offers: Offers,
   context: SimulatedContext,
 ): Promise<Explanation> {
-  const { posted, located, diagnoses } = context;
+  const { posted, diagnoses } = context;
   const sorted = results.toSorted(byLength);
   // Digests show more than a short run does, users know the published scenarios, and a cause's effect needs a listed one.
   const rank = ({ result, scenario }: ScenarioResult) =>
@@ -45,30 +58,64 @@ export async function explainSuite(
   const { diagnosis, divergence, ...found }: Cause = diagnoses
     ? await chooseCause(lab, [first, ...others], inquiryOf(sorted, offers, context))
     : {};
-  const shown = failed.find(({ name }) => name === divergence?.case) ?? first;
+  const explanation = (): Explanation => {
+    if (diagnosis === undefined) return found;
+    // The further observations that it suggests are those of a proof, which only `assay exam` makes.
+    const unproven = diagnosis && { ...diagnosis, next: null };
+    return { ...found, conclusion: conclusionOf(lab, exam.cases, unproven, divergence) };
+  };
+
+  const draft = { ...exam, ...explanation() };
+  const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
+  const shown = shownFailure(draft, failed);
   const wrong = [shown, ...failed.filter((one) => one !== shown)]
     .filter(({ result }) => !isDigestsFailure(result))
-    .slice(0, located);
+    .slice(0, context.located);
   for (const one of wrong) dumpOf(one, context);
+  const broken = mayBeExcused ? findBrokenDump(lab, failed, context) : undefined;
   if (diagnoses && isDigestsFailure(shown.result)) {
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
     await addFirstWrongStep(shown, shown.result, context);
   }
   if (posted.isPending) return {};
+
   const cause = diagnosis?.findings.find(isReproducing);
-  const isOfProtocol = cause?.bugs[0]?.kind === "protocol";
-  for (const one of wrong) {
+  const stage = cause?.bugs[0]?.kind === "protocol" || !diagnoses ? "place" : "alignment";
+  for (const one of new Set([...wrong, ...(broken ? [broken] : [])])) {
     // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
     const needsOwnCause =
       diagnoses && cause === undefined && one === shown && !divergence?.shorter_runs?.step;
-    const stage = isOfProtocol || !diagnoses ? "place" : "alignment";
     await locate(one, needsOwnCause ? "bugs" : stage, results, context);
   }
-  if (diagnosis === undefined) return found;
-  const cases = results.map(({ result }) => result);
-  // The further observations that it suggests are those of a proof, which only `assay exam` makes.
-  const unproven = diagnosis && { ...diagnosis, next: null };
-  return { ...found, conclusion: conclusionOf(lab, cases, unproven, divergence) };
+  return explanation();
+}
+
+/** The failure that the answer will show once its dump is there. */
+function shownFailure({ cases, conclusion }: Exam, failed: readonly ScenarioResult[]) {
+  const byCase = new Map(failed.map((one) => [one.result, one]));
+  const [shown] = rankFailures(cases, conclusion, (one) => byCase.get(one)?.shownBy === "dump");
+  return byCase.get(shown as Case) as ScenarioResult;
+}
+
+/** A failure whose dump breaks an invariant that the course keeps too. Fetches the dumps in the order given, up to a limit. */
+function findBrokenDump(
+  lab: Lab,
+  failed: readonly ScenarioResult[],
+  context: SimulatedContext,
+): ScenarioResult | undefined {
+  let total = 0;
+  const dumps = failed
+    .filter((one) => {
+      const size = one.shownBy === "dump" ? decidingDumpSize(context.posted, one) : null;
+      if (size === null || total + size > LIMITS.invariant_dump_bytes) return false;
+      total += size;
+      return true;
+    })
+    .map((one) => ({ one, dump: dumpOf(one, context) }));
+  if (context.posted.isPending) return undefined;
+  const isUnexcused = ({ invariant }: Violation) =>
+    !courseMarkOfInvariant(lab, invariant).course_may_break;
+  return dumps.find(({ dump }) => violationsOf(lab, dump).some(isUnexcused))?.one;
 }
 
 /** A job repeats only one start to see whether runs differ, and makes no proof. */

@@ -123,11 +123,10 @@ class CaseReader {
 
   async readAll(all: readonly SuiteCase[]): Promise<CaseOutputs[]> {
     const { posted } = this.context;
-    const mayHaveDigests = !this.lab.hasInputs && ignoresNothing(this.settings);
     const collector = new OutputCollector({ isAtOnce: true, without: this.context.without });
     const read: CaseOutputs[] = [];
     for (const one of all) {
-      const wantsDigests = mayHaveDigests && expectationOf(this.lab, one)?.digests_sha256 !== null;
+      const wantsDigests = this.wantsDigests(one);
       const hash = wantsDigests ? null : this.lookUpHash(one);
       if (hash !== null) {
         read.push({ required: "hash", hash });
@@ -144,6 +143,12 @@ class CaseReader {
       read.push(withPostedParts(posted, doubted));
     }
     return read;
+  }
+
+  private wantsDigests(one: SuiteCase): boolean {
+    const { lab, settings } = this;
+    if (lab.hasInputs || !ignoresNothing(settings)) return false;
+    return expectationOf(lab, one)?.digests_sha256 !== null;
   }
 
   /** The hash of a case that needs nothing else, if it is the expected one. */
@@ -240,7 +245,9 @@ class CaseReader {
       if (compared?.kind !== "given") return compared;
       isExpected = compared.isExpected === true;
     }
-    if (isExpected && this.context.isBrief) return { ...dump, isExpected };
+    // A case with wrong digests fails with the report on its correct dump.
+    if (isExpected && this.context.isBrief && !this.wantsDigests(one))
+      return { ...dump, isExpected };
     const { lab } = this;
     const subject = {
       lab: lab.id,

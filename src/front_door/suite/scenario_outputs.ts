@@ -62,11 +62,20 @@ export function hashRequest(one: ScenarioCase): StartRequest {
   return requestFor(one, "hash", "");
 }
 
-/** The bytes of the dump that decided a case. */
-export function decidingDump(posted: PostedSuite, one: ScenarioCase): Uint8Array | null {
+/** The start whose dump decided a case. */
+function decidingRequest(posted: PostedSuite, one: ScenarioCase): StartRequest {
   const request = dumpRequest(posted, one);
   const perturbed = { ...request, name: startName(one.index, "perturbed") };
-  return posted.bytes(posted.has(perturbed) ? perturbed : request);
+  return posted.has(perturbed) ? perturbed : request;
+}
+
+export function decidingDump(posted: PostedSuite, one: ScenarioCase): Uint8Array | null {
+  return posted.bytes(decidingRequest(posted, one));
+}
+
+/** The size of that dump, without asking for its bytes; null if it is unknown. */
+export function decidingDumpSize(posted: PostedSuite, one: ScenarioCase): number | null {
+  return posted.find(decidingRequest(posted, one).name)?.output?.size ?? null;
 }
 
 /** Gives posted starts to the shared readers. It asks for a whole output only if its hash and its first bytes don't decide. */

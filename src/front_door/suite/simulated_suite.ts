@@ -102,7 +102,7 @@ async function decideScenarios(
   if (suiteOutcome(exam.totals) === "passed") return exam;
 
   const { explainSuite } = await import("./explain_suite.ts");
-  const found = await explainSuite(lab, results, knownOffers(tally), context);
+  const found = await explainSuite(lab, exam, results, knownOffers(tally), context);
   if (posted.isPending) return null;
   return { ...exam, ...found, cases: concludedCases(cases, found.conclusion ?? null) };
 }

@@ -19,6 +19,18 @@ const STANCE_WORDS: Readonly<Record<CourseStance, string>> = {
   open: "leaves it open",
 };
 
+/** Completes "The course" for the rule that a cause names. */
+export const RULE_STANCE_WORDS: Readonly<Record<Difference, string>> = {
+  taught: "teaches this rule",
+  open: "leaves this rule open",
+};
+
+/** {@link BEYOND_COURSE}, and what the course says about the cause. */
+export function describeBeyondCourse(difference: Difference | undefined): string {
+  if (difference === undefined) return BEYOND_COURSE;
+  return `${BEYOND_COURSE} The course ${RULE_STANCE_WORDS[difference]}.`;
+}
+
 export const STANCE_CAVEAT =
   "What the course says is model-labelled, from the few pages that we have seen.";
 

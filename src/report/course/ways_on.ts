@@ -1,8 +1,8 @@
 import { AUTO } from "../../labs/parts/auto_data.ts";
-import type { CourseMarks } from "../../labs/parts/course.ts";
+import type { Difference } from "../../labs/parts/course.ts";
 import { examCommand, type ProgramUnderTest } from "../next_step.ts";
 import { type Block, block } from "../words/block.ts";
-import { BEYOND_COURSE, FROM_SPECIFICATION, IF_COURSE, IF_SPECIFICATION } from "./course_words.ts";
+import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_words.ts";
 
 /** The command for the suite `auto`. Without a program, the results came over HTTP. */
 export function autoCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
@@ -23,17 +23,30 @@ export function waysOn(examined: ProgramUnderTest, programs?: string[]): string[
   ];
 }
 
-/** Opens the log of a program that fails, but may be correct by the course. `who` names it among several. */
-export function courseNotice(
-  { has_published_hashes }: CourseMarks,
-  ways: readonly string[],
-  who = "your program",
+/** Why failing programs may be correct by the course. */
+export interface Excuse {
+  /** The programs, as the subject of a sentence. */
+  readonly who: string;
+  /** What the course says about their cause. */
+  readonly difference: Difference | undefined;
+  /** Whether all their final states are correct. */
+  readonly isOnlyDigests?: boolean;
+}
+
+/** The one line of a log about the course. `programs` are all that were examined. */
+export function excuseBlock(
+  { who, difference, isOnlyDigests }: Excuse,
+  examined: ProgramUnderTest,
+  programs?: string[],
 ): Block {
-  const lead = has_published_hashes
-    ? [
-        `All published hashes match for ${who}, which may be correct by the course.`,
-        `All other expected output comes ${FROM_SPECIFICATION}.`,
-      ]
-    : [BEYOND_COURSE];
-  return block("course", ...lead, ...ways);
+  const usual = isOnlyDigests ? "publishes no digests" : "doesn't have all of Assay's rules";
+  const why = difference ? RULE_STANCE_WORDS[difference] : usual;
+  const skip = isOnlyDigests ? `${describeSkippingDigests(examined)}, or ` : "";
+  const way = `If you follow it, ${skip}compare your ports with each other: ${crossCommand(examined, programs)}`;
+  return block("course", `${who} may be correct by the course, which ${why}. ${way}`);
+}
+
+function describeSkippingDigests({ program, required }: ProgramUnderTest): string {
+  const add = program === "" ? "set WITHOUT=digests" : "add --without digests";
+  return required?.includes("--digests") ? `stop requiring them and ${add}` : add;
 }

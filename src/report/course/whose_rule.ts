@@ -1,6 +1,7 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
 import { WRONG_STEP } from "../diagnosis/findings.ts";
+import type { Report } from "../schema.ts";
 
 /** Another rule can end in the correct state of another run by chance. */
 const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
@@ -17,6 +18,15 @@ export function mayFollowCourse({ beyond_course }: CourseMarks, causes: readonly
   // So many pairs are tried that one may fit a small dump by chance.
   const isPair = first.findings.some((one) => one.with !== null);
   return isPair || first.bug === null || !isSure(first);
+}
+
+export type Violation = Report["violations"][number];
+
+/** The first invariant that a dump breaks and that the course's rules keep too. */
+export function unexcusedViolation({
+  violations,
+}: Pick<Report, "violations">): Violation | undefined {
+  return violations.find(({ course_may_break }) => !course_may_break);
 }
 
 /** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */

@@ -14,7 +14,7 @@ import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.t
 import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { differenceOf } from "../../labs/parts/course.ts";
+import { courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
@@ -62,6 +62,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     evidence: isSimilar ? SIMILAR_BUG_EVIDENCE : describeSupport(lab, support),
     gives: reproducedExtent(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
+    ...(bugs.length === 1 && { runbook_row: bugs[0]?.runbook }),
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
     breaks_id: support.kind === "shape" ? support.shape.kind : broken,
     changes: changes.map(changeDocument),
@@ -96,6 +97,7 @@ export function effectsDocument(
         parameters: Object.fromEntries(harm.query),
         step: harm.step,
         invariant: harm.invariant,
+        ...courseMarkOfInvariant(lab, harm.invariant),
         sentence: describeHarm(lab, harm, noun),
       },
     }),

@@ -1,5 +1,7 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
+import { type Cause, isSure } from "../cause.ts";
 import type { Report } from "../schema.ts";
+import { type Block, block } from "../words/block.ts";
 import { unwrapped, visible } from "../words/visible.ts";
 import { isReproduced } from "./findings.ts";
 import { hasMoved } from "./shift_words.ts";
@@ -21,36 +23,67 @@ export function comparesUserFiles({ files, versions }: HintSource): boolean {
   return files !== undefined && versions.specification === "layout";
 }
 
+type Row = NonNullable<Culprit>;
+
+interface RunbookOptions {
+  /** The likeliest cause, if one was looked for. */
+  readonly cause?: Cause | undefined;
+  /** Whether to name the rows without their advice. */
+  readonly isBrief?: boolean;
+  /** Whether to give even the advice that Assay has ruled out. */
+  readonly isDetailed?: boolean;
+}
+
 /**
- * A line for each runbook row that covers the first wrong byte, the published row first. The rows are only named, on one line, with
- * `isBrief` or if the bytes already show the cause, since their advice would then mislead.
+ * A line for each runbook row that covers the first wrong byte, the published row first. The rows are only named, on one line, if
+ * the bytes already show the cause, since their advice would then mislead.
  */
-export function describeRunbook(report: HintSource, isBrief = false): string[] {
+export function describeRunbook(
+  report: HintSource,
+  { cause, isBrief = false, isDetailed = false }: RunbookOptions = {},
+): string[] {
   const first = report.first_divergence;
   if (first === null || comparesUserFiles(report)) return [];
   const { culprit, published_row: published } = first;
-  // The magic's row also covers a magic of the wrong length.
-  const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
-  if (hasMoved(report) && !isOfMagic) {
-    return published
-      ? [visible(`${nameOf(published)} has this offset, but the fields have moved`)]
-      : [];
-  }
   const rows = (published?.id === culprit?.id ? [culprit] : [published, culprit]).filter(
     (row) => row != null,
   );
-  if (rows.length === 0) return [];
-  if (isBrief || !isOnlyHint(culprit)) return [visible(rows.map(nameOf).join("; "))];
-  return rows.map((row) => visible(`${nameOf(row)} suggests: ${row.text}`));
+  if (rows[0] === undefined) return [];
+  // The magic's row also covers a magic of the wrong length.
+  const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
+  if (hasMoved(report) && !isOfMagic)
+    return [visible(`${nameOf(rows[0])} has this offset, but the fields have moved`)];
+  const advising = isDetailed ? rows : rows.filter((row) => !isRuledOut(row, culprit, cause));
+  if (isBrief || !isOnlyHint(culprit) || advising.length === 0)
+    return [visible(rows.map(nameOf).join("; "))];
+  return rows.map((row) =>
+    visible(advising.includes(row) ? `${nameOf(row)} suggests: ${row.text}` : nameOf(row)),
+  );
+}
+
+/** Whether a row's advice can't be right: a found bug belongs to another row, or else the bytes fit a more specific one. */
+function isRuledOut(row: Row, culprit: Culprit, cause: Cause | undefined): boolean {
+  const ofBug = cause && isSure(cause) ? cause.findings[0]?.runbook_row : undefined;
+  return row.id !== (ofBug === undefined ? culprit?.id : ofBug);
+}
+
+/** {@link describeRunbook} for a short report, and for one with details. */
+export function runbookBlocks(report: HintSource, options: RunbookOptions = {}): Block[] {
+  const blockOf = (isDetailed: boolean) =>
+    block("runbook", ...describeRunbook(report, { ...options, isDetailed }));
+  return [
+    { ...blockOf(false), isSummary: true },
+    { ...blockOf(true), isDetail: true },
+  ];
 }
 
 /** {@link describeRunbook} as at most one labelled line, for formats that don't include the whole report. */
-export function runbookNote(report: HintSource, isBrief = false): string[] {
-  const lines = describeRunbook(report, isBrief);
-  return lines.length === 0 ? [] : [`runbook: ${lines.join(" ")}`];
+export function runbookNote(report: HintSource, options: RunbookOptions = {}): string[] {
+  const lines = describeRunbook(report, options);
+  return lines.length === 0 ? [] : [`runbook: ${lines.join("; ")}`];
 }
 
-function nameOf({ source, where }: NonNullable<Culprit>): string {
+function nameOf({ source, where }: Row): string {
   return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
 }
 
@@ -59,6 +92,6 @@ export function describeHints(report: Report): string[] {
   const isKnown = report.diagnosis !== null && isReproduced(report.diagnosis);
   const culprit = report.first_divergence?.culprit ?? null;
   if (culprit === null || report.files === undefined || isKnown)
-    return runbookNote(report, isKnown);
+    return runbookNote(report, { isBrief: isKnown });
   return [`hint: ${visible(unwrapped(culprit.text))}`];
 }

@@ -106,9 +106,10 @@ export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
 /** The built-in suites that `auto` is far stronger than. */
 const SMALLER_SUITES = ["published", "catalogue", "basic"];
 
-/** The command that runs a stronger suite on the programs that passed a smaller one; after `auto`, the flag to add. */
+/** The command that runs a stronger suite if all programs passed a smaller one; after `auto`, the flag to add. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
-  const flag = exams.find((exam) => exam.auto?.next_flag && isPass(exam))?.auto?.next_flag;
+  if (!exams.every(isPass)) return [];
+  const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;
   if (flag) return [block("next", adviseFlag(flag))];
   const isBuiltIn = ({ score, cases }: Exam) =>
     score !== null ||
@@ -117,8 +118,7 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
     (exam) =>
       isBuiltIn(exam) &&
       (SMALLER_SUITES.includes(exam.score?.suite.id ?? exam.suite) ||
-        (!exam.auto && exam.lacks.includes("--digests"))) &&
-      isPass(exam),
+        (!exam.auto && exam.lacks.includes("--digests"))),
   );
   const [first] = passed;
   if (first === undefined) return [];

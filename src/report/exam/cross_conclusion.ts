@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import { describeRunbook } from "../diagnosis/field_hint.ts";
+import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import { type Block, block } from "../words/block.ts";
 import {
   describeBaseline,
@@ -21,11 +21,11 @@ export function crossBlocks(exam: Exam): Block[] {
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
   return [
-    // Most cases of `auto` ask no program for digests.
-    block("note", exam.auto ? null : describeUndigested(exam.cases)),
     block("groups", ...groups),
     ...(exam.cross?.splits ?? []).flatMap(splitBlocks),
     ...(isBuiltIn ? baselineBlocks(exam) : []),
+    // Most cases of `auto` ask no program for digests.
+    block("note", exam.auto ? null : describeUndigested(exam.cases)),
   ];
 }
 
@@ -72,7 +72,7 @@ function splitBlocks(split: Split): Block[] {
       `${when}, ${name} differs from ${from}${describeDifference(difference)}.`,
       is_first ? null : healed,
     ),
-    block("runbook", ...(report ? describeRunbook(report, false) : [])),
+    ...(report ? runbookBlocks(report) : []),
     block("differ", ...commands),
     block("agree", equal_flags && `with ${equal_flags}`),
     block("events", ...(specified?.events.length ? [lead, ...specified.events] : [])),

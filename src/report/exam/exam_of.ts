@@ -36,6 +36,13 @@ export function leftOutOf({ leftOut = 0 }: { readonly leftOut?: number }): Pick<
   return leftOut > 0 ? { left_out: leftOut } : {};
 }
 
+const ONE_SUBMISSION = "one submission";
+
+/** Whether the exam only wraps the report on one dump. */
+export function isSingleReport({ suite, program }: Exam): boolean {
+  return suite === ONE_SUBMISSION && program === "";
+}
+
 /** A single report as an exam of one case, so that every format can render it. */
 export function examOfReport(
   report: Report,
@@ -46,5 +53,5 @@ export function examOfReport(
   const outcome = report.verdict === "match" ? "passed" : "failed";
   const one = { name, outcome, command, report, trouble: null, note: null, seconds: null } as const;
   const { lab, versions } = report;
-  return examOf({ program: "", lab, suite: "one submission", versions }, [one], [], { artifact });
+  return examOf({ program: "", lab, suite: ONE_SUBMISSION, versions }, [one], [], { artifact });
 }

@@ -61,7 +61,7 @@ export function renderRandomText(
     : [];
   const remarks =
     programs.length > 1
-      ? adviceLines({ programs: [...programs] })
+      ? adviceLines(programs)
       : linesOf(programs.flatMap(({ exam }) => remarkBlocks(exam)));
   return paragraphs([...blocks, remarks, next, totals]);
 }

@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
-import type { Cause } from "../cause.ts";
+import { type Cause, fromOneScenario } from "../cause.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
 
@@ -13,10 +13,11 @@ export function summarizeExplanation(
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
   const evidence = `This reproduces everything your program printed in ${plural(seen.scenarios, "scenario")}`;
-  const causes = explanations.map(({ certainty, changes, departure, harm }) => ({
+  const fitting = explanations.map(({ certainty, changes, departure, harm }) => ({
     ...causeOfSet(changes),
     ...{ certainty, isOnly, evidence, departure, harm },
   }));
+  const causes = seen.scenarios === 1 ? fromOneScenario(fitting, report?.dump) : fitting;
   const partial = closest && {
     ...causeOfSet(closest.changes),
     certainty: "consistent" as const,

@@ -1,3 +1,4 @@
+import { chooseAnswer } from "../answer/choose_answer.ts";
 import type { Exam } from "../exam/exam.ts";
 import { renderExamText } from "../exam/exam_text.ts";
 import { renderGithub } from "./github.ts";
@@ -20,9 +21,12 @@ export const FORMATS = {
     mediaType: MEDIA_TYPES.json,
     render: (exam) => `${JSON.stringify(exam, null, 2)}\n`,
   },
-  markdown: { mediaType: MEDIA_TYPES.markdown, render: renderMarkdown },
-  junit: { mediaType: MEDIA_TYPES.junit, render: renderJunit },
-  sarif: { mediaType: MEDIA_TYPES.sarif, render: renderSarif },
-  github: { mediaType: MEDIA_TYPES.github, render: renderGithub },
-  tap: { mediaType: MEDIA_TYPES.tap, render: renderTap },
+  markdown: {
+    mediaType: MEDIA_TYPES.markdown,
+    render: (exam) => renderMarkdown([chooseAnswer(exam)]),
+  },
+  junit: { mediaType: MEDIA_TYPES.junit, render: (exam) => renderJunit([chooseAnswer(exam)]) },
+  sarif: { mediaType: MEDIA_TYPES.sarif, render: (exam) => renderSarif([chooseAnswer(exam)]) },
+  github: { mediaType: MEDIA_TYPES.github, render: (exam) => renderGithub([chooseAnswer(exam)]) },
+  tap: { mediaType: MEDIA_TYPES.tap, render: (exam) => renderTap([chooseAnswer(exam)]) },
 } as const satisfies Readonly<Record<FormatName, Format>>;

@@ -1,6 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
-import { overviewLines } from "../exam/conclusion.ts";
-import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
+import { overviewLines } from "../answer/answer_text.ts";
+import type { Answer } from "../answer/choose_answer.ts";
+import type { Case, Exam } from "../exam/exam.ts";
 import {
   caseLines,
   caseSummary,
@@ -11,29 +12,15 @@ import {
   TOOL,
 } from "../exam/summary.ts";
 
-/** The exam as JUnit XML. The format has no standard, so this is the subset that Jenkins (junit-10.xsd), GitLab and others share. */
-export function renderJunit(exam: Exam): string {
-  return suites([{ name: null, exam }]);
-}
-
-/** A suite for each program. */
-export function renderProgramsJunit({ programs }: ProgramsExam): string {
+/**
+ * The exam as JUnit XML, with a suite for each program. The format has no standard, so this is the subset that Jenkins (junit-10.xsd),
+ * GitLab and others share.
+ */
+export function renderJunit(answers: readonly Answer[]): string {
   // Report a stale known-failing entry once, not once per program.
-  return suites(
-    programs.map(({ name, exam }, i) => ({
-      name,
-      exam: i === 0 ? exam : { ...exam, stale_entries: [] },
-    })),
+  const all = answers.map((one, i) =>
+    i === 0 ? one : { ...one, exam: { ...one.exam, stale_entries: [] } },
   );
-}
-
-/** An exam, and the name of its program if there are others. */
-interface Suite {
-  readonly name: string | null;
-  readonly exam: Exam;
-}
-
-function suites(all: readonly Suite[]): string {
   const lines = [
     `<?xml version="1.0" encoding="UTF-8"?>`,
     `<testsuites${attributes({ name: TOOL })}${counts(all.map(({ exam }) => exam))}>`,
@@ -59,11 +46,12 @@ function counts(exams: readonly Exam[]): string {
   });
 }
 
-function suite({ name, exam }: Suite): string[] {
-  const title = [name ?? exam.program, exam.lab, exam.suite].filter((part) => part !== "");
-  const concluding = overviewLines(exam);
+function suite(answer: Answer): string[] {
+  const { name, exam } = answer;
+  const title = [name || exam.program, exam.lab, exam.suite].filter((part) => part !== "");
+  const concluding = overviewLines([answer]);
   // CI servers split the class name at dots to build a tree of packages.
-  const parts = [...(name === null ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
+  const parts = [...(name === "" ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
   const className = parts.join(".");
   return [
     `  <testsuite${attributes({ name: title.join(" ") })}${counts([exam])}>`,

@@ -1,18 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import { overviewLines } from "../exam/conclusion.ts";
+import { overviewLines } from "../answer/answer_text.ts";
+import { type Answer, badCases, leadingCases } from "../answer/choose_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
 import { crossTable } from "../exam/cross_words.ts";
-import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
-import {
-  adviceLines,
-  describeSharedFailures,
-  firstBadCases,
-  firstFailures,
-  mergedExam,
-  programsOpeningLines,
-} from "../exam/programs_exam.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { mergedExam, type Programs } from "../exam/programs_exam.ts";
 import {
   caseLines,
   caseSummary,
@@ -41,13 +35,21 @@ const FULL_REPORTS = 10;
 const MAX_LISTED_FAILURES = 10;
 
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
-export function renderMarkdown(exam: Exam): string {
-  const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
-  return summary(
-    [heading, fencedLines(overviewLines(exam)), casesTable(notableCases(exam))],
-    exam,
-    exam.cases,
-  );
+export function renderMarkdown(answers: readonly Answer[]): string {
+  const exam = mergedExam(answers);
+  const overview = fencedLines(overviewLines(answers));
+  if (answers.length === 1) {
+    const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
+    return summary([heading, overview, casesTable(notableCases(exam))], exam, badCases(answers));
+  }
+  const blocks = [
+    `## ${TOOL}: ${programsVerdict(answers)}`,
+    answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
+    overview,
+    programsRows(answers),
+  ];
+  // The other reports are mostly the same mistake again.
+  return summary(blocks, exam, answers.flatMap(leadingCases));
 }
 
 /** Joins the given blocks, the exam's own failures, as many reports of `cases` as fit, and the footer. */
@@ -203,25 +205,7 @@ export function code(text: string): string {
   return inert.trim() === "" ? "" : `\`${inert}\``;
 }
 
-/** Several programs side by side as GitHub-flavoured Markdown: the table, and the first failure of each program, in a line and in full. */
-export function renderProgramsMarkdown(value: ProgramsExam): string {
-  const { programs } = value;
-  const blocks = [
-    `## ${TOOL}: ${programsVerdict(value)}`,
-    programs.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
-    fencedLines(programsOpeningLines(value)),
-    programsRows(value),
-    firstFailures(value)
-      .map((one) => `- ${code(one.name)}: ${code(one.summary)}<br>${code(one.command)}`)
-      .join("\n"),
-    describeSharedFailures(value).map(code).join("\n\n"),
-    fencedLines(adviceLines(value)),
-  ];
-  // The other reports are mostly the same mistake again.
-  return summary(blocks, mergedExam(value), firstBadCases(value));
-}
-
-function programsVerdict({ programs }: ProgramsExam): string {
+function programsVerdict(programs: Programs): string {
   const bad = programs.filter(({ exam }) => exam.cases.some(({ outcome }) => isBad(outcome)));
   if (bad.length > 0) return `${joinList(bad.map(({ name }) => name))} did not pass`;
   if (programs.some(({ exam }) => exam.stale_entries.length > 0)) {
@@ -234,8 +218,8 @@ function programsVerdict({ programs }: ProgramsExam): string {
     : `all ${programs.length} programs passed`;
 }
 
-function programsRows(value: ProgramsExam): string {
-  const [head = [], ...cells] = programsTable(value);
+function programsRows(programs: Programs): string {
+  const [head = [], ...cells] = programsTable(programs);
   const rows = cells.map(([name = "", ...results]) => [code(name), ...results]);
   return table(
     head.map((title, i) => (i === 0 ? title : code(title))),

@@ -1,14 +1,10 @@
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { overviewLines } from "../answer/answer_text.ts";
+import type { Answer } from "../answer/choose_answer.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
-import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
-import {
-  commandOfCase,
-  describeSharedFailures,
-  programsOpeningLines,
-  type SharedCase,
-  sharedCases,
-} from "../exam/programs_exam.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import {
   caseSummary,
   describeOutcome,
@@ -40,12 +36,11 @@ h2{overflow-wrap:anywhere}`;
  * Several programs side by side, as a page to publish: a row for each case, a column for each program. A cell that failed opens its first
  * wrong field, and the command that repeats it.
  */
-export function renderProgramsHtml(value: ProgramsExam): string {
-  const { programs } = value;
+export function renderProgramsHtml(programs: readonly Answer[]): string {
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
-  const cases = sharedCases(value);
+  const cases = sharedCases(programs);
   const passedCount = cases.filter(allPassed).length;
-  const opening = programsOpeningLines(value);
+  const overview = overviewLines(programs);
   const heads = ["case", ...programs.map(({ name }) => escapeHtml(name))];
   const filter =
     passedCount === 0 || passedCount === cases.length
@@ -55,8 +50,7 @@ export function renderProgramsHtml(value: ProgramsExam): string {
     title,
     [
       ...programs.map(totals),
-      ...(opening.length === 0 ? [] : [`<pre>${escapeHtmlLines(opening)}</pre>`]),
-      ...describeSharedFailures(value).map((sentence) => `<p>${escapeHtml(sentence)}</p>`),
+      overview.length === 0 ? "" : `<pre>${escapeHtmlLines(overview)}</pre>`,
       filter,
       `<div class="matrix">${table(
         heads,
@@ -71,21 +65,19 @@ export function renderProgramsHtml(value: ProgramsExam): string {
   );
 }
 
-type ExaminedProgram = ProgramsExam["programs"][number];
-
 function allPassed({ results }: SharedCase): boolean {
   return results.every((one) => one?.outcome === "passed");
 }
 
-function totals({ name, exam }: ExaminedProgram): string {
+function totals({ name, exam }: Answer): string {
   const { machine } = exam;
   const isMatch = exam.cases.length > 0 && !exam.cases.some(({ outcome }) => isBad(outcome));
   const where = machine === undefined ? "" : `, on ${machine}`;
   return `<p class="verdict${isMatch ? " match" : ""}">${escapeHtml(`${name}: ${totalsLine(exam)}${where}`)}</p>`;
 }
 
-function row(shared: SharedCase, programs: readonly ExaminedProgram[]): string {
-  const cells = shared.results.map((one, i) => cell(one, (programs[i] as ExaminedProgram).exam));
+function row(shared: SharedCase, programs: readonly Answer[]): string {
+  const cells = shared.results.map((one, i) => cell(one, (programs[i] as Answer).exam));
   const state = allPassed(shared) ? ' class="right"' : "";
   return `<tr${state}><th scope="row">${escapeHtml(shownName(shared.name))}</th>${cells.join("")}</tr>`;
 }

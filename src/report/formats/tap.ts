@@ -1,5 +1,7 @@
-import { conclusionLines, openingLines } from "../exam/conclusion.ts";
-import type { Case, Exam } from "../exam/exam.ts";
+import { overviewLines } from "../answer/answer_text.ts";
+import type { Answer } from "../answer/choose_answer.ts";
+import type { Case } from "../exam/exam.ts";
+import { mergedExam } from "../exam/programs_exam.ts";
 import {
   caseLines,
   caseSummary,
@@ -20,11 +22,8 @@ type Diagnostic = Readonly<Record<string, string | number | readonly string[] | 
  * The exam in the Test Anything Protocol, version 14 (testanything.org). A case that is known
  * to fail is `not ok` with the directive TODO, which a harness does not count as a failure.
  */
-export function renderTap(
-  exam: Exam,
-  more: readonly string[] = [],
-  opening = openingLines(exam),
-): string {
+export function renderTap(answers: readonly Answer[]): string {
+  const exam = mergedExam(answers);
   const points = [
     ...exam.cases.map((one) => ({
       isOk: one.outcome === "passed",
@@ -39,14 +38,17 @@ export function renderTap(
       diagnostic: { message, outcome: kind },
     })),
   ];
-  const lines = ["TAP version 14", `1..${points.length}`, ...opening.map((line) => `# ${line}`)];
+  const lines = ["TAP version 14", `1..${points.length}`];
   for (const [index, { isOk, name, directive, diagnostic: block }] of points.entries()) {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
   }
-  lines.push(...[...conclusionLines(exam), ...more].map((line) => `# ${line}`));
-  lines.push(`# ${totalsLine(exam)}`);
+  lines.push(...[...overviewLines(answers), totalsLine(exam)].map(comment));
   return `${lines.join("\n")}\n`;
+}
+
+function comment(line: string): string {
+  return `# ${line}`.trimEnd();
 }
 
 /** A `#` would begin a directive; the backslash that escapes it is escaped itself ("Escaping"). */

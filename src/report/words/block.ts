@@ -18,6 +18,8 @@ export interface RenderOptions {
   readonly isDetailed?: boolean | undefined;
   /** Whether a case leaves out the bytes around its first difference. */
   readonly hidesBytes?: boolean;
+  /** Whether a case leaves out its cause, because the log has that elsewhere. */
+  readonly hidesCause?: boolean;
 }
 
 /** Creates a block, skipping null and undefined lines. */

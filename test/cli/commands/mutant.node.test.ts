@@ -115,9 +115,9 @@ describe("an exam names as the cause", () => {
     const folder = temporaryFolder();
     const command = program(folder, "wrong", [A, published("B")], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--program", command, "--scenario", "A"];
-    expect((await runCli(line)).stdout).toContain(
-      "\ncause     not found: nothing Assay tried explains the failure and the passes\n",
-    );
+    const { stdout } = await runCli(line);
+    expect(stdout).toContain("nodes[0].last_zxid.counter is 4, expected 5");
+    expect(stdout).not.toMatch(/^ *cause /m);
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
 import { BEYOND_COURSE } from "../../../src/report/course/course_words.ts";
-import { openingLines } from "../../../src/report/exam/conclusion.ts";
 import { examSchema } from "../../../src/report/exam/exam.ts";
 import { FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
@@ -23,16 +23,15 @@ async function examWith(bug: string, ...more: string[]) {
 
 const LARGER = ["--suite", "thorough", "--skip", "T*"];
 
-test("a rule of the course is no bug in any format, and both ways on follow the count", async () => {
+test("a rule of the course is no bug in any format, and gets one line after the answer", async () => {
   const exam = await examWith("no-noop", ...LARGER);
   expect(exam.conclusion).toMatchObject({ beyond_course: true, has_published_hashes: true });
-  const opening = [
-    "course    All published hashes match for your program, which may be correct by the course.",
-    "          All other expected output comes from Assay's specification, which settles what the course leaves open and departs from it in places.",
-    "          If you follow the course, compare your ports with each other: assay exam --lab raft --program ./p --program ./OTHER_PORT --suite auto --cross",
-    "          If you follow Assay's specification, check against it: assay exam --lab raft --program ./p --suite auto",
-  ];
-  expect(FORMATS.text.render(exam).split("\n").slice(1, 5)).toEqual(opening);
+  const [count, answer, ...rest] = FORMATS.text.render(exam).split("\n");
+  expect(count).toMatch(/ failed: .*; the published hashes match$/);
+  expect(answer).toMatch(/^cause .*\(no-noop\)$/);
+  expect(rest.filter((line) => /course/.test(line))).toEqual([
+    "course    Your program may be correct by the course, which teaches this rule. If you follow it, compare your ports with each other: assay exam --lab raft --program ./p --program ./OTHER_PORT --suite auto --cross",
+  ]);
 
   const programs = ["a", "b"].map((name) => ({ name, exam }));
   const { json: _one, ...ofOne } = FORMATS;
@@ -45,12 +44,11 @@ test("a rule of the course is no bug in any format, and both ways on follow the 
     expect(log).toContain("--suite auto --cross");
     expect(log).not.toMatch(BLAME);
   }
-  expect(openingLines({ ...exam, cross: { programs: [], is_random: false } })).toEqual([]);
 });
 
 testRows(0, ["vote-ignores-log", "payload-two-digits"])("%s stays a bug", async (bug: string) => {
   const exam = await examWith(bug, "--suite", "thorough");
-  expect(openingLines(exam)).toEqual([]);
+  expect(chooseAnswer(exam).lead.mayFollowCourse).toBe(false);
   expect(FORMATS.text.render(exam)).toMatch(/^fix /m);
 });
 
@@ -59,7 +57,7 @@ testRows(1, [["bisect", "--scenario", "B35"], ["random", "--count", "30"], ["exp
   async (command: string, ...more: string[]) => {
     const { code, stdout } = await assay(command, "next-index-plus-one", ...more);
     expect(code).toBe(1);
-    expect(stdout).toContain(command === "explain" ? "--cross" : BEYOND_COURSE);
+    expect(stdout).toContain(command === "bisect" ? BEYOND_COURSE : "--cross");
     expect(stdout).not.toMatch(BLAME);
   },
 );

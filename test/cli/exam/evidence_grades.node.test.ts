@@ -65,7 +65,7 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
 
   test("a known cause follows the count, with one scenario and no rule", options, async () => {
     const log = await logOf(route, "settled nodes don't answer");
-    expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\n\ncause {5}/);
+    expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\ncause {5}/);
     expect(log).toMatch(/\n\d+ passed, \d+ failed, 0 in trouble\n$/);
     expect(labelsOf(log)).toEqual(["cause", "evidence", "effect", "fix", "FAILED", "MISMATCH"]);
   });

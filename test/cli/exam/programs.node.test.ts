@@ -32,10 +32,20 @@ const OTHER = wrongIn("other", "D", 0x1d);
 const exam = (commands: readonly string[], ...more: readonly string[]) =>
   runCli(["exam", "--lab", "zab", ...commands.flatMap((one) => ["--program", one]), ...more]);
 
-test("an exam prints a table, and for each program the first failure and the totals", async () => {
+test("an exam prints the answer for each program, then a table and the totals", async () => {
   const { code, stdout, stderr } = await exam([RIGHT, HALF, OTHER], "--names", "rust,go,c++");
   expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
-  expect(stdout.split("\n")).toEqual([
+  const lines = stdout.split("\n");
+  const table = lines.findIndex((line) => line.startsWith("case "));
+  expect(lines.slice(0, table).filter((line) => /^(go|c\+\+|FAILED|alone)\W/.test(line))).toEqual([
+    "go: 2 of 6 cases failed: B, D",
+    "FAILED  go:zab/D",
+    `alone     assay exam --lab zab --scenario D --program '${HALF}'`,
+    "c++: 1 of 6 cases failed: D",
+    "FAILED  c++:zab/D",
+    `alone     assay exam --lab zab --scenario D --program '${OTHER}'`,
+  ]);
+  expect(lines.slice(table)).toEqual([
     "case   rust    go               c++",
     "zab/A  passed  passed           passed",
     "zab/B  passed  failed, byte 29  passed",
@@ -44,16 +54,8 @@ test("an exam prints a table, and for each program the first failure and the tot
     "zab/E  passed  passed           passed",
     "zab/F  passed  passed           passed",
     "",
-    expect.stringMatching(/^go {4}zab\/B: .*nodes\[0\]\.last_zxid\.counter is \d+, expected \d+/),
-    `      assay exam --lab zab --scenario B --program '${HALF}'`,
-    expect.stringMatching(/^c\+\+ {3}zab\/D: /),
-    `      assay exam --lab zab --scenario D --program '${OTHER}'`,
-    "",
     expect.stringMatching(/^agree {5}go and c\+\+ give the same wrong bytes in zab\/D\. /),
-    "",
     expect.stringMatching(/^compared {2}rust: .* and the large run$/),
-    expect.stringMatching(/ --cross$/),
-    expect.stringContaining(`--program '${RIGHT}' --suite auto`),
     "",
     "rust  6 passed, 0 failed, 0 in trouble",
     "go    4 passed, 2 failed, 0 in trouble",

@@ -267,7 +267,9 @@ describe("exam", () => {
     expect(stdout).toContain(
       "found: the other byte order of trees[].height reproduces these bytes",
     );
-    expect(stdout).toMatch(/\n {2}the same in 1 more case\n\nmachine .*\n\n0 passed, 2 failed/);
+    expect(stdout).toMatch(
+      /\n {2}the same in 1 more case\n\ncase (.+\n)+\nmachine .*\n\n0 passed, 2 failed/,
+    );
   });
 
   test("says that a nondeterministic program has no first wrong field", async () => {

@@ -410,6 +410,7 @@ describe.concurrent("scripts/action.sh", () => {
     expect(code).toBe(2);
     expect(commands).toEqual([
       expect.stringMatching(/^::error title=zab\/D%3A trouble%3A crashed::/),
+      expect.stringMatching(/^::notice title=Assay%3A the answer::1 of 1 case in trouble/),
       "::notice title=Assay::0 passed, 0 failed, 1 in trouble",
     ]);
   });

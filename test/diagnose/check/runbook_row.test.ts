@@ -140,7 +140,10 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
       expect(idsOf(report)).toEqual(ids);
       const { culprit, published_row } = report.first_divergence;
       for (const row of [culprit, published_row ?? culprit]) {
-        expect(renderText(report)).toContain(`"${row.where}" suggests: ${row.text}\n`);
+        const advice = `"${row.where}" suggests: ${row.text}\n`;
+        expect(renderText(report, undefined, true)).toContain(advice);
+        // The bytes fit the more specific row, so the short report only names the other.
+        expect(renderText(report)).toContain(row.id === culprit.id ? advice : `"${row.where}"\n`);
       }
     }
   });

@@ -566,7 +566,7 @@ describe("a report", () => {
     });
     expect(renderText(report)).toContain(
       `${BROKEN_LABEL}This state is impossible in a correct run: 3 rules are broken\n` +
-        "            node 2: last_committed 1:21 is above last_zxid 1:20, and 1 more. Rule: last_committed <= last_zxid.\n",
+        "            node 2: last_committed 1:21 is above last_zxid 1:20, and 1 more. Rule committed-within-history: last_committed <= last_zxid.\n",
     );
   });
 

@@ -23,7 +23,6 @@ export function Causes({
   const [first, ...others] = causes;
   return (
     <section class="causes" aria-label="Why">
-      {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
       {first === undefined && !isWorking && seen !== null && (
         <h3>{capitalise(describeNotFound(seen))}.</h3>
       )}
@@ -36,6 +35,7 @@ export function Causes({
           ))}
         </details>
       )}
+      {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
       {untried !== undefined && !isWorking && <p class="hint">Not tried: {untried}.</p>}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
     </section>

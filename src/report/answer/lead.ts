@@ -1,0 +1,90 @@
+import { fromOneScenario } from "../cause.ts";
+import { bugOf } from "../diagnosis/findings.ts";
+import { describeMissingFlags, summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
+import { hasOneCause } from "../exam/conclusion.ts";
+import { crossBlocks } from "../exam/cross_conclusion.ts";
+import type { Case, Conclusion, Exam } from "../exam/exam.ts";
+import { summaryOf } from "../exam/summary.ts";
+import { summarizeDiagnosis } from "../next_step.ts";
+import { EMPTY_SUMMARY, isExplained, plainCause, type ReportSummary } from "../report_summary.ts";
+import { type Block, block } from "../words/block.ts";
+
+/** Where to look for a program's mistake, by all cases of its exam. */
+export interface Lead {
+  readonly observation: readonly Block[];
+  readonly summary: ReportSummary;
+  /** False if the observation rules out whatever fits a single dump. */
+  readonly mayHaveOwnCause: boolean;
+}
+
+const NO_LEAD: Lead = { observation: [], summary: EMPTY_SUMMARY, mayHaveOwnCause: true };
+
+export function chooseLead(exam: Exam, failure: Case | undefined): Lead {
+  const { cases, conclusion, differing_runs: differing } = exam;
+  if (cases[0]?.cross) return { ...NO_LEAD, observation: crossBlocks(exam) };
+  if (exam.ignored_flags && !hasOneCause(conclusion)) {
+    const observation = [block("flags", ...describeMissingFlags(exam))];
+    return { ...NO_LEAD, observation, mayHaveOwnCause: false };
+  }
+  const ofDump = findDumpCause(exam, failure);
+  if (differing !== undefined) {
+    // In a user's own lab, a cause is seen in the bytes. In a built-in one, it may fit by chance.
+    const mayHaveOwnCause = exam.folder !== undefined;
+    const hasCause = ofDump || (mayHaveOwnCause && failure && summaryOf(failure).causes[0]);
+    const message: Block = hasCause
+      ? block("wrong", differing.message)
+      : { ...block("cause", differing.message), painted: [0, "cause"] };
+    const observation = [message, block("run twice", differing.command)];
+    return { observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
+  }
+  if (conclusion === null) return NO_LEAD;
+  return { ...NO_LEAD, summary: withDumpCause(summarizeConclusion(conclusion, exam), ofDump) };
+}
+
+/** The cause that a dump itself shows; null if there is none, or the exam has found a better one. */
+export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): ReportSummary | null {
+  if (conclusion?.first_fault?.is_foundation || conclusion?.in_common.length) return null;
+  for (const one of [failure, ...cases]) {
+    const found = summarizeDumpCause(one?.report);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** What goes wrong first, and the cause of all failures. */
+function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary {
+  const { diagnosis, in_common, first_fault: wrong = null } = conclusion;
+  const isSingle = countScenarios(exam) === 1;
+  const found = summarizeDiagnosis(
+    diagnosis,
+    describeSeen(conclusion, exam),
+    exam.program !== "",
+    (causes) =>
+      isSingle ? fromOneScenario(causes, exam.cases.find(({ report }) => report)?.report) : causes,
+  );
+  const summary = { ...found, wrong, rule: wrong?.rule ?? null };
+  // A rule below the protocol changes everything, so a cause of only a part fits by chance.
+  if (wrong?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
+  // The divergence may show in another rule than the one that the cause breaks.
+  if (isExplained(summary)) return { ...summary, rule: null };
+  const common = in_common.map((one) => ({
+    ...plainCause(bugOf(one) ?? one.bug, one.title),
+    bug: bugOf(one),
+    evidence: "This fits every failure that was diagnosed",
+    fix: one.fix,
+  }));
+  return { ...summary, causes: [...common, ...summary.causes] };
+}
+
+/** The scenarios whose output was compared. The score of hashes has no cases. */
+function countScenarios({ totals, score }: Exam): number {
+  const { passed, failed, known_failing, unexpectedly_passed } = totals;
+  const scored = score === null ? 0 : score.scenarios.passed + score.scenarios.failed;
+  return Math.max(passed + failed + known_failing + unexpectedly_passed, scored);
+}
+
+/** `all 5 failures and the passes` */
+function describeSeen({ failures }: Conclusion, exam: Exam): string {
+  const passes = countScenarios(exam) > failures ? " and the passes" : "";
+  return `${failures === 1 ? "the failure" : `all ${failures} failures`}${passes}`;
+}

@@ -1,0 +1,35 @@
+import { summarizeDumpCause } from "../exam/advice.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { isDigestsFailure } from "../exam/summary.ts";
+
+export function hasWrongPublishedHash({ report }: Case): boolean {
+  return report?.provenance === "published" && report.verdict !== "match";
+}
+
+/**
+ * The failed cases, with the one to show first. A job asks before it has fetched any dump, so it says in `hasDump` which cases would
+ * get a first divergence.
+ */
+export function rankFailures(
+  cases: readonly Case[],
+  conclusion: Exam["conclusion"],
+  hasDump = ({ report }: Case): boolean => report?.first_divergence != null,
+): Case[] {
+  const affected = conclusion?.diagnosis?.findings[0]?.departure?.scenario;
+  // In order of weight.
+  const merits: ((one: Case) => boolean)[] = [
+    hasWrongPublishedHash,
+    ({ report }) => summarizeDumpCause(report) !== null,
+    ({ name }) => name === conclusion?.first_fault?.case,
+    hasDump,
+    (one) => !isDigestsFailure(one),
+    ({ report }) => affected !== undefined && report?.scenario === affected,
+    ({ listing }) => listing?.first_step != null,
+  ];
+  const weightOf = (one: Case) => merits.reduce((sum, has) => 2 * sum + Number(has(one)), 0);
+  return cases
+    .filter(({ outcome }) => outcome === "failed")
+    .map((one) => ({ one, weight: weightOf(one) }))
+    .sort((a, b) => b.weight - a.weight)
+    .map(({ one }) => one);
+}

@@ -1,0 +1,112 @@
+import { hash } from "node:crypto";
+import * as fc from "fast-check";
+import { SMALL_BUDGET } from "../../../scripts/support/small_budget.ts";
+import { YieldCounter } from "../../../src/base/work.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { expected } from "../../../src/front_door/expected.ts";
+import { casesOf } from "../../../src/front_door/plan/suite_case.ts";
+import { requestSuite } from "../../../src/front_door/plan/suite_request.ts";
+import { verifySimulatedSuite } from "../../../src/front_door/suite/simulated_suite.ts";
+import { NO_SETTINGS } from "../../../src/front_door/verdict/offers.ts";
+import { basicScenarios, scenarioOfFlags, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { digestsOf } from "../../../src/labs/digests/digests.ts";
+import { runOf } from "../../../src/labs/expected.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { playJob } from "../../front_door/verdict/played_job.ts";
+
+/** Ports of ZAB as data: whose rules they have, their one mistake, and their outputs. The job examines them without a process. */
+
+/** Readings of the course. Each list has the published hashes. */
+const RULES = {
+  assay: [],
+  "one of the course": ["links-not-fifo"],
+  "several of the course": ["delay-by-tick", "links-not-fifo"],
+};
+
+const others = basicScenarios(zab)
+  .map((one) => scenarioOfSuite(zab, one))
+  .filter(({ steps, parameters }) => steps > 3 && steps < 120 && Number(parameters.nodes) > 2)
+  .slice(0, 6);
+const scenarios = [...zab.scenarios, ...others.map(({ listed }) => listed)];
+const SUITE = { ...zab.suites.find(({ id }) => id === "basic"), scenarios };
+/** The longest one, which is never the case that a log would show anyway. */
+const LAST = others.toSorted((a, b) => a.steps - b.steps).at(-1).listed.id;
+
+const CURRENT_EPOCH = 0x11;
+
+/** A mistake is a known `bug`, an `encoding`, or something that no bug of Assay explains in one scenario: `only`. */
+export const MISTAKES = {
+  none: {},
+  "a known bug": { bug: "epoch-plus-two" },
+  "a known encoding": { encoding: "role-from-one" },
+  "a wrong published dump": { only: "F", change: (dump) => dump.fill(77, dump.length - 1) },
+  "an impossible state": {
+    only: LAST,
+    change: (dump) => dump.fill(99, CURRENT_EPOCH, CURRENT_EPOCH + 1),
+  },
+  "a crash": { only: LAST, crashes: true },
+};
+
+export const ports = fc.record({
+  rules: fc.constantFrom(...Object.keys(RULES)),
+  mistake: fc.constantFrom(...Object.keys(MISTAKES)),
+  outputs: fc.subarray(["dump", "digests", "events"]),
+});
+
+/** The port's answer to a command line. */
+export async function runPort({ rules, mistake, outputs }, line: string) {
+  const [, flags, output] = /^(.*?)(?: --(dump|digests|events|dump-after \d+))?$/.exec(line);
+  if (/--request|--outage|--no-such-flag/.test(flags) || (output && !outputs.includes(output)))
+    return { code: 2, stderr: "unknown flag" };
+  const scenario = scenarioOfFlags(zab, flags);
+  const { bug, encoding: layout, only, change, crashes } = MISTAKES[mistake];
+  const isHit = only !== undefined && scenario.listed?.id === only;
+  if (isHit && crashes) return { code: 139 };
+  const bugs = [...RULES[rules], ...(bug ? [bug] : [])].map((bug) => ({ bug, variant: 0 }));
+  const [options, encoding] = [{ bugs }, layout && { bug: layout, variant: 0 }];
+  const whole = { from: 0, until: scenario.steps, stride: 1 };
+  if (output === "events") {
+    const chunks = [...streamEventLog(scenario, whole, { options })];
+    return { stdout: Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))) };
+  }
+  if (output === "digests") {
+    const key = `${bugs.map(({ bug }) => bug)} ${layout} ${flags}`;
+    if (!digests.has(key)) {
+      const all = await Array.fromAsync(digestsOf(scenario, whole, { options, encoding }));
+      digests.set(key, all.map(({ step, sha256 }) => `${step} ${sha256}\n`).join(""));
+    }
+    return { stdout: digests.get(key) };
+  }
+  const dump = Buffer.from(runOf(scenario, options).dump(encoding));
+  if (isHit) change(dump);
+  return { stdout: output === "dump" ? dump : hash("sha256", dump) };
+}
+
+const digests = new Map<string, string>();
+
+/** The report that the job's short log is printed from. */
+export async function examByJob(port) {
+  const request = await requestSuite(zab, null, casesOf(zab, SUITE), NO_SETTINGS);
+  const { result } = await playJob(
+    (line) => runPort(port, line),
+    (posted) =>
+      verifySimulatedSuite(zab, SUITE, request, {
+        ...NO_SETTINGS,
+        posted,
+        located: 1,
+        isBrief: true,
+        diagnoses: true,
+        origin: "http://127.0.0.1:8787",
+        registry: REGISTRY,
+        expectedOf: expected,
+        runContext: {
+          counter: new YieldCounter(),
+          pause: async () => undefined,
+          // Enough for the known bugs, but not for the mutations.
+          diagnosis_work: 50 * SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
+        },
+      }),
+  );
+  return result;
+}
