@@ -6,16 +6,25 @@ import { durableObjectsIn } from "./http/bindings.ts";
 
 const app = createApp();
 
+async function respond(request: Request, env: Bindings): Promise<Response> {
+  const response = await app.fetch(request, env);
+  if (!env.DRAIN_BODIES || response.ok || request.body === null || response.body === null) {
+    return response;
+  }
+  const { withDrainedBody } = await import("./http/drain.ts");
+  return withDrainedBody(request.body, response);
+}
+
 /** Runs the app where a request has 30 s of CPU; a Worker on the free plan has 10 ms. It stores nothing. */
 export class Oracle extends DurableObject<Env> {
   override fetch(request: Request): Response | Promise<Response> {
-    return app.fetch(request, this.env);
+    return respond(request, this.env);
   }
 }
 
 export default {
   fetch(request: Request, env: Bindings): Response | Promise<Response> {
     const objects = durableObjectsIn(env);
-    return objects === undefined ? app.fetch(request, env) : forward(request, objects);
+    return objects === undefined ? respond(request, env) : forward(request, objects);
   },
 };

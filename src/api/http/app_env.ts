@@ -5,6 +5,8 @@ import type { Context, MiddlewareHandler } from "hono";
 export type Bindings = Partial<Env> & {
   /** The labs of `assay serve --lab FOLDER`. If present, they replace the labs among the assets. */
   readonly LABS?: Pick<Fetcher, "fetch">;
+  /** Set by the local server, where no proxy stands between the client and workerd. See drain.ts. */
+  readonly DRAIN_BODIES?: boolean;
 };
 
 /** The app's fetch handler. */

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { checkDigest, type DeclaredDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
 /** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
-const CHUNK_BYTES = 64 * 1024;
+export const CHUNK_BYTES = 64 * 1024;
 /** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
 const BYTES_PER_SLICE = 256 * 1024;
 
@@ -142,21 +142,37 @@ class LimitedSink {
   }
 }
 
-/** Reads a stream to its end. */
-async function readAll(stream: ReadableStream<Uint8Array>, intake: LimitedSink): Promise<void> {
+/** A read of a body. It outlasts its request's handler if that gives up on a slow client. */
+interface Reading {
+  readonly ended: Promise<void>;
+}
+
+const READINGS = new WeakMap<ReadableStream<Uint8Array>, Reading>();
+
+/** Reads a stream to its end. After an error, the rest stays readable. */
+function readAll(stream: ReadableStream<Uint8Array>, intake: LimitedSink): Promise<void> {
   const reader = stream.getReader({ mode: "byob" });
+  const ended = readChunks(reader, intake).finally(() => reader.releaseLock());
+  READINGS.set(stream, { ended });
+  return ended;
+}
+
+async function readChunks(reader: ReadableStreamBYOBReader, intake: LimitedSink): Promise<void> {
   let buffer = new Uint8Array(CHUNK_BYTES);
-  try {
-    for (;;) {
-      const { value, done } = await intake.guardRead(reader.readAtLeast(CHUNK_BYTES, buffer));
-      if (value !== undefined) await intake.take(value);
-      if (done || value === undefined) return;
-      buffer = new Uint8Array(value.buffer, 0, CHUNK_BYTES);
-    }
-  } catch (error) {
-    await reader.cancel(error).catch(() => undefined);
-    throw error;
+  for (;;) {
+    const { value, done } = await intake.guardRead(reader.readAtLeast(CHUNK_BYTES, buffer));
+    if (value !== undefined) await intake.take(value);
+    if (done || value === undefined) return;
+    buffer = new Uint8Array(value.buffer, 0, CHUNK_BYTES);
   }
+}
+
+/** Reads and drops the rest of a body. Stops without an error after `max` bytes, or if the body breaks off. */
+export async function discardRest(stream: ReadableStream<Uint8Array>, max: number): Promise<void> {
+  await READINGS.get(stream)?.ended.catch(() => undefined);
+  // A body that was read in one call stays locked.
+  if (stream.locked) return;
+  await readAll(stream, new LimitedSink(WIRE, max, () => {})).catch(() => undefined);
 }
 
 /** Whether Content-Length is small. The runtime then reads no more than that; chunked bodies have no Content-Length. */
