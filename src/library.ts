@@ -15,6 +15,7 @@ import { findScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
+import { withAnswer } from "./report/with_answer.ts";
 
 export { Problem } from "./base/errors.ts";
 export type { Report } from "./report/schema.ts";
@@ -59,13 +60,13 @@ export async function expected(request: ScenarioRequest): Promise<ExpectedDump> 
 export async function verify(
   request: ScenarioRequest,
   submission: Uint8Array | string,
-): Promise<Report> {
+): Promise<Report & { answer: string }> {
   const scenario = await scenarioOf(request);
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
     throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
   const given = typeof submission === "string" ? hashOf(submission) : submission;
-  return assay.verify(await assay.expected(scenario), given, CONTEXT);
+  return withAnswer(await assay.verify(await assay.expected(scenario), given, CONTEXT));
 }
 
 /** A file to compare: its bytes, its text, or its bytes with a name for the report. */
@@ -87,9 +88,9 @@ export async function diff(
   expected: DiffFile,
   actual: DiffFile,
   options: DiffOptions = {},
-): Promise<Report> {
+): Promise<Report & { answer: string }> {
   const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
-  return assay.compare(...files, checkedOptions(options), CONTEXT);
+  return withAnswer(await assay.compare(...files, checkedOptions(options), CONTEXT));
 }
 
 /** Formats a report as `assay verify` and `assay diff` print it, with a final newline. `details` includes all findings. */

@@ -74,6 +74,7 @@ function upgradeDiagnosis({ tried, ...rest }: Members): Members {
 export function asVersion02(response: Members): Members {
   const later = [
     "schema_version",
+    "answer",
     "step_name",
     "violations",
     "alignment_skipped",
@@ -102,6 +103,7 @@ const NEWER_FINDING_MEMBERS = [
   "detail",
   "gives",
   "runbook",
+  "runbook_row",
   "breaks",
   "breaks_id",
   "difference",

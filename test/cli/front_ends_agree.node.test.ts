@@ -14,6 +14,7 @@ import type { Scenario } from "../../src/labs/lab.ts";
 import { queryOf } from "../../src/report/build.ts";
 import { subjectOf } from "../../src/report/page_url.ts";
 import type { Report } from "../../src/report/schema.ts";
+import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { testRows } from "../support/deep.ts";
 import { program, published, temporaryFolder } from "./support.ts";
@@ -38,7 +39,9 @@ function comparable({ reproduce: _, ...report }: Report): Comparable {
 async function overHttp(scenario: Scenario, dump: Uint8Array): Promise<Report> {
   const url = `${oracle.url}/v1/labs/${scenario.lab.id}/verify?${queryOf(scenario)}`;
   const response = await fetch(url, { method: "POST", body: Uint8Array.from(dump) });
-  return (await response.json()) as Report;
+  const { answer, ...report } = (await response.json()) as Report;
+  expect(answer).toBe(renderText(report));
+  return report;
 }
 
 async function onThePage(scenario: Scenario, dump: Uint8Array): Promise<Report> {

@@ -3,6 +3,7 @@ import type { Exam } from "../../report/exam/exam.ts";
 import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats/media_types.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
+import { withAnswer } from "../../report/with_answer.ts";
 import type { Offer } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
 import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
@@ -48,7 +49,7 @@ export async function reportResponse(
   isDetailed = false,
 ): Promise<Response> {
   const { status, headers } = verdictStatus(report, fail);
-  if (format === "json") return jsonResponse(report, status, headers);
+  if (format === "json") return jsonResponse(withAnswer(report), status, headers);
   if (format === "text") {
     return textResponse(
       renderText(report, undefined, isDetailed || details === true),

@@ -1,6 +1,7 @@
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import type { Exam } from "../exam/exam.ts";
 import { renderExamText } from "../exam/exam_text.ts";
+import { withExamAnswer } from "../exam/with_exam_answer.ts";
 import { renderGithub } from "./github.ts";
 import { renderJunit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
@@ -19,7 +20,7 @@ export const FORMATS = {
   text: { mediaType: MEDIA_TYPES.text, render: renderExamText },
   json: {
     mediaType: MEDIA_TYPES.json,
-    render: (exam) => `${JSON.stringify(exam, null, 2)}\n`,
+    render: (exam) => `${JSON.stringify(withExamAnswer(exam), null, 2)}\n`,
   },
   markdown: {
     mediaType: MEDIA_TYPES.markdown,

@@ -1,5 +1,6 @@
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import type { ProgramsExam } from "../exam/exam.ts";
+import { withExamAnswer } from "../exam/with_exam_answer.ts";
 import { renderGithub } from "./github.ts";
 import { renderJunit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
@@ -14,7 +15,10 @@ export const PROGRAMS_FORMATS: Readonly<
   Record<FormatName | "html", (value: ProgramsExam) => string>
 > = {
   text: (value) => renderProgramsText(value),
-  json: (value) => `${JSON.stringify(value, null, 2)}\n`,
+  json(value) {
+    const programs = value.programs.map((one) => ({ ...one, exam: withExamAnswer(one.exam) }));
+    return `${JSON.stringify({ ...value, programs }, null, 2)}\n`;
+  },
   markdown: (value) => renderMarkdown(chooseAnswers(value)),
   html: (value) => renderProgramsHtml(chooseAnswers(value)),
   junit: (value) => renderJunit(chooseAnswers(value)),

@@ -1,0 +1,19 @@
+import { answerTexts } from "../answer/answer_text.ts";
+import { chooseAnswer } from "../answer/choose_answer.ts";
+import { renderText } from "../text.ts";
+import type { Exam } from "./exam.ts";
+import { isSingleReport } from "./exam_of.ts";
+import { totalsLine } from "./summary.ts";
+
+/** Like `withAnswer`, for an exam. It has its own module, so that the Worker starts without the code for exams. */
+export function withExamAnswer(exam: Exam): Exam & { answer: string } {
+  const { program, lab, suite, answer: _, ...rest } = exam;
+  return { program, lab, suite, answer: answerOf(exam), ...rest };
+}
+
+function answerOf(exam: Exam): string {
+  const report = isSingleReport(exam) && exam.cases[0]?.report;
+  if (report) return renderText(report);
+  const lines = answerTexts([chooseAnswer(exam)]).flat();
+  return lines.length > 0 ? lines.join("\n") : totalsLine(exam);
+}

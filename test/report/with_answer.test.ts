@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
+import { examOfReport } from "../../src/report/exam/exam_of.ts";
+import { FORMATS } from "../../src/report/formats/formats.ts";
+import { PROGRAMS_FORMATS } from "../../src/report/formats/programs_formats.ts";
+import { reportSchema } from "../../src/report/schema.ts";
+import { renderText } from "../../src/report/text.ts";
+import { withAnswer } from "../../src/report/with_answer.ts";
+import { caseOf, examOf, examWithEveryOutcome, mismatch } from "./exams.ts";
+
+const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(FORMATS.json.render(exam)));
+const passing = examOf([caseOf("zab/A", "passed")]);
+
+test("a report's answer is its short text, whatever it had before", () => {
+  const answered = reportSchema.parse(withAnswer({ ...mismatch, answer: "stale" }));
+  expect(answered).toEqual({ ...mismatch, answer: renderText(mismatch) });
+});
+
+test("an exam's answer is the beginning of its log, and its cases have none", async () => {
+  const exam = await examWithEveryOutcome();
+  const { answer = "", cases } = jsonOf({ ...exam, answer: "stale" });
+  expect(answer).toContain(mismatch.first_divergence?.field);
+  expect(FORMATS.text.render(exam).slice(0, answer.length)).toBe(answer);
+  expect(cases).toEqual(exam.cases);
+});
+
+test("the answer after a pass is the totals", () => {
+  expect(jsonOf(passing).answer).toBe("1 passed, 0 failed, 0 in trouble");
+});
+
+test("an exam that only wraps one report has that report's answer", () => {
+  expect(jsonOf(examOfReport(mismatch, "zab/A", "./zabctl")).answer).toBe(renderText(mismatch));
+});
+
+test("each of several programs has its own answer", async () => {
+  const exams = [passing, await examWithEveryOutcome()];
+  const programs = exams.map((exam, i) => ({ name: `p${i}`, exam }));
+  expect(JSON.parse(PROGRAMS_FORMATS.json({ programs }))).toEqual({
+    programs: programs.map(({ name, exam }) => ({ name, exam: jsonOf(exam) })),
+  });
+});
