@@ -16,6 +16,8 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   },
   Requests: {
     body_bytes: "a posted dump, decompressed",
+    wrapped_dump_bytes: "a form or JSON with one dump, decompressed",
+    json_body_bytes: "that JSON, apart from the dump's base64",
     recorded_body_bytes: "a dump posted to your own lab",
     suite_body_bytes: "a posted suite",
     job_starts: "runs of your program in one curl job",

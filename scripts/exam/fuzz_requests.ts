@@ -40,6 +40,8 @@ const CONTENT_TYPES = [
   "application/octet-stream",
   "application/json",
   "application/x-www-form-urlencoded",
+  "multipart/form-data; boundary=DSE",
+  "text/plain",
 ];
 const ODD_HEADERS: readonly Readonly<Record<string, string>>[] = [
   {},
@@ -156,7 +158,7 @@ function nextVerify(draws: Draws, publishedDumps: readonly PublishedDump[]): Fuz
     return { path, body, headers, checkReport: (report) => checkVerdict(dump, body, report) };
   }
   const type = draws.pick(CONTENT_TYPES);
-  const json = draws.pick(['{"sha256":"', "{", "[[[[", '{"sha256":null}', "\u0000"]);
+  const json = draws.pick(['{"sha256":"', '{"dump":"', "{", "[[[[", '{"sha256":null}', "\u0000"]);
   const text = Uint8Array.from(new TextEncoder().encode(json + draws.below(1e9)));
   const bytes = type === "application/json" ? text : body;
   const headers = { ...(type !== "" && { "Content-Type": type }), ...draws.pick(ODD_HEADERS) };

@@ -120,7 +120,7 @@ const REQUESTS: readonly [string, number, string | RegExp | object][] = [
   [`GET ${ZAB}/expected?seed=42&nodes=3&round=1000&proposals=5`, 400, { code: "invalid-parameters", errors: [{ parameter: "round" }] }],
   ["GET /v1/labs/none", 404, { code: "not-found", type: "/v1/problems#not-found" }],
   [`DELETE ${ZAB}/expected`, 405, { code: "method-not-allowed" }],
-  [`POST ${ZAB}/verify?scenario=A image/png x`, 415, { code: "unsupported-media-type" }],
+  [`POST ${ZAB}/digests/verify?scenario=A image/png x`, 415, { code: "unsupported-media-type" }],
   [`POST ${ZAB}/verify?scenario=A application/json {"sha256": 1}`, 400, { code: "invalid-body", errors: [{ pointer: "/sha256" }] }],
   [`GET ${ZAB}/trace?seed=1&nodes=64&rounds=2000000&proposals=0`, 400, { code: "work-limit-exceeded" }],
 ];

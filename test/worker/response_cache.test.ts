@@ -64,7 +64,7 @@ test("a cached response isn't used for a body with an encoding, a digest or anot
     expect(await statusWith({ "Content-Digest": digest(await sha256(right)) })).toBe(200);
     expect(await statusWith({ "Content-Digest": digest(new Uint8Array(32)) })).toBe(400);
     expect(await statusWith({ "Content-Encoding": "gzip" })).toBe(400);
-    expect(await statusWith({ "Content-Type": "text/csv" })).toBe(415);
+    expect(await statusWith({ "Content-Type": "application/json" })).toBe(400);
     expect(await statusWith({ Accept: "application/x-none" })).toBe(406);
   }
 });

@@ -9,7 +9,7 @@ import {
   optionsFrom,
 } from "../../front_door/compare_options.ts";
 import { exampleDiffRequest, MULTIPART_TYPE } from "./diff_url.ts";
-import { type FormPart, readParts } from "./multipart.ts";
+import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 import { readWholeBody } from "./whole_body.ts";
@@ -143,10 +143,4 @@ function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] 
     const remedy = `expected a file, with its name: -F ${name}=@${sent}`;
     return sent === null ? [] : [partIssue(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
   });
-}
-
-/** The content if it looks like a file name that was sent instead of the file; otherwise null. */
-function asFileName(bytes: Uint8Array): string | null {
-  const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);
-  return /^[^\p{C}\ufffd]+$/u.test(text) ? text : null;
 }

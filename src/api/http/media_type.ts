@@ -4,6 +4,10 @@ import { originOf } from "./origin.ts";
 /** The type that curl --data-binary sends for every body. Accepted where listed; errors mention it only if it is described. */
 export const FORM_TYPE = "application/x-www-form-urlencoded";
 export const JSON_TYPE = "application/json";
+export const BYTES_TYPE = "application/octet-stream";
+export const MULTIPART_TYPE = "multipart/form-data";
+/** An endpoint that lists this accepts every type. */
+export const ANY_TYPE = "*/*";
 
 /** Describes a body of a media type. The function gets the oracle's origin. */
 export type Description = string | ((origin: string) => string);
@@ -18,7 +22,7 @@ export function requireMediaType(
   url = "",
 ): string {
   const essence = contentType?.split(";", 1)[0]?.trim().toLowerCase() ?? "";
-  if (essence === "" || Object.hasOwn(accepted, essence)) return essence;
+  if (essence === "" || Object.hasOwn(accepted, essence) || ANY_TYPE in accepted) return essence;
   const named = Object.entries(accepted).filter(
     ([type, { is }]) => type !== FORM_TYPE || is !== undefined,
   );

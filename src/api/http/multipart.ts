@@ -42,6 +42,12 @@ export function readParts(
   }
 }
 
+/** The content if it looks like a file name that was sent instead of the file; otherwise null. */
+export function asFileName(bytes: Uint8Array): string | null {
+  const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);
+  return /^[^\p{C}\ufffd]+$/u.test(text) ? text : null;
+}
+
 /** The offset of the next boundary at the beginning of a line; -1 if there is none. */
 function delimiterAfter(body: Uint8Array, from: number, delimiter: Uint8Array): number {
   const isAt = (at: number): boolean => delimiter.every((byte, i) => body[at + i] === byte);

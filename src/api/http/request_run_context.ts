@@ -76,7 +76,7 @@ export class RequestRunContext implements RunContext {
   }
 
   /** Acquires HEAVY_LOCK, like `queue`, if the text to parse is long. */
-  async beforeParsing({ length }: string): Promise<void> {
+  async beforeParsing({ length }: string | Uint8Array): Promise<void> {
     if (length > LIGHT_TEXT) await this.queue();
   }
 

@@ -1,3 +1,4 @@
+import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
@@ -44,11 +45,8 @@ export function readSuiteJson(body: Uint8Array): FormPart[] {
 }
 
 function decoded(base64: string, index: number): Uint8Array {
-  try {
-    const characters = atob(base64);
-    return new Uint8Array(characters.length).map((_, at) => characters.charCodeAt(at));
-  } catch {
-    const detail = `cases.${index}.dump is not base64; expected ${EXPECTED}`;
-    throw new Problem("invalid-body", [{ pointer: `/cases/${index}/dump`, detail }]);
-  }
+  const bytes = bytesOfBase64(base64);
+  if (bytes !== null) return bytes;
+  const detail = `cases.${index}.dump is not base64; expected ${EXPECTED}`;
+  throw new Problem("invalid-body", [{ pointer: `/cases/${index}/dump`, detail }]);
 }

@@ -1,11 +1,7 @@
 import { Problem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
-import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import { planBody, readBody } from "./body.ts";
-import { parseJson } from "./json_body.ts";
-import { membersOf, text as textOf } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Initial buffer size for a body of unknown length. */
@@ -57,19 +53,4 @@ export async function readText(
   const given = new InputText(await readWholeBody(request, max, runContext));
   if (given.isUnicode) return given;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
-}
-
-const EXPECTED_HASH =
-  '{"sha256": "<64 hex digits>"}, since application/json means a hash; a dump is sent as application/octet-stream';
-
-/** A body with only a hash. Upper case is accepted, because some tools print it. */
-export const hashBodyShape = membersOf({ sha256: textOf(SHA256_DIGITS) });
-
-/** Reads the hash from a JSON body. */
-export async function readHash(request: Request, runContext: RequestRunContext): Promise<string> {
-  const remedy = `expected ${EXPECTED_HASH}`;
-  const { text } = new InputText(
-    await readWholeBody(request, LIMITS.json_body_bytes, runContext, remedy),
-  );
-  return parseJson(text, hashBodyShape, EXPECTED_HASH).sha256.toLowerCase();
 }

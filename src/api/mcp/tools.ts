@@ -1,3 +1,4 @@
+import { bytesOfBase64 } from "../../base/base64.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { bytesOfHex } from "../../base/hex.ts";
 import {
@@ -287,16 +288,11 @@ function diffRequest(given: Arguments): ApiRequest {
 }
 
 function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {
-  try {
-    const characters = atob(content);
-    const bytes = new Uint8Array(characters.length);
-    for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
-    return bytes;
-  } catch {
-    throw new ArgumentError(
-      `${argument} is not base64; expected the alphabet of RFC 4648, section 4`,
-    );
-  }
+  const bytes = bytesOfBase64(content);
+  if (bytes !== null) return bytes;
+  throw new ArgumentError(
+    `${argument} is not base64; expected the alphabet of RFC 4648, section 4`,
+  );
 }
 
 /** An observation in the API's form: parameters are text, and the scenario is null if it isn't named by its id. */

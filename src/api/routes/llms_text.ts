@@ -22,6 +22,8 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
 
 Name a scenario by \`scenario=ID\` or by the lab's parameters, as in \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump is a result (200 with a verdict). A wrong request is a problem (RFC 9457) that names the parameter. You need no key, and nothing is remembered.
 
+Send a dump as the whole body, as the one file of a form, or as \`{"dump": "<base64>"}\`. Without \`format=text\` the report is JSON: read \`verdict\`, and print \`answer\`.
+
 Ask first whether the program was written from the course or from Assay's specification. Only the published hashes are the course's. All other expected output comes ${FROM_SPECIFICATION}. A mismatch with \`beyond_course\` need not be a bug, and a finding with \`difference\` is a rule that the course teaches or leaves open. ${IF_COURSE}: \`${crossCommand({ lab: lab.id, program: "" })}\`.
 
 Send a program's output to find out what is wrong with it:

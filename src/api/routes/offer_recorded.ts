@@ -29,7 +29,7 @@ import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { readHash, readText, readWholeBody } from "../http/whole_body.ts";
+import { readText } from "../http/whole_body.ts";
 import { findOrThrow } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
@@ -220,15 +220,14 @@ function recordedRun(
         .map((sha256, i) => ({ step: first + i, sha256 }))
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
-    async check(kind) {
+    async check(posted) {
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
-      const body = await (kind === "hash"
-        ? readHash(c.req.raw, runContext)
-        : readWholeBody(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy));
+      const isHash = typeof posted === "string";
+      const body = isHash ? posted : await posted.readWhole(LIMITS.recorded_body_bytes, remedy);
       const isBytes = typeof body !== "string";
       if (isBytes) await runContext.queue();
       const expected = await dump();
-      const sha256 = isBytes && kind === "untyped" ? hashInsteadOf(expected, body) : null;
+      const sha256 = isBytes && !isHash && posted.mayBeHash ? hashInsteadOf(expected, body) : null;
       const report = await withLabFileErrors(
         id,
         checkServed(served, expected, sha256 ?? body, runContext),

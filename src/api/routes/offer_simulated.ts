@@ -19,7 +19,6 @@ import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
-import { readHash } from "../http/whole_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
@@ -98,18 +97,16 @@ function simulatedRun(
       return { ...expected, origin };
     },
     digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { runContext }),
-    async check(body, depth) {
-      const plan = planBody(c.req.raw.headers);
+    async check(posted, depth) {
       const origin = originOf(c.req.url);
-      // Read a hash before simulating anything. A dump is compared while it arrives.
-      const hash = body === "hash" ? await readHash(c.req.raw, runContext) : null;
       const { expected } = await expectedOf(c, scenario, runContext);
       runContext.release();
-      const given: DumpOrHash = hash ?? {
-        feed: (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
-        sha256: new StreamedDigest("sha-256"),
-      };
-      const context = { ...depth, registry, runContext, origin, mayBeHash: body === "untyped" };
+      const isHash = typeof posted === "string";
+      const given: DumpOrHash = isHash
+        ? posted
+        : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
+      const mayBeHash = !isHash && posted.mayBeHash;
+      const context = { ...depth, registry, runContext, origin, mayBeHash };
       const { report, findings } = await verifyWithFindings(expected, given, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;

@@ -7,6 +7,7 @@ import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CacheStatus } from "../http/expected_store.ts";
+import type { PostedSubmission } from "../http/submission_body.ts";
 import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 import type { RangeQuery } from "./range.ts";
 
@@ -45,9 +46,6 @@ export interface OfferedLab {
   runOf(given: ReadonlyMap<string, string>): Promise<OfferedRun>;
 }
 
-/** Follows from the media type. An `untyped` body is a dump, or a hash as text. */
-export type BodyKind = "hash" | "dump" | "untyped";
-
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
 export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
@@ -56,9 +54,9 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   /** `origin` is missing if the dump needn't be computed. */
   dump(): Promise<ExpectedDump & { readonly origin?: CacheStatus }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
-  /** Checks the hash or dump in the request body. `cacheableDump` is the body if it will likely recur and its report is final. */
+  /** Checks a hash or a dump. `cacheableDump` is the dump if it will likely recur and its report is final. */
   check(
-    body: BodyKind,
+    posted: PostedSubmission,
     depth: Pick<VerifyContext, "until" | "isBrief">,
   ): Promise<{ report: Report; command: string; cacheableDump: Uint8Array | null }>;
   /** Checks the digests in the request body. */

@@ -7,7 +7,7 @@ import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
-import { JSON_TYPE } from "../http/media_type.ts";
+import { BYTES_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { jsonText } from "../http/respond.ts";
 import { AFTER } from "../http/scenario_query.ts";
 import type { Content } from "./declarations.ts";
@@ -200,7 +200,6 @@ function requestContents(endpoint: Endpoint, lab: DescribedLab | null): Json {
   return Object.fromEntries(types.map((type) => [spell(type), content[type]]));
 }
 
-const BYTES_TYPE = "application/octet-stream";
 /** OpenAPI 3.1 needs no schema for raw bytes, but without this one, generators make a call that has no body. */
 const BYTES = { type: "string", format: "binary" };
 

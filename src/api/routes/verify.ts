@@ -14,42 +14,53 @@ import {
   guessOf,
 } from "../../report/runs/scenario_words.ts";
 import { expectedOf } from "../http/expected_store.ts";
-import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
-import { readHash, readWholeBody } from "../http/whole_body.ts";
+import { type PostedSubmission, readPostedSubmission } from "../http/submission_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import type { BodyKind } from "./offered_lab.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
-export const hashBodySchema = z
-  .strictObject({ sha256: z.string().regex(SHA256_DIGITS) })
-  .meta({ id: "HashSubmission" });
+const hashSchema = z.string().regex(SHA256_DIGITS).describe("The dump's hash");
+const base64Schema = z.string().describe("The dump as base64");
+
+/** Generated clients know the schema by this id. */
+export const submissionSchema = z
+  .union([
+    z.strictObject({ sha256: hashSchema, dump: base64Schema.nullish() }),
+    z.strictObject({ sha256: hashSchema.nullish(), dump: base64Schema }),
+  ])
+  .meta({
+    id: "HashSubmission",
+    description: "A hash or a dump. If both are given, they must agree",
+  });
+
+const submissionFormSchema = z
+  .strictObject({
+    dump: z.file().optional().describe("The dump. The part may have any name"),
+    sha256: z.string().optional().describe("The dump's hash"),
+  })
+  .meta({ id: "SubmissionForm" });
 
 /** Documents a request with a dump of at most `max` bytes or with a hash. */
 const dumpOrHash = (max: number) => ({
   requestBody: {
-    description: `The dump as raw bytes, at most ${max}, or its hash as JSON. As a form or without a type, the hash may be plain text. Content-Encoding may be gzip.`,
+    description:
+      `A dump of at most ${max} bytes, or its hash. The dump is the whole body, the one file of a form, or base64 in JSON. ` +
+      `A form or JSON has at most ${LIMITS.wrapped_dump_bytes} bytes. A body of any other type but ${BYTES_TYPE} may be a hash as plain text. ` +
+      "Content-Encoding may be gzip.",
     content: {
-      "application/octet-stream": {
-        example: null,
-        is: "a dump, as by curl --data-binary @FILE",
-      },
+      [BYTES_TYPE]: { example: null },
       // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
       [FORM_TYPE]: { example: null },
-      [JSON_TYPE]: { schema: hashBodySchema, is: "a hash" },
+      [JSON_TYPE]: { schema: submissionSchema },
+      [MULTIPART_TYPE]: { schema: submissionFormSchema },
+      [ANY_TYPE]: { example: null },
     },
   },
   headers: BODY_HEADERS,
 });
-
-/** An exam posts a program's --dump as application/octet-stream, and a hash in its place must not pass. */
-function bodyKindOf(mediaType: string): BodyKind {
-  if (mediaType === JSON_TYPE) return "hash";
-  return mediaType === "application/octet-stream" ? "dump" : "untyped";
-}
 
 /** How far to examine a submission, by the value of `diagnosis`. */
 const DEPTHS = { "0": "place", bugs: "bugs", "1": "diagnosis" } as const;
@@ -75,13 +86,16 @@ export const verify = defineEndpoint({
   isForAnyLab: true,
   ...dumpOrHash(LIMITS.body_bytes),
   responses: REPORT_RESPONSES,
-  async handle({ c, scenario, query, bodyType }) {
+  async handle({ c, scenario, query, bodyType, runContext }) {
+    const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
     const until = DEPTHS[query.diagnosis ?? "1"];
     const depth = { until, isBrief: query.format === "text" && query.details !== true };
-    const { report, command, cacheableDump } = await scenario.check(bodyKindOf(bodyType), depth);
+    const { report, command, cacheableDump } = await scenario.check(posted, depth);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    if (cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
+    // The cache compares whole bodies with the dump.
+    const isRaw = typeof posted !== "string" && posted.isRaw;
+    if (isRaw && cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
     return response;
   },
 });
@@ -101,7 +115,8 @@ export const verifyAny = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
-    const { sha256, dump } = await readDumpOrHash(c.req.raw, bodyKindOf(bodyType), runContext);
+    const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
+    const { sha256, dump } = await readDumpOrHash(posted);
     const served = await servedLabs(c);
     if (served.length > 0) {
       const { verifyInServedLabs } = await import("./verify_served.ts");
@@ -129,10 +144,10 @@ export const verifyAny = defineEndpoint({
   },
 });
 
-async function readDumpOrHash(request: Request, kind: BodyKind, runContext: RequestRunContext) {
-  if (kind === "hash") return { sha256: await readHash(request, runContext), dump: null };
-  const body = await readWholeBody(request, LIMITS.kept_submission_bytes, runContext);
-  const sha256 = kind === "untyped" ? hashInFile(body) : null;
+async function readDumpOrHash(posted: PostedSubmission) {
+  if (typeof posted === "string") return { sha256: posted, dump: null };
+  const body = await posted.readWhole(LIMITS.kept_submission_bytes);
+  const sha256 = posted.mayBeHash ? hashInFile(body) : null;
   return { sha256, dump: sha256 === null ? body : null };
 }
 

@@ -2,20 +2,20 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type * as z from "zod";
 import type { BodyShape, ValidationIssue } from "../../../src/api/http/json_shape.ts";
-import { hashBodyShape } from "../../../src/api/http/whole_body.ts";
+import { submissionShape } from "../../../src/api/http/submission_json.ts";
 import { bisectRequestShape } from "../../../src/api/routes/bisect.ts";
 import { explainRequestShape } from "../../../src/api/routes/explain.ts";
 import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/post_variant.ts";
 import { hashesSchema } from "../../../src/api/routes/score.ts";
 import { hashesShape } from "../../../src/api/routes/score_response.ts";
-import { hashBodySchema } from "../../../src/api/routes/verify.ts";
+import { submissionSchema } from "../../../src/api/routes/verify.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { explainRequestSchema } from "../../../src/report/explain/explain_schema.ts";
 import { bisectRequestSchema } from "../../../src/report/runs/bisect_response.ts";
 
 /** The shapes that the Worker checks, and their schemas in the OpenAPI document. */
 const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
-  ["a hash", hashBodyShape, hashBodySchema],
+  ["a hash or a dump", submissionShape, submissionSchema],
   ["the hashes of a suite", hashesShape, hashesSchema],
   ["a scenario", scenarioShape, scenarioBodySchema],
   ["a bisection request", bisectRequestShape, bisectRequestSchema],

@@ -1,0 +1,52 @@
+import { Problem } from "../../base/errors.ts";
+import { HASH_EXPECTED } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { hashInFile } from "../../base/text/sent_instead.ts";
+import { asFileName, type FormPart, readParts } from "./multipart.ts";
+import type { SubmissionFields } from "./submission_json.ts";
+
+const EXPECTED = "one file, as by curl -F dump=@FILE, or the field sha256";
+
+/** Reads a dump or a hash from a form. Throws `invalid-body` for any other part, since its sender expects it to count. */
+export function readSubmissionForm(headers: Headers, body: Uint8Array): SubmissionFields {
+  const parts = readParts(headers.get("Content-Type") ?? "", body, LIMITS.submission_parts).filter(
+    // A browser sends this for a file input in which nothing was chosen.
+    ({ filename, bytes }) => filename !== "" || bytes.length > 0,
+  );
+  const files = parts.filter(isFile);
+  if (files.length > 1) {
+    const names = files.map(({ name }) => quoted(name)).join(", ");
+    refuse(`the form has ${files.length} files (${names}); expected ${EXPECTED}`);
+  }
+  const fields = parts.filter((part) => !isFile(part));
+  const unknown = fields.find(({ name }) => name !== "sha256");
+  if (unknown !== undefined) {
+    const text = quoted(asFileName(unknown.bytes) ?? "");
+    refuse(
+      `the part ${quoted(unknown.name)} is the text ${text}, not a file; expected ${EXPECTED}. Parameters belong in the URL`,
+    );
+  }
+  if (fields.length > 1) refuse("sha256 is given twice; expected it once");
+  const [[file], [hash]] = [files, fields];
+  const sha256 = hash === undefined ? null : hashOf(hash);
+  if (file !== undefined) return { dump: file.bytes, sha256 };
+  return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${EXPECTED}`) };
+}
+
+/** Some clients send bytes without a file name. Only a short line of text is then taken for a field. */
+function isFile({ name, filename, bytes }: FormPart): boolean {
+  if (filename !== null) return true;
+  return name !== "sha256" && bytes.length > 0 && asFileName(bytes) === null;
+}
+
+function hashOf({ bytes }: FormPart): string {
+  return hashInFile(bytes) ?? refuse(`sha256 is not a hash; expected ${HASH_EXPECTED}`);
+}
+
+function quoted(text: string): string {
+  return JSON.stringify(text.slice(0, 80));
+}
+
+function refuse(detail: string): never {
+  throw new Problem("invalid-body", [{ detail }]);
+}

@@ -1,0 +1,56 @@
+import { bytesOfBase64 } from "../../base/base64.ts";
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { InputText } from "../../base/text/input_text.ts";
+import { parseJson } from "./json_body.ts";
+import { type BodyShape, choiceOf, either, membersOf, text } from "./json_shape.ts";
+import type { RequestRunContext } from "./request_run_context.ts";
+
+/** The contents of a form or of JSON: a dump, a hash in lower case, or both. */
+export type SubmissionFields =
+  | { readonly dump: Uint8Array; readonly sha256: string | null }
+  | { readonly dump: null; readonly sha256: string };
+
+const EXPECTED =
+  '{"sha256": "<64 hex digits>"} or {"dump": "<base64>"}, or the dump itself as application/octet-stream';
+
+/** A hash may be in upper case, because some tools print it so. Generated clients send null for a missing member. */
+const members = membersOf(
+  { sha256: either(choiceOf(null), text(SHA256_DIGITS)), dump: either(choiceOf(null), text()) },
+  { sha256: null, dump: null },
+);
+
+type Given = { dump: string; sha256: string | null } | { dump: null; sha256: string };
+
+export const submissionShape: BodyShape<Given> = (value, path, issues) => {
+  const given = members(value, path, issues);
+  if (given.dump === null && given.sha256 === null) {
+    issues.push({ path: [...path, "sha256"], what: null });
+  }
+  return given as Given;
+};
+
+/** Reads a dump or a hash from JSON. Throws `invalid-body` and `body-too-large`. */
+export async function readSubmissionJson(
+  body: Uint8Array,
+  runContext: RequestRunContext,
+): Promise<SubmissionFields> {
+  await runContext.beforeParsing(body);
+  const json = new InputText(body).text;
+  requireSmallApartFromDump(json);
+  const given = parseJson(json, submissionShape, EXPECTED);
+  if (given.dump === null) return { dump: null, sha256: given.sha256.toLowerCase() };
+  const dump = bytesOfBase64(given.dump);
+  if (dump !== null) return { dump, sha256: given.sha256?.toLowerCase() ?? null };
+  const detail = "dump is not base64; expected the alphabet of RFC 4648, section 4, with + and /";
+  throw new Problem("invalid-body", [{ pointer: "/dump", detail }]);
+}
+
+/** Megabytes of small values would take many times their size in memory once parsed. */
+function requireSmallApartFromDump(json: string): void {
+  const [dump = ""] = /"dump"\s*:\s*"[^"]*/.exec(json) ?? [];
+  if (json.length - dump.length <= LIMITS.json_body_bytes) return;
+  const detail = `the body has more than ${LIMITS.json_body_bytes} bytes that aren't the base64 of a dump; expected ${EXPECTED}`;
+  throw new Problem("body-too-large", [{ detail }]);
+}

@@ -1,0 +1,160 @@
+import { env } from "cloudflare:test";
+import { describe, expect, test } from "vitest";
+import { createApp } from "../../src/api/app.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
+import type { Report } from "../../src/report/schema.ts";
+import { orchardDump, orchardFiles } from "../support/orchard.ts";
+import { dumpOf, type ProblemBody } from "./client.ts";
+
+/** Both routes read a dump in every form that clients send, for built-in and served labs. */
+
+const app = createApp();
+const files = orchardFiles();
+const LABS = {
+  async fetch({ url }: Request): Promise<Response> {
+    const path = decodeURIComponent(new URL(url).pathname);
+    const found =
+      path === LAB_INDEX
+        ? indexText([{ id: "orchard", version: "forms" }])
+        : files.get(fileOfAsset(path)?.path ?? "");
+    return new Response(found as BodyInit | undefined, { status: found === undefined ? 404 : 200 });
+  },
+};
+
+type Bytes = Uint8Array<ArrayBuffer>;
+interface Sent {
+  readonly body: BodyInit;
+  readonly headers?: Record<string, string>;
+}
+
+const post = async (path: string, sent: Sent) =>
+  app.request(`https://oracle.test${path}`, { method: "POST", ...sent }, { ...env, LABS });
+const reportOf = async (path: string, sent: Sent) => (await post(path, sent)).json<Report>();
+
+const typed = (type: string, body: BodyInit): Sent => ({ body, headers: { "Content-Type": type } });
+const json = (value: unknown) => typed("application/json", JSON.stringify(value));
+const base64 = (bytes: Bytes) => btoa(String.fromCharCode(...bytes));
+
+/** A part is its parameters in Content-Disposition, and its content. */
+function form(...parts: readonly [string, string | Bytes][]): Sent {
+  const pieces = parts.flatMap(([parameters, content]) => [
+    `--cut\r\nContent-Disposition: form-data; ${parameters}\r\n\r\n`,
+    content,
+    "\r\n",
+  ]);
+  return typed("multipart/form-data; boundary=cut", new Blob([...pieces, "--cut--\r\n"]));
+}
+const FILE = 'name="dump"; filename="dump.bin"';
+const HASH = 'name="sha256"';
+
+function gzipped({ body, headers }: Sent): Sent {
+  const stream = new Response(body).body?.pipeThrough(new CompressionStream("gzip"));
+  return { body: stream as BodyInit, headers: { ...headers, "Content-Encoding": "gzip" } };
+}
+
+const DUMP_FORMS: Record<string, (dump: Bytes, sha256: string) => Sent> = {
+  "curl's default type": (dump) => typed("application/x-www-form-urlencoded", dump),
+  text: (dump) => typed("text/plain; charset=utf-8", dump),
+  "an unknown type": (dump) => typed("application/x-dump", dump),
+  "a file": (dump) => form([FILE, dump]),
+  "a file in a part named sha256": (dump) => form([`${HASH}; filename="x"`, dump]),
+  "a part without a file name": (dump) => form(['name="upload"', dump]),
+  "a file and its hash": (dump, sha256) => form([HASH, sha256], [FILE, dump]),
+  "a compressed form": (dump) => gzipped(form([FILE, dump])),
+  base64: (dump) => json({ dump: base64(dump), sha256: null }),
+  "base64 in lines": (dump) => json({ dump: base64(dump).replace(/.{76}/g, "$&\n") }),
+  "base64 and its hash": (dump, sha256) => json({ dump: base64(dump), sha256 }),
+  "compressed JSON": (dump) => gzipped(json({ dump: base64(dump) })),
+};
+
+const zab = () => dumpOf("zab", "scenario=D");
+const orchard = async () => new Uint8Array(orchardDump(7, 40, 12));
+const ZAB = "/v1/labs/zab/verify?scenario=D";
+
+describe.each([
+  ["zab", ZAB, zab],
+  ["zab", "/v1/verify", zab],
+  ["orchard", "/v1/labs/orchard/verify?scenario=spring", orchard],
+  ["orchard", "/v1/verify", orchard],
+])("a dump of %s at %s", (lab, path, expectedDump) => {
+  // A wrong dump of orchard identifies no case.
+  const isRecognised = lab === "zab" || path !== "/v1/verify";
+  const verdicts = isRecognised ? ["match", "trailing-bytes"] : ["match"];
+  test.each(verdicts)("gets the same report in every form: %s", async (verdict) => {
+    const correct = await expectedDump();
+    const dump = verdict === "match" ? correct : Uint8Array.of(...correct, 10);
+    const raw = await reportOf(path, typed("application/octet-stream", dump));
+    expect(raw.verdict).toBe(verdict);
+    for (const [name, send] of Object.entries(DUMP_FORMS)) {
+      expect(await reportOf(path, send(dump, await sha256Hex(dump))), name).toEqual(raw);
+    }
+    const textPath = `${path}${path.includes("?") ? "&" : "?"}format=text`;
+    expect(raw.answer).toBe(await (await post(textPath, { body: dump })).text());
+  });
+
+  test("may be replaced by its hash, except where the request declares a dump", async () => {
+    const sha256 = await sha256Hex(await expectedDump());
+    const line = `${sha256}  dump.bin\n`;
+    for (const sent of [typed("text/plain", line), form([HASH, line]), json({ sha256 })]) {
+      const actual = { sha256, size_bytes: null };
+      expect(await reportOf(path, sent)).toMatchObject({ verdict: "match", actual });
+    }
+    const dumps = [typed("application/octet-stream", sha256), form([FILE, sha256])];
+    for (const sent of [...dumps, json({ dump: btoa(sha256) })]) {
+      expect((await post(path, sent)).headers.get("Assay-Verdict")).not.toBe("match");
+    }
+  });
+
+  const OTHER = "0".repeat(64);
+  test.each<[string, (dump: Bytes) => Sent]>([
+    ["the form has 2 files", (dump) => form([FILE, dump], [FILE, dump])],
+    ["the form is empty", () => form()],
+    ["the form is empty", () => form(['name="dump"; filename=""', ""])],
+    ['"dump" is the text "dump.bin"', () => form(['name="dump"', "dump.bin"])],
+    ['"scenario" is the text "B"', (dump) => form([FILE, dump], ['name="scenario"', "B"])],
+    ["sha256 is not a hash", (dump) => form([FILE, dump], [HASH, "abc"])],
+    ["sha256 is given twice", () => form([HASH, OTHER], [HASH, OTHER])],
+    ["but the dump has the hash", (dump) => form([FILE, dump], [HASH, OTHER])],
+    ["but the dump has the hash", (dump) => json({ dump: base64(dump), sha256: OTHER })],
+    ["dump is not base64", () => json({ dump: "a-b_" })],
+    ["sha256 is missing", () => json({ dump: null })],
+    ["dump is [1]", () => json({ dump: [1] })],
+  ])("is refused: %s", async (words, send) => {
+    const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
+    expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
+  });
+});
+
+test("an empty file is an empty dump", async () => {
+  for (const sent of [form([FILE, ""]), json({ dump: "" })]) {
+    expect(await reportOf(ZAB, sent)).toMatchObject({ actual: { size_bytes: 0 } });
+  }
+});
+
+test("a dump of several chunks is read whole", async () => {
+  const dump = Uint8Array.from({ length: 300_001 }, (_, at) => at % 251);
+  const encoded = btoa(Array.from(dump, (byte) => String.fromCharCode(byte)).join(""));
+  const actual = { sha256: await sha256Hex(dump), size_bytes: dump.length };
+  for (const sent of [form([FILE, dump]), json({ dump: encoded })]) {
+    expect(await reportOf(`${ZAB}&diagnosis=0`, sent)).toMatchObject({ actual });
+  }
+});
+
+test.each([
+  [ZAB, LIMITS.wrapped_dump_bytes],
+  ["/v1/verify", LIMITS.kept_submission_bytes],
+  ["/v1/labs/orchard/verify?scenario=spring", LIMITS.recorded_body_bytes],
+])("a form for %s is refused beyond %i bytes", async (path, max) => {
+  const response = await post(path, form([FILE, new Uint8Array(max + 1)]));
+  const detail = expect.stringContaining(`more than ${max} bytes`);
+  expect(await response.json()).toMatchObject({ status: 413, detail });
+});
+
+test("the report on a dump in JSON isn't cached for that dump as the body", async () => {
+  const dump = await zab();
+  expect((await post(ZAB, json({ dump: base64(dump) }))).status).toBe(200);
+  const headers = { "Content-Type": "application/json", "Content-Length": `${dump.length}` };
+  expect((await post(ZAB, { body: dump, headers })).status).toBe(400);
+});
