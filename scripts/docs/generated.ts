@@ -1,5 +1,6 @@
 import { LABS } from "../../src/labs/index.ts";
 import { knownBugsSection, updateBugLinks } from "./bug_links.ts";
+import { goTest, shortReply } from "./client_example.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
 import { reference } from "./reference.ts";
@@ -14,6 +15,8 @@ export function generatedDocuments(): Readonly<Record<string, string>> {
 function generatedParts(): ReadonlyMap<string, string> {
   return new Map([
     ["suites", suiteTable()],
+    ["reply", shortReply()],
+    ["go test", goTest()],
     ["limits", limitTables()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
     ...LABS.map((lab) => [`pins ${lab.id}`, knownBugsSection(lab)] as const),

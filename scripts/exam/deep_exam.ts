@@ -7,6 +7,7 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import { examineBrokenPorts } from "./broken_ports.ts";
 import { examineChanges } from "./changed_specification.ts";
 import { examineCheckedBuilds, examineCheckedPorts } from "./checked_ports.ts";
+import { examineClients } from "./clients.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { examineExamples } from "./examples.ts";
 import { sendFuzzRequests } from "./fuzz_requests.ts";
@@ -27,7 +28,8 @@ interface Part {
 }
 
 const PARTS: Readonly<Record<string, Part>> = {
-  examples: { title: "the documents' examples print what they show", examine: examineExamples },
+  examples: { title: "the documents' examples print what they show", examine: examineManual },
+  clients: { title: "the example tests in Go, Rust and C++", examine: examineClients },
   bugs: { title: "each known bug is diagnosed over HTTP", examine: examineKnownBugs },
   bodies: { title: "random, damaged and broken bodies", examine: examineBodies },
   ports: { title: "the ports: linters, bad flags", examine: examineCheckedPorts },
@@ -37,6 +39,12 @@ const PARTS: Readonly<Record<string, Part>> = {
   bisect: { title: "broken Go ports are bisected", examine: examineBrokenPorts },
   change: { title: "a changed specification, and a forgotten port", examine: examineChanges },
 };
+
+async function examineManual(run: DeepRun): Promise<void> {
+  await examineExamples(run);
+  // docs/api.md prints this one.
+  await examineClients(run, ["go"]);
+}
 
 async function examineBodies(run: DeepRun): Promise<void> {
   await examineUploads(run);

@@ -1,0 +1,3 @@
+module example/oracle
+
+go 1.24
