@@ -2,7 +2,7 @@ import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { InputText } from "../../base/text/input_text.ts";
+import { InputText, isObject } from "../../base/text/input_text.ts";
 import { parseJson } from "./json_body.ts";
 import { type BodyShape, choiceOf, either, membersOf, text } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
@@ -24,11 +24,10 @@ const members = membersOf(
 type Given = { dump: string; sha256: string | null } | { dump: null; sha256: string };
 
 export const submissionShape: BodyShape<Given> = (value, path, issues) => {
-  const given = members(value, path, issues);
-  if (given.dump === null && given.sha256 === null) {
+  if (isObject(value) && (value["sha256"] ?? value["dump"] ?? null) === null) {
     issues.push({ path: [...path, "sha256"], what: null });
   }
-  return given as Given;
+  return members(value, path, issues) as Given;
 };
 
 /** Reads a dump or a hash from JSON. Throws `invalid-body` and `body-too-large`. */
