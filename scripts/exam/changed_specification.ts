@@ -129,7 +129,7 @@ async function exportTests(shell: Shell, folder: string): Promise<Route[]> {
     writeFileSync(path(buildFile[0]), buildFile[1]);
     const buildLines = (await shell(writes)).match(/^ {2}.*\n/gm) ?? [];
     appendFileSync(path(buildFile[0]), buildLines.join(""));
-    writeFileSync(path(test), fillIn(readFileSync(path(test), "utf8")));
+    writeFileSync(path(test), fillIn(readFileSync(path(test), "utf8"), join(folder, "bin/cpp")));
     if (build !== undefined) await shell(`cd ${language} && ${build}`);
     routes.push([`cd ${language} && ${runs}`, TEST_FAILURES[language] as number]);
   }

@@ -11,9 +11,11 @@ import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
 import { type ExportedLab, exportLab, takesConfig } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
 import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
-import { OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
+import { hasDigests, OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
 import { testFile } from "../export/test_file.ts";
 import type { TestLanguage } from "../export/test_language.ts";
+import { describeTest } from "../export/test_steps.ts";
+import { ONLY_DUMPS } from "../export/test_words.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "../lab_folder/open_folder.ts";
 import { type CommandLine, labOf, readCommandLine } from "../options.ts";
@@ -29,10 +31,11 @@ layout first. Only golden/offsets.tsv is ever overwritten.
   --suite NAME      one of the lab's suites, or a suite file (default: the lab's first suite)
   --require NAMES   add cases for these optional flags, such as outage. Without it, auto has only the published flags.
   --test LANGUAGE   add a test for go test, cargo test or ctest, which runs offline and without Node. You fill in one
-                    function, from flags to bytes. The test reads golden/offsets.tsv, which assay record renews.
+                    function, from flags to bytes. The test compares only final dumps, not digests. It reads
+                    golden/offsets.tsv, which assay record renews.
 
 The second form adds a test to any lab in a folder that compares exact bytes. It goes into FOLDER, or else into the lab.
-Without --test, it only renews golden/offsets.tsv.
+Without --test, or if the lab has that test already, it only renews golden/offsets.tsv.
 `;
 
 export async function run(call: Invocation): Promise<number> {
@@ -50,10 +53,11 @@ export async function run(call: Invocation): Promise<number> {
     `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
   ];
   for (const language of languages) {
-    const { path, source, nextStep } = testFile(language, folder, labFolder);
-    all.set(path, source);
-    lines.push(`Wrote ${path}. ${nextStep}`);
+    const test = testFile(language, folder, labFolder);
+    if (test.source !== null) all.set(test.path, test.source);
+    lines.push(...describeTest(test));
   }
+  if (languages.length > 0 && (await hasDigests(recorded))) lines.push(ONLY_DUMPS);
   if (existing === null && languages.length === 0) lines.push(...adviceOnRecording(folder));
   const renewed: NewFiles = new Map();
   if (languages.length > 0 || existing !== null) {

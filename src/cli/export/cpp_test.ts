@@ -1,19 +1,12 @@
-import { basename, dirname } from "node:path";
-import { BODY_MARK, pathLiteral, projectOf, type TestLanguage } from "./test_language.ts";
-
-const BUILD_FILE = "CMakeLists.txt";
+import { cmakeSetup } from "./cmake_setup.ts";
+import { BODY_MARK, type TestLanguage } from "./test_language.ts";
+import { HINTS, NO_HINT } from "./test_words.ts";
 
 export const cpp: TestLanguage = {
   file: "assay_test.cpp",
-  nextStep(file) {
-    const name = basename(file, "_test.cpp");
-    return `Fill in dump, add these lines to ${BUILD_FILE}, link your code, and run ctest:
-  enable_testing()
-  add_executable(${name}_test ${pathLiteral(projectOf(dirname(file), BUILD_FILE), file)})
-  target_compile_features(${name}_test PRIVATE cxx_std_17)
-  add_test(NAME ${name} COMMAND ${name}_test WORKING_DIRECTORY \${CMAKE_CURRENT_SOURCE_DIR})`;
-  },
-  workingFolder: (folder) => projectOf(folder, BUILD_FILE),
+  projectFile: "CMakeLists.txt",
+  stub: "dump",
+  setup: cmakeSetup,
   head: (_, lab) => `#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
@@ -51,9 +44,9 @@ static void require(bool holds, const std::string& message) {
     std::exit(1);
 }
 
-static std::string read_file(const std::string& path) {
+static std::string read_file(const std::string& path, const std::string& remedy = "") {
     std::ifstream file(path, std::ios::binary);
-    require(file.is_open(), "can't read " + path);
+    require(file.is_open(), "can't read " + path + remedy);
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
@@ -77,20 +70,43 @@ static std::string value(const std::string& all, std::size_t start, std::size_t 
     return kind[0] == 'u' ? std::to_string(number) : std::to_string(static_cast<std::int64_t>(number << unused) >> unused);
 }
 
-static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected) {
-    if (actual == expected) return "";
-    std::size_t at = 0, row = i + 1;
+// Clears may_follow_course if the bytes show that the dump is written wrongly.
+static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected, bool& may_follow_course) {
+    std::size_t at = 0;
     while (at < actual.size() && at < expected.size() && actual[at] == expected[at]) ++at;
-    while (at < std::stoul(rows.at(row).at(1)) || at >= std::stoul(rows[row].at(2))) ++row;
-    const Words& field = rows[row];
-    const auto start = std::max<std::size_t>(std::stoul(field[1]) + 16, at) - 16;
+    const auto field_at = [&](std::size_t offset) {
+        std::size_t row = i + 1;
+        while (offset < std::stoul(rows.at(row).at(1)) || offset >= std::stoul(rows[row].at(2))) ++row;
+        return rows[row];
+    };
+    const Words field = field_at(at), magic = field_at(0);
+    const std::size_t field_start = std::stoul(field[1]), magic_end = std::stoul(magic[2]);
+    const auto start = std::max<std::size_t>(field_start + 16, at) - 16;
     const auto end = std::min<std::size_t>(std::stoul(field[2]), at + 16);
+    std::string hint = rows.at(std::stoul(field.at(5))).at(1);
+    if (at < magic_end || at == actual.size() || at == expected.size()) may_follow_course = false;
+    if (actual.size() == expected.size()) {
+        const std::string bytes = actual.substr(start, end - start);
+        if ((field[3][0] == 'u' || field[3][0] == 's') && std::string(bytes.rbegin(), bytes.rend()) == expected.substr(start, end - start)) {
+            hint = "${HINTS.reversed}";
+            may_follow_course = false;
+        }
+    } else if (magic.at(3) == "text" && magic_end <= at && actual.rfind(expected.substr(0, at + 1).insert(magic_end, 1, '\0'), 0) == 0) {
+        hint = "${HINTS.nul} " + magic.at(4) + '.';
+        may_follow_course = false;
+    } else if (at < expected.size()) {
+        const std::string other = at < actual.size() && hint != "${NO_HINT}" ? " ${HINTS.otherwise} " + hint : "";
+        hint = at == actual.size() ? "${HINTS.short}"
+                                   : "${HINTS.moved}";
+        if (field_start > 0) hint += " ${HINTS.widths} " + field_at(field_start - 1).at(4) + '.';
+        hint += other;
+    }
     const auto saved = std::filesystem::temp_directory_path() / ("assay-" + checksum(actual) + ".bin");
     std::ostringstream out;
     out << "first divergence at 0x" << std::hex << at << std::dec << ", " << field.at(4) << " is "
         << value(actual, start, end, field[3]) << ", expected " << value(expected, start, end, field[3])
         << "\nsize   " << actual.size() << " bytes, expected " << expected.size()
-        << "\nhint   " << rows.at(std::stoul(field.at(5))).at(1)
+        << "\nhint   " << hint
         << "\ncause  curl -sS --data-binary '@" << saved.string() << "' " << rows[i][4];
     if (!(std::ofstream(saved, std::ios::binary) << actual)) out << "\ncan't write " << saved;
     return out.str();
@@ -155,7 +171,7 @@ static std::string run_case(std::string (*run)(const Words&), Words flags) {
 
 static int check(const std::string& lab, std::string (*run)(const Words&)) {
     std::vector<Words> rows{{""}};
-    const std::string table = read_file(lab + "/golden/offsets.tsv");
+    const std::string table = read_file(lab + "/golden/offsets.tsv", "; run assay export --lab " + lab);
     for (char c : table) {
         if (c == '\n') rows.push_back({""});
         else if (c == '\t') rows.back().emplace_back();
@@ -163,6 +179,7 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
     }
     require_current(lab, rows);
     int exit_code = 0;
+    bool may_follow_course = true;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const Words& row = rows[i];
         if (row[0] == "note") std::cout << row.at(1) << '\n';
@@ -175,13 +192,21 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
         std::string failure, success = "ok";
         try {
             const std::string actual = input.empty() ? run_case(run, flags) : run(flags);
-            failure = file.empty() ? "accepted, but it must be rejected" : describe(rows, i, actual, read_file(lab + '/' + file));
+            const std::string expected = file.empty() ? "" : read_file(lab + '/' + file);
+            if (file.empty()) failure = "accepted, but it must be rejected";
+            else if (actual != expected) failure = describe(rows, i, actual, expected, may_follow_course);
         } catch (const std::exception& error) {
             if (!file.empty()) failure = std::string("threw ") + error.what();
             else success = std::string("rejected: ") + error.what();
+            may_follow_course = false;
         }
         std::cout << (failure.empty() ? success : failure) << '\n';
-        if (!failure.empty()) exit_code = 1;
+        if (failure.empty()) continue;
+        exit_code = 1;
+        if (std::count(rows.begin(), rows.end(), Words{"beyond-course", name}) == 0) may_follow_course = false;
+    }
+    for (const Words& row : rows) {
+        if (row[0] == "course" && exit_code != 0 && may_follow_course) std::cout << "course " << row.at(1) << '\n';
     }
     return exit_code;
 }

@@ -22,9 +22,14 @@ const SURPLUS_BYTES = 16;
 export function fieldSpans(layout: LayoutFile | null, dump: Uint8Array): FieldSpan[] {
   const { length } = dump;
   const type = layout === null && isText(dump) ? "text" : "hex";
-  const hint = "Something was written after the dump, such as a trailing newline.";
+  const named = layout === null ? [] : namedSpans(layout, dump);
+  const last = named.find(({ end }) => end === length);
+  const wider = last
+    ? ` Or bytes were inserted before its end: check the width of ${last.path}.`
+    : "";
+  const hint = `Something was written after the dump, such as a trailing newline.${wider}`;
   return [
-    ...(layout === null ? [] : namedSpans(layout, dump)),
+    ...named,
     { start: 0, end: length, type, path: "the data", hint: "" },
     { start: length, end: length + SURPLUS_BYTES, type, path: "end_of_dump", hint },
   ];

@@ -1,7 +1,9 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { capitalise } from "../../labs/parts/narration.ts";
+import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
+import { HINTS, NO_HINT } from "./test_words.ts";
 
 /** All files of a folder must be in one package. */
 function packageIn(folder: string): string {
@@ -14,8 +16,9 @@ function packageIn(folder: string): string {
 
 export const go: TestLanguage = {
   file: "assay_test.go",
-  nextStep: () => "Fill in assayDump, and run go test in that folder.",
-  workingFolder: (folder) => folder,
+  projectFile: "go.mod",
+  stub: "assayDump",
+  setup: goSetup,
   qualify: (text, name) =>
     text.replaceAll(/\b(assay(?=[A-Z])|TestAssay)/g, `$&${capitalise(name)}`),
   head: (folder, lab) => `package ${packageIn(folder)}
@@ -45,6 +48,9 @@ func TestAssay(t *testing.T) { assayCheck(t, ${lab}, assayDump) }
   body: String.raw`${BODY_MARK}
 
 func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
+	if _, err := os.Stat(lab + "/golden/offsets.tsv"); err != nil {
+		t.Fatalf("can't read %s/golden/offsets.tsv: %v; run assay export --lab %[1]s", lab, err)
+	}
 	var rows [][]string
 	for _, line := range strings.Split(string(assayRead(t, lab+"/golden/offsets.tsv")), "\n") {
 		rows = append(rows, strings.Split(strings.TrimSuffix(line, "\r"), "\t"))
@@ -93,13 +99,13 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 		valid := slices.DeleteFunc(cases, func(row []string) bool { return row[2] == "" })
 		return len(valid) > 0 && !slices.ContainsFunc(valid, func(row []string) bool { _, _, err := run(row); return err == nil })
 	})
-	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
+	mayFollowCourse := true
 	for i, row := range rows {
 		if row[0] != "case" {
 			continue
 		}
-		name, file, url := row[1], row[2], row[4]
-		t.Run(name, func(t *testing.T) {
+		name, file, isWellFormed := row[1], row[2], false
+		passed := t.Run(name, func(t *testing.T) {
 			actual, isCrash, err := run(row)
 			if file == "" && err != nil && !isCrash {
 				t.Logf("%s: rejected: %v", name, err)
@@ -112,24 +118,60 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 			} else if err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
-			expected, at := assayRead(t, lab+"/"+file), 0
-			if slices.Equal(actual, expected) {
-				return
-			}
-			for at < min(len(actual), len(expected)) && actual[at] == expected[at] {
-				at++
-			}
-			field := rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
-			start, end := max(number(field[1]), at-16), min(number(field[2]), at+16)
-			saved := fmt.Sprintf("%s/assay-%d.bin", os.TempDir(), assayChecksum(actual))
-			t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  curl -sS --data-binary '@%s' %s",
-				name, at, field[4], assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3]),
-				len(actual), len(expected), rows[number(field[5])][1], saved, url)
-			if err := os.WriteFile(saved, actual, 0o600); err != nil {
-				t.Error(err)
+			if expected := assayRead(t, lab+"/"+file); !slices.Equal(actual, expected) {
+				isWellFormed = assayDescribe(t, rows, i, actual, expected)
 			}
 		})
+		mayFollowCourse = mayFollowCourse && (passed || isWellFormed && has("beyond-course", name))
 	}
+	if course := rowsOf("course"); t.Failed() && mayFollowCourse && len(course) > 0 {
+		t.Log("course", course[0][1])
+	}
+}
+
+// assayDescribe fails the case in row i. It returns false if the bytes show that the dump is written wrongly.
+func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte) bool {
+	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
+	fieldAt := func(at int) []string {
+		return rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
+	}
+	at, common := 0, min(len(actual), len(expected))
+	for at < common && actual[at] == expected[at] {
+		at++
+	}
+	field, magic := fieldAt(at), fieldAt(0)
+	fieldStart, magicEnd := number(field[1]), number(magic[2])
+	start, end := max(fieldStart, at-16), min(number(field[2]), at+16)
+	hint, isWellFormed := rows[number(field[5])][1], magicEnd <= at && at < common
+	if len(actual) == len(expected) {
+		reversed := slices.Clone(actual[start:end])
+		slices.Reverse(reversed)
+		if strings.ContainsAny(field[3][:1], "us") && slices.Equal(reversed, expected[start:end]) {
+			hint, isWellFormed = "${HINTS.reversed}", false
+		}
+	} else if magic[3] == "text" && magicEnd <= at && strings.HasPrefix(string(actual[magicEnd:]), "\x00"+string(expected[magicEnd:min(at+1, len(expected))])) {
+		hint, isWellFormed = "${HINTS.nul} "+magic[4]+".", false
+	} else if at < len(expected) {
+		words := "${HINTS.moved}"
+		if at == len(actual) {
+			words = "${HINTS.short}"
+		}
+		if fieldStart > 0 {
+			words += " ${HINTS.widths} " + fieldAt(fieldStart - 1)[4] + "."
+		}
+		if at < len(actual) && hint != "${NO_HINT}" {
+			words += " ${HINTS.otherwise} " + hint
+		}
+		hint = words
+	}
+	saved := fmt.Sprintf("%s/assay-%d.bin", os.TempDir(), assayChecksum(actual))
+	t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  curl -sS --data-binary '@%s' %s",
+		rows[i][1], at, field[4], assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3]),
+		len(actual), len(expected), hint, saved, rows[i][4])
+	if err := os.WriteFile(saved, actual, 0o600); err != nil {
+		t.Error(err)
+	}
+	return isWellFormed
 }
 
 // assayRequireCurrent fails if the lab has changed since its table was written.

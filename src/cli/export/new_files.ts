@@ -9,14 +9,14 @@ export type NewFiles = Map<string, string | Uint8Array>;
 
 /**
  * Writes files, or none if one would replace another. Files that are already there with the same bytes are fine, so that a test can
- * be added later; but at least one must be new. `renewed` has generated files, which replace their earlier versions.
+ * be added later; but something must be written. `renewed` has generated files, which replace their earlier versions.
  */
 export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
   const missing = [...files].filter(([path]) => isAbsent(path));
   for (const [path, content] of files) {
     if (isAbsent(path)) continue;
     const isSame = isFile(path) && readFileSync(path).equals(Buffer.from(content));
-    if (isSame && missing.length > 0) continue;
+    if (isSame && missing.length + renewed.size > 0) continue;
     throw new UsageError(
       `${blockingPath(path)} exists already, so nothing was written; remove it to export it again`,
     );

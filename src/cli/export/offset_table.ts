@@ -7,6 +7,8 @@
  *     pattern         GLOB  REMEDY                          each file that matches must have a row above
  *     note            TEXT                                  for the test's log
  *     rejection-code  CODE                                  from lab.yaml
+ *     beyond-course   NAME                                  a case in which a program from the course may differ
+ *     course          TEXT                                  for the log, if only such cases fail
  *     case            NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
  *     field           START  END  TYPE  PATH  HINT          of the case above; HINT is the index of a row
  *     total           CASES                                 the last row
@@ -19,7 +21,9 @@ import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { knownScenario } from "../../diagnose/served/case_parameters.ts";
 import { isDecoding } from "../../front_door/decoded_files.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic } from "../../labs/lab_entry.ts";
+import { isBeyondCourse } from "../../labs/parts/course.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, readLabText } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -30,11 +34,13 @@ import {
   type RecordedLab,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
+import { BEYOND_COURSE } from "../../report/course/course_words.ts";
 import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
 import { type FieldSpan, fieldSpans } from "./field_spans.ts";
+import { NO_HINT, ONLY_DUMPS } from "./test_words.ts";
 import { watchedFileRows } from "./watched_files.ts";
 
 export const OFFSET_TABLE = "golden/offsets.tsv";
@@ -54,7 +60,7 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
   requireExactBytes(lab);
   const cases: TestCase[] = [];
   for (const one of lab.cases) cases.push(await testCase(lab, one));
-  const builtIn = await builtInRequests(cases);
+  const builtIn = await builtInScenarios(cases);
   const hints = new Map<string, number>();
   const fieldRow = ({ start, end, type, path, hint }: FieldSpan): Row => {
     const hintRow = hints.get(hint) ?? hints.size + 1;
@@ -62,21 +68,22 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
     return ["field", start, end, type, path, hintRow];
   };
   const caseRows = cases.flatMap((one, i) => [
-    caseRow(
-      one,
-      builtIn?.[i] ?? `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(one.name)}`,
-    ),
+    caseRow(one, requestOf(lab, one, builtIn?.[i])),
     ...(one.isRejected ? [] : fieldSpans(lab.layout, one.dump).map(fieldRow)),
   ]);
   const used = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
+  const beyondCourse = cases.filter((_, i) => builtIn?.[i] && isBeyondCourse(builtIn[i]));
   const rows = [
     [HEADING],
-    ...[...hints.keys()].map((hint) => ["hint", oneLine(hint) || "none"]),
+    ...[...hints.keys()].map((hint) => ["hint", oneLine(hint) || NO_HINT]),
     ...(await watchedFileRows(lab, used, OFFSET_TABLE)),
     ...(lab.leftOut > 0
       ? [["note", `${CONFIG_FILE} leaves out ${plural(lab.leftOut, "case")}`]]
       : []),
+    ...((await hasDigests(lab)) ? [["note", ONLY_DUMPS]] : []),
     ...(cases[0]?.rejectionCodes ?? []).map((code) => ["rejection-code", code]),
+    ...beyondCourse.map(({ name }) => ["beyond-course", name]),
+    ...(beyondCourse.length > 0 ? [["course", BEYOND_COURSE]] : []),
     ...caseRows,
     ["total", cases.length],
   ];
@@ -95,6 +102,13 @@ export async function renewOffsetTable(folder: string, golden: GoldenFolder): Pr
   });
   if (table !== before) golden.write(OFFSET_TABLE, table);
   return table !== before;
+}
+
+export async function hasDigests({ files, cases }: RecordedLab): Promise<boolean> {
+  for (const { name } of cases) {
+    if ((await files.read(goldenFile(name, "digests"))) !== null) return true;
+  }
+  return false;
 }
 
 function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void {
@@ -141,17 +155,22 @@ function encodeForUrl(text: string): string {
   return encodeURIComponent(text).replaceAll("!", "%21");
 }
 
-/** Requests to the built-in lab, which unlike a recorded lab can diagnose causes. Null unless every dump matches its simulation. */
-async function builtInRequests(cases: readonly TestCase[]): Promise<string[] | null> {
-  const requests: string[] = [];
+/** Prefers the built-in lab, which unlike a recorded lab can diagnose causes. */
+function requestOf(lab: RecordedLab, { name }: TestCase, builtIn: Scenario | undefined): string {
+  if (builtIn === undefined) return `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(name)}`;
+  return `${builtIn.lab.id}/verify?${builtIn.query.map((pair) => pair.join("=")).join("&")}`;
+}
+
+/** The cases as scenarios of a built-in lab. Null unless every dump matches its simulation. */
+async function builtInScenarios(cases: readonly TestCase[]): Promise<Scenario[] | null> {
+  const scenarios: Scenario[] = [];
   for (const { flags, dump } of cases) {
     const lab = await findLabByMagic(REGISTRY, dump)?.load();
     const scenario = lab && knownScenario(lab, flags);
     if (!scenario || !areEqual(dump, (await simulatedLab(lab).dumpOf(scenario)).dump)) return null;
-    const query = scenario.query.map(([name, text]) => `${name}=${text}`).join("&");
-    requests.push(`${lab.id}/verify?${query}`);
+    scenarios.push(scenario);
   }
-  return requests;
+  return scenarios;
 }
 
 function oneLine(text: string): string {

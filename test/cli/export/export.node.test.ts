@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync } from "n
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { portTestFiles } from "../../../scripts/golden/port_tests.ts";
+import { ONLY_DUMPS } from "../../../src/cli/export/test_words.ts";
 import { compare, expected, verify } from "../../../src/index.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { REGISTRY as registry } from "../../../src/labs/registry.ts";
@@ -66,6 +67,9 @@ test("no file is overwritten, but a test can be added", async () => {
   });
   expect((await again()).code).toBe(2);
   expect((await again("--test=go")).code).toBe(0);
+  write(lab, "assay_test.go", `${read(lab, "assay_test.go")}// mine\n`);
+  expect((await again("--test=go")).code).toBe(0);
+  expect(read(lab, "assay_test.go")).toMatch(/mine\n$/);
   write(lab, "layout.ksy", "mine");
   expect((await again("--test=rust")).stderr).toContain("layout.ksy exists already, so nothing");
   expect(read(lab, "layout.ksy")).toBe("mine");
@@ -93,12 +97,43 @@ test("a second lab's test is named after it", async () => {
     await assay(`--lab kv --suite catalogue ${lab}`);
     expect((await assay(`--lab ${lab} --test rust tests`)).code).toBe(0);
   }
-  expect((await assay("--lab My-kv --test rust tests")).code).toBe(2);
+  expect((await assay("--lab My-kv --test rust tests")).code).toBe(0);
   expect(readdirSync(join(cwd, "tests")).sort()).toEqual([
     "assay_test.rs",
     "my_kv2_assay_test.rs",
     "my_kv_assay_test.rs",
   ]);
+});
+
+test.for(["go", "rust", "cpp"])(
+  "a second export keeps the %s test, and renews the table",
+  async (name) => {
+    const cwd = temporaryFolder();
+    const assay = (words: string) => runCli(["export", ...words.split(" ")], { cwd });
+    await assay("--lab kv mykv");
+    await assay(`--lab mykv --test ${name} tests`);
+    const [file = ""] = readdirSync(join(cwd, "tests"));
+    const filled = read(cwd, "tests", file).replace("fill in", "mine");
+    write(cwd, `tests/${file}`, filled);
+    rmSync(join(cwd, "mykv"), { recursive: true });
+    await assay("--lab kv --suite catalogue mykv");
+    const { code, stdout } = await assay(`--lab mykv --test ${name} tests`);
+    expect([code, /remove|fill in/i.test(stdout)]).toEqual([0, false]);
+    expect(readdirSync(join(cwd, "tests"))).toEqual([file]);
+    expect(read(cwd, "tests", file)).toBe(filled);
+    expect(rowsOf(join(cwd, "mykv"), "total")).toEqual([["3"]]);
+  },
+);
+
+test("export and the table say that digests aren't compared, if the lab has some", async () => {
+  const lab = join(temporaryFolder(), "store");
+  const again = async () => (await exported("--lab", lab, "--test=go")).stdout;
+  await exported("--lab=kv", lab);
+  expect(await again()).toContain(ONLY_DUMPS);
+  expect(rowsOf(lab, "note")).toEqual([[ONLY_DUMPS]]);
+  for (const name of ["A", "B"]) rmSync(join(lab, `golden/${name}.digests`));
+  expect(await again()).not.toContain(ONLY_DUMPS);
+  expect(rowsOf(lab, "note")).toEqual([]);
 });
 
 test("the name of a built-in lab doesn't hide a folder in silence", async () => {

@@ -23,7 +23,7 @@ const LANGUAGES = [
     filled:
       'assert!(!flags[0].ends_with("p.bad")); std::fs::read(flags[0].clone() + ".actual").map_err(|error| error.to_string())',
     saving: 'std::fs::write(&flags[0][2..], std::env::var("STATE").unwrap()).unwrap(); Ok(vec![])',
-    build: "rustc --edition 2021 -D warnings --test -o test assay_test.rs",
+    build: "rustc --edition 2018 -D warnings --test -o test assay_test.rs",
   },
   {
     name: "cpp",
@@ -144,7 +144,7 @@ test.for(LANGUAGES)(
     put("golden/offsets.tsv", "");
     expect(await failure()).toContain("has no cases");
     rmSync(join(lab, "golden/offsets.tsv"));
-    expect(await failure()).toContain("can't read lab/golden/offsets.tsv");
+    expect(await failure()).toMatch(/can't read lab\/golden\/offsets.tsv.*assay export --lab lab/);
   },
 );
 

@@ -49,6 +49,9 @@ func TestKv(t *testing.T)    { assayCheck(t, "../../testdata/kv", kvDump) }
 // Written by assay export --test. Nothing below needs editing.
 
 func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
+	if _, err := os.Stat(lab + "/golden/offsets.tsv"); err != nil {
+		t.Fatalf("can't read %s/golden/offsets.tsv: %v; run assay export --lab %[1]s", lab, err)
+	}
 	var rows [][]string
 	for _, line := range strings.Split(string(assayRead(t, lab+"/golden/offsets.tsv")), "\n") {
 		rows = append(rows, strings.Split(strings.TrimSuffix(line, "\r"), "\t"))
@@ -97,13 +100,13 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 		valid := slices.DeleteFunc(cases, func(row []string) bool { return row[2] == "" })
 		return len(valid) > 0 && !slices.ContainsFunc(valid, func(row []string) bool { _, _, err := run(row); return err == nil })
 	})
-	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
+	mayFollowCourse := true
 	for i, row := range rows {
 		if row[0] != "case" {
 			continue
 		}
-		name, file, url := row[1], row[2], row[4]
-		t.Run(name, func(t *testing.T) {
+		name, file, isWellFormed := row[1], row[2], false
+		passed := t.Run(name, func(t *testing.T) {
 			actual, isCrash, err := run(row)
 			if file == "" && err != nil && !isCrash {
 				t.Logf("%s: rejected: %v", name, err)
@@ -116,24 +119,60 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 			} else if err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
-			expected, at := assayRead(t, lab+"/"+file), 0
-			if slices.Equal(actual, expected) {
-				return
-			}
-			for at < min(len(actual), len(expected)) && actual[at] == expected[at] {
-				at++
-			}
-			field := rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
-			start, end := max(number(field[1]), at-16), min(number(field[2]), at+16)
-			saved := fmt.Sprintf("%s/assay-%d.bin", os.TempDir(), assayChecksum(actual))
-			t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  curl -sS --data-binary '@%s' %s",
-				name, at, field[4], assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3]),
-				len(actual), len(expected), rows[number(field[5])][1], saved, url)
-			if err := os.WriteFile(saved, actual, 0o600); err != nil {
-				t.Error(err)
+			if expected := assayRead(t, lab+"/"+file); !slices.Equal(actual, expected) {
+				isWellFormed = assayDescribe(t, rows, i, actual, expected)
 			}
 		})
+		mayFollowCourse = mayFollowCourse && (passed || isWellFormed && has("beyond-course", name))
 	}
+	if course := rowsOf("course"); t.Failed() && mayFollowCourse && len(course) > 0 {
+		t.Log("course", course[0][1])
+	}
+}
+
+// assayDescribe fails the case in row i. It returns false if the bytes show that the dump is written wrongly.
+func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte) bool {
+	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
+	fieldAt := func(at int) []string {
+		return rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
+	}
+	at, common := 0, min(len(actual), len(expected))
+	for at < common && actual[at] == expected[at] {
+		at++
+	}
+	field, magic := fieldAt(at), fieldAt(0)
+	fieldStart, magicEnd := number(field[1]), number(magic[2])
+	start, end := max(fieldStart, at-16), min(number(field[2]), at+16)
+	hint, isWellFormed := rows[number(field[5])][1], magicEnd <= at && at < common
+	if len(actual) == len(expected) {
+		reversed := slices.Clone(actual[start:end])
+		slices.Reverse(reversed)
+		if strings.ContainsAny(field[3][:1], "us") && slices.Equal(reversed, expected[start:end]) {
+			hint, isWellFormed = "These are the expected bytes in reverse order. Check the byte order.", false
+		}
+	} else if magic[3] == "text" && magicEnd <= at && strings.HasPrefix(string(actual[magicEnd:]), "\x00"+string(expected[magicEnd:min(at+1, len(expected))])) {
+		hint, isWellFormed = "strcpy also copies a text's NUL, and one seems to be inserted after "+magic[4]+".", false
+	} else if at < len(expected) {
+		words := "The sizes differ, so bytes may have been inserted or lost here."
+		if at == len(actual) {
+			words = "The dump ends too early: it was cut off, or bytes were lost."
+		}
+		if fieldStart > 0 {
+			words += " Check the width of this field and of the one before it, " + fieldAt(fieldStart - 1)[4] + "."
+		}
+		if at < len(actual) && hint != "none" {
+			words += " Otherwise: " + hint
+		}
+		hint = words
+	}
+	saved := fmt.Sprintf("%s/assay-%d.bin", os.TempDir(), assayChecksum(actual))
+	t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  curl -sS --data-binary '@%s' %s",
+		rows[i][1], at, field[4], assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3]),
+		len(actual), len(expected), hint, saved, rows[i][4])
+	if err := os.WriteFile(saved, actual, 0o600); err != nil {
+		t.Error(err)
+	}
+	return isWellFormed
 }
 
 // assayRequireCurrent fails if the lab has changed since its table was written.

@@ -44,51 +44,58 @@ fn kv() {
 // Written by assay export --test. Nothing below needs editing.
 
 fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
-    let read = |file: &str| {
+    let read_or = |file: &str, remedy: &str| {
         std::fs::read(format!("{lab}/{file}"))
-            .unwrap_or_else(|error| panic!("can't read {lab}/{file}: {error}"))
+            .unwrap_or_else(|error| panic!("can't read {}/{}: {}{}", lab, file, error, remedy))
     };
-    let table = String::from_utf8(read("golden/offsets.tsv")).unwrap();
+    let read = |file: &str| read_or(file, "");
+    let name = "golden/offsets.tsv";
+    let renew = format!("; run assay export --lab {lab}");
+    let table = String::from_utf8(read_or(name, &renew)).unwrap();
     let rows: Vec<Vec<&str>> = table.lines().map(|row| row.split('\t').collect()).collect();
     let rows_of = |kind: &'static str| rows.iter().filter(move |row| row[0] == kind);
     let cases = rows_of("case").count();
-    assert!(cases > 0, "{lab}/golden/offsets.tsv has no cases {table}");
+    assert!(cases > 0, "{}/{} has no cases {}", lab, name, table);
     if !rows.contains(&vec!["total", &cases.to_string()]) {
-        panic!("{lab}/golden/offsets.tsv is incomplete; run assay export --lab {lab}");
+        panic!("{}/{} is incomplete{}", lab, name, renew);
     }
     for row in rows_of("file") {
         if checksum(&read(row[1])).to_string() != row[2] {
-            let (file, remedy) = (row[1], row[3]);
-            panic!("{lab}/{file} has changed; restore it, or {remedy}");
+            panic!("{}/{} has changed; restore it, or {}", lab, row[1], row[3]);
         }
     }
     let files = rows_of("file").chain(rows_of("unused"));
     let known: std::collections::HashSet<_> = files.map(|row| [lab, row[1]].join("/")).collect();
     for row in rows_of("pattern") {
         for path in find(lab, &row[1].split('/').collect::<Vec<_>>(), &[]) {
-            assert!(known.contains(&path), "{path} is new; {}", row[2]);
+            assert!(known.contains(&path), "{} is new; {}", path, row[2]);
         }
     }
     rows_of("note").for_each(|row| println!("{}", row[1]));
     // A panic ends a Rust program with the exit code 101.
     let may_panic = rows.contains(&vec!["rejection-code", "101"]);
-    let mut failures = String::new();
+    let (mut failures, mut may_follow_course) = (String::new(), true);
     for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
         let (name, file, input) = (row[1], row[2], row[3]);
         let input = (!input.is_empty()).then(|| format!("{lab}/{input}"));
-        let failure = match std::panic::catch_unwind(|| run_case(dump, &row[5..], input)) {
+        let outcome = std::panic::catch_unwind(|| run_case(dump, &row[5..], input));
+        let (failure, is_well_formed) = match outcome {
             Ok(Err(error)) if file.is_empty() => {
                 println!("{name}: rejected: {error}");
                 continue;
             }
             Err(_) if file.is_empty() && may_panic => continue,
-            Ok(Ok(_)) if file.is_empty() => "accepted, but it must be rejected".into(),
+            Ok(Ok(_)) if file.is_empty() => ("accepted, but it must be rejected".into(), false),
             Ok(Ok(actual)) if actual == read(file) => continue,
             Ok(Ok(actual)) => describe(&rows, i, &actual, &read(file)),
-            Ok(Err(error)) => error,
-            Err(_) => "panicked".into(),
+            Ok(Err(error)) => (error, false),
+            Err(_) => ("panicked".into(), false),
         };
         failures += &format!("{name}: {failure}\n");
+        may_follow_course &= is_well_formed && rows.contains(&vec!["beyond-course", name]);
+    }
+    if may_follow_course && !failures.is_empty() {
+        failures.extend(rows_of("course").map(|row| format!("course {}\n", row[1])));
     }
     assert!(failures.is_empty(), "{}", failures);
 }
@@ -141,22 +148,59 @@ fn matches(part: &[u8], name: &[u8]) -> bool {
     }
 }
 
-fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> String {
+/// Also returns false if the bytes show that the dump is written wrongly.
+fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> (String, bool) {
     let number = |text: &str| text.parse::<usize>().unwrap();
     let pairs = actual.iter().zip(expected);
     let at = pairs.take_while(|(a, b)| a == b).count();
-    let contains = |field: &&Vec<&str>| number(field[1]) <= at && at < number(field[2]);
-    let field = rows[case + 1..].iter().find(contains).unwrap();
-    let start = number(field[1]).max(at.saturating_sub(16));
+    let field_at = |at| {
+        let contains = |field: &&Vec<&str>| number(field[1]) <= at && at < number(field[2]);
+        rows[case + 1..].iter().find(contains).unwrap()
+    };
+    let (field, magic) = (field_at(at), field_at(0));
+    let (field_start, magic_end) = (number(field[1]), number(magic[2]));
+    let start = field_start.max(at.saturating_sub(16));
     let end = number(field[2]).min(at + 16);
     let [got, want] = [actual, expected].map(|dump| value(dump, start, end, field[3]));
-    let (path, hint, url) = (field[4], rows[number(field[5])][1], rows[case][4]);
+    let (path, mut hint) = (field[4], rows[number(field[5])][1].to_string());
+    let mut is_well_formed = magic_end <= at && at < actual.len().min(expected.len());
+    if actual.len() == expected.len() {
+        let reversed = actual[start..end].iter().rev();
+        if field[3].starts_with(['u', 's']) && reversed.eq(&expected[start..end]) {
+            (hint, is_well_formed) = (REVERSED.into(), false);
+        }
+    } else if magic[3] == "text" && magic_end <= at && has_nul(actual, expected, magic_end, at) {
+        (hint, is_well_formed) = (format!("{NUL} {}.", magic[4]), false);
+    } else if at < expected.len() {
+        let mut words = String::from(if at == actual.len() { SHORT } else { MOVED });
+        if field_start > 0 {
+            words += &format!(" {WIDTHS} {}.", field_at(field_start - 1)[4]);
+        }
+        if at < actual.len() && hint != "none" {
+            words += &format!(" Otherwise: {hint}");
+        }
+        hint = words;
+    }
     let saved = std::env::temp_dir().join(format!("assay-{}.bin", checksum(actual)));
     std::fs::write(&saved, actual).unwrap_or_else(|error| println!("{saved:?}: {error}"));
-    format!("first divergence at {at:#x}, {path} is {got}, expected {want}\n")
+    let (saved, url) = (saved.display(), rows[case][4]);
+    let text = format!("first divergence at {at:#x}, {path} is {got}, expected {want}\n")
         + &format!("size   {} bytes, expected {}", actual.len(), expected.len())
         + &format!("\nhint   {hint}\n")
-        + &format!("cause  curl -sS --data-binary '@{}' {url}", saved.display())
+        + &format!("cause  curl -sS --data-binary '@{saved}' {url}");
+    (text, is_well_formed)
+}
+
+const NUL: &str = "strcpy also copies a text's NUL, and one seems to be inserted after";
+const REVERSED: &str = "These are the expected bytes in reverse order. Check the byte order.";
+const SHORT: &str = "The dump ends too early: it was cut off, or bytes were lost.";
+const MOVED: &str = "The sizes differ, so bytes may have been inserted or lost here.";
+const WIDTHS: &str = "Check the width of this field and of the one before it,";
+
+/// Whether a NUL after the magic explains the bytes up to the first wrong one.
+fn has_nul(actual: &[u8], expected: &[u8], magic_end: usize, at: usize) -> bool {
+    let moved = &expected[magic_end..expected.len().min(at + 1)];
+    actual[magic_end..].starts_with(&[&[0], moved].concat())
 }
 
 fn value(dump: &[u8], start: usize, end: usize, kind: &str) -> String {

@@ -1,0 +1,21 @@
+/**
+ * The hints that an exported test chooses itself, because the bytes rule out the field's own or put it in doubt. They go into string
+ * literals of all three languages as they are, so they have no double quotes, braces, backslashes or percent signs.
+ */
+export const HINTS = {
+  /** Followed by the name of the dump's first field. */
+  nul: "strcpy also copies a text's NUL, and one seems to be inserted after",
+  reversed: "These are the expected bytes in reverse order. Check the byte order.",
+  short: "The dump ends too early: it was cut off, or bytes were lost.",
+  moved: "The sizes differ, so bytes may have been inserted or lost here.",
+  /** Followed by the name of the field before. */
+  widths: "Check the width of this field and of the one before it,",
+  /** Followed by the field's own hint. */
+  otherwise: "Otherwise:",
+} as const;
+
+/** The table's text for a field without a hint. */
+export const NO_HINT = "none";
+
+export const ONLY_DUMPS =
+  "The test compares only final dumps, not the lab's digests, so it can pass a bug that assay exam finds.";
