@@ -20,7 +20,7 @@ export function cmakeSetup(
   const name = unusedName(basename(path, "_test.cpp"), (one) =>
     files.some(({ text }) => new RegExp(`(\\(|NAME)\\s*${one}(_test)?[\\s)]`).test(text)),
   );
-  const source = pathLiteral(top.folder, path).replaceAll(/[$;]/g, "\\$&");
+  const source = pathLiteral(top.folder, path).replaceAll("$", "\\$&");
   const testLines = [
     `add_executable(${name}_test ${source})`,
     `target_compile_features(${name}_test PRIVATE cxx_std_17)`,

@@ -17,9 +17,9 @@ export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
     if (isAbsent(path)) continue;
     const isSame = isFile(path) && readFileSync(path).equals(Buffer.from(content));
     if (isSame && missing.length + renewed.size > 0) continue;
-    throw new UsageError(
-      `${blockingPath(path)} exists already, so nothing was written; remove it to export it again`,
-    );
+    const blocking = blockingPath(path);
+    const remedy = blocking === path ? "remove it to export it again" : "expected a folder";
+    throw new UsageError(`${blocking} exists already, so nothing was written; ${remedy}`);
   }
   writeFiles([...renewed, ...missing]);
 }

@@ -143,7 +143,10 @@ fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> 
     let end = number(field[2]).min(at + 16);
     let [got, want] = [actual, expected].map(|dump| value(dump, start, end, field[3]));
     let (path, mut hint) = (field[4], rows[number(field[5])][1].to_string());
-    let mut is_well_formed = magic_end <= at && at < actual.len().min(expected.len());
+    // One dump is the other with bytes inserted in a single place.
+    let rest = actual.len().min(expected.len()) - at;
+    let is_spliced = actual.ends_with(&expected[expected.len() - rest..]);
+    let mut is_well_formed = magic_end <= at && !is_spliced;
     if actual.len() == expected.len() {
         let reversed = actual[start..end].iter().rev();
         if field[3].starts_with(['u', 's']) && reversed.eq(&expected[start..end]) {

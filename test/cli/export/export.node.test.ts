@@ -201,7 +201,10 @@ test.for([
   ["--lab kv", "no folder is given"],
   ["--lab kv --test java out", "expected one of go, rust, cpp"],
   ["--lab kv --suite thorugh out", "thorough"],
-  ["--lab kv orchard/cases.tsv", "export: orchard/cases.tsv exists already"],
+  [
+    "--lab kv orchard/cases.tsv",
+    "export: orchard/cases.tsv exists already, so nothing was written; expected a folder",
+  ],
   ["--lab orchard out", "expected --test"],
   ["--lab orchard --test go --suite all out", "--suite is for built-in labs"],
   ["--lab orchard --test go out", "differ, but an exported test compares exact bytes"],

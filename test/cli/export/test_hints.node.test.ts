@@ -80,7 +80,8 @@ const MOVED = `${HINTS.moved} ${HINTS.widths} nodes[0].role. ${HINTS.otherwise} 
 /** The damage, its hint, and whether the course may excuse it. */
 const FAILURES: readonly (readonly [Damage, unknown, boolean])[] = [
   [flip(EPOCH), PROTOCOL, true],
-  [splice(ROLE + 1, 0, 0, 0, 0), MOVED, true],
+  [splice(ROLE + 1, 0, 0, 0, 0), MOVED, false],
+  [(dump) => flip(EPOCH)(dump, A).subarray(0, -1), MOVED, true],
   [splice(NODE_COUNT, 0, 0), `${HINTS.nul} magic.`, false],
   [splice(NODE_COUNT, 4, 0, 0, 0, 3), HINTS.reversed, false],
   [(dump) => dump.subarray(0, EPOCH), `${HINTS.short} ${HINTS.widths} nodes[0].role.`, false],

@@ -90,7 +90,10 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
     const auto start = std::max<std::size_t>(field_start + 16, at) - 16;
     const auto end = std::min<std::size_t>(std::stoul(field[2]), at + 16);
     std::string hint = rows.at(std::stoul(field.at(5))).at(1);
-    if (at < magic_end || at == actual.size() || at == expected.size()) may_follow_course = false;
+    // One dump is the other with bytes inserted in a single place.
+    const auto rest = static_cast<std::ptrdiff_t>(std::min(actual.size(), expected.size()) - at);
+    const bool is_spliced = std::equal(actual.end() - rest, actual.end(), expected.end() - rest);
+    if (at < magic_end || is_spliced) may_follow_course = false;
     if (actual.size() == expected.size()) {
         const std::string bytes = actual.substr(start, end - start);
         if ((field[3][0] == 'u' || field[3][0] == 's') && std::string(bytes.rbegin(), bytes.rend()) == expected.substr(start, end - start)) {

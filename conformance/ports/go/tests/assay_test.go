@@ -136,14 +136,17 @@ func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte
 	fieldAt := func(at int) []string {
 		return rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
 	}
-	at, common := 0, min(len(actual), len(expected))
-	for at < common && actual[at] == expected[at] {
+	at := 0
+	for at < min(len(actual), len(expected)) && actual[at] == expected[at] {
 		at++
 	}
 	field, magic := fieldAt(at), fieldAt(0)
 	fieldStart, magicEnd := number(field[1]), number(magic[2])
 	start, end := max(fieldStart, at-16), min(number(field[2]), at+16)
-	hint, isWellFormed := rows[number(field[5])][1], magicEnd <= at && at < common
+	// One dump is the other with bytes inserted in a single place.
+	rest := min(len(actual), len(expected)) - at
+	isSpliced := slices.Equal(actual[len(actual)-rest:], expected[len(expected)-rest:])
+	hint, isWellFormed := rows[number(field[5])][1], magicEnd <= at && !isSpliced
 	if len(actual) == len(expected) {
 		reversed := slices.Clone(actual[start:end])
 		slices.Reverse(reversed)
