@@ -40,6 +40,7 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     diagnosed_dump_bytes: "a dump whose cause is looked for",
     weighed_dump_bytes: "a dump checked for partial explanations, pairs of bugs and invariants",
     invariant_dump_bytes: "wrong dumps of a curl job that are checked for invariants, in total",
+    compared_log_bytes: "the beginning of an event log that `--cross` compares",
     kept_submission_bytes: "a dump searched for inserted and lost bytes",
     timed_out_cases: "cases of a built-in lab that time out before the exam stops",
     diagnosed_cases: "failing cases of an exam that get a diagnosis",

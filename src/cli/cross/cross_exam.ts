@@ -1,6 +1,8 @@
+import { mergeOutcomes } from "../../front_door/verdict/decide_cross.ts";
 import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
 import { settingsMembers } from "../../front_door/verdict/offers.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { describeDifferingRuns } from "../../report/exam/cross_words.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
@@ -16,6 +18,7 @@ import { type CommandLine, jobsOf } from "../options.ts";
 import { callMembers } from "../program/program_settings.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
+import { explainCross } from "./cross_findings.ts";
 import type { CrossFindings } from "./cross_lab.ts";
 
 /** `assay exam --cross`. Returns the exit code. */
@@ -50,25 +53,10 @@ export async function runCrossExam<One extends NamedCase>(
   const checked = known?.apply([...results.values()].map(rowOf), others);
   const cases = [...results.values()].map(check);
   const found = { suite, cases, not_run, large_run, stale_entries: [...(checked?.stale ?? [])] };
-  const concluded = await examiner.lab.conclude?.(examiner, results, interruption);
+  const concluded = await explainCross(examiner, results, interruption);
   const code = writeCrossExam(line, examiner, { ...found, ...concluded }, interruption);
   if (checked) known?.printCorrection(checked, others);
   return code;
-}
-
-/**
- * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
- * agree.
- */
-function mergeOutcomes(row: ResultRow, names: readonly string[]): Case {
-  const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
-  const first = row[0] as Case;
-  const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
-  const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
-  const isKnown =
-    unlisted.length === 0 ||
-    agreeing.some((group) => unlisted.every((name) => group.includes(name)));
-  return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
 }
 
 type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
@@ -86,15 +74,17 @@ export function writeCrossExam<One extends NamedCase>(
     large_run,
     notes: runNotes = [],
     stale_entries,
-    splits = [],
+    cross,
     auto,
     isRandom = false,
   }: CrossResults,
   interruption: Interruption,
 ): number {
-  const { lab, programs } = examiner;
+  const { lab, programs, differingRuns } = examiner;
   const found = examiner.findings(suite);
-  const notes = [...new Set([...runNotes, ...found.notes])];
+  const notes = [
+    ...new Set([...runNotes, ...found.notes, ...differingRuns.map(describeDifferingRuns)]),
+  ];
   const program = joinList(programs.map(({ name }) => name));
   const facts = { program, lab: lab.id, suite, versions: lab.versions, ...callMembers(line) };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
@@ -103,7 +93,8 @@ export function writeCrossExam<One extends NamedCase>(
     cross: {
       programs: programs.map(({ name, command }) => ({ name, command })),
       is_random: isRandom,
-      ...(splits.length > 0 && { splits }),
+      ...cross,
+      ...(differingRuns.length > 0 && { differing_runs: differingRuns }),
     },
     ...(auto && { auto }),
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),

@@ -1,18 +1,15 @@
-import { EMPTY_SHA256 } from "../../base/hash_text.ts";
-import { groupOutputs, type PairDifference } from "../../front_door/group_outputs.ts";
 import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../front_door/plan/plan_suite.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
+import { afterSecondRun, decideCross } from "../../front_door/verdict/decide_cross.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
 import { findingsOf, knownOffers, startTally } from "../../front_door/verdict/decide_suite.ts";
 import { commonOffers, missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
-import { crossCase } from "../../report/exam/cross_case.ts";
-import type { Case, Compared, Cross, Exam, GroupDifference } from "../../report/exam/exam.ts";
+import type { Case, Compared, Exam, GroupDifference } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
-import { type ExamSchedule, joinedNotes } from "../exam/examine.ts";
+import type { ExamSchedule } from "../exam/examine.ts";
 import { PlannedRuns, type Planner } from "../exam/planned_runs.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { inParallel } from "../in_parallel.ts";
@@ -22,12 +19,7 @@ import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
-import {
-  type CrossLab,
-  type CrossRunner,
-  firstDifferentStep,
-  type ProgramOutput,
-} from "./cross_lab.ts";
+import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
 
 interface Participant<One> extends NamedProgram {
   readonly program: UserProgram;
@@ -35,7 +27,7 @@ interface Participant<One> extends NamedProgram {
   /** Counts the cases that `examineAll` has run so far. */
   tally: SuiteTally;
   /** Missing until it was looked for. */
-  uninitialised?: DifferingRuns | null;
+  differingRuns?: DifferingRuns | null;
   ignored?: Pick<Exam, "ignored_flags"> | undefined;
 }
 
@@ -52,6 +44,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   readonly lab: CrossLab<One>;
   readonly programs: readonly Participant<One>[];
   private readonly planner: Planner<One>;
+  private plan: SuitePlan<One> = new Map();
   /** The cases in which two programs computed their digests differently. */
   private readonly withOtherDigests = new Set<One>();
 
@@ -78,11 +71,23 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     return commonOffers(this.programs.map(({ tally }) => knownOffers(tally)));
   }
 
+  get plannedAlone(): Planner<One> {
+    return { ...this.planner, plan: () => this.plan };
+  }
+
+  /** The programs that were seen to be nondeterministic. */
+  get differingRuns(): (DifferingRuns & { name: string })[] {
+    return this.programs.flatMap(({ name, differingRuns }) =>
+      differingRuns ? { name, ...differingRuns } : [],
+    );
+  }
+
   /** Runs the opening of the suite, and returns the plan for all programs. */
   async open(schedule: ExamSchedule): Promise<SuitePlan<One>> {
     for (const participant of this.programs)
       participant.tally = await participant.runner.open(schedule.jobs, schedule.interruption);
-    return this.planner.plan(this.offers);
+    this.plan = this.planner.plan(this.offers);
+    return this.plan;
   }
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
@@ -97,11 +102,8 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       const collected = isStopped ? null : await this.collect(one, plan, isInterrupted);
       if (collected === null) return [];
       let result = await this.group(one, collected);
-      if (result.outcome === "failed" && plan.dumpsIfWrong) {
-        const located = await this.examine(one, isInterrupted, WITH_DUMP);
-        // A nondeterministic program may agree the second time.
-        if (located?.outcome === "failed") result = located;
-      }
+      if (result.outcome === "failed" && plan.dumpsIfWrong)
+        result = afterSecondRun(result, await this.examine(one, isInterrupted, WITH_DUMP));
       isStopped ||= isLast?.([result]) === true;
       showProgress(++done, cases.length);
       return { one, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
@@ -111,9 +113,15 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     for (const [i, participant] of this.programs.entries()) {
       const own = new Map(ran.map(({ one, outputs }) => [one, outputs[i] as CaseOutputs]));
       const before = participant.tally;
+      const { required } = this.planner.settings;
+      if (!isInterrupted())
+        participant.ignored = await this.lab.findIgnoredFlags?.(participant.program, own);
       const { verdicts, tally } = await this.lab.decideAll(participant.program, [...own.values()], {
         ...before,
-        required: this.planner.settings.required,
+        required,
+        ignored: required.filter((name) =>
+          participant.ignored?.ignored_flags?.includes(`--${name}`),
+        ),
         isStopped: participant.runner.isStopped,
       });
       participant.tally = tally;
@@ -121,8 +129,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
         if (verdicts[at]?.outcome !== decideCase(run.outputs[i] as CaseOutputs, before).outcome)
           revised.add(run);
       }
-      const suspect = ran.find(({ result }) => mayBeUninitialised(result))?.one;
-      if (!isInterrupted()) await this.lookForCauses(participant, own, suspect);
+      if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran);
     }
     // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
     await inParallel([...revised], jobs, async (run) => {
@@ -152,11 +159,8 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   /** The notes on each program, and how much of every program was compared. */
   findings(suite: string): { notes: string[]; compared: Compared } {
     const { programs } = this;
-    const notes = programs.flatMap(({ name, tally, uninitialised, ignored }) => [
-      ...[
-        ...(findingsOf(tally).notes ?? []),
-        ...(uninitialised ? [uninitialised.message] : []),
-      ].map((note) => `${name}: ${note}`),
+    const notes = programs.flatMap(({ name, tally, ignored }) => [
+      ...(findingsOf(tally).notes ?? []).map((note) => `${name}: ${note}`),
       ...describeMissingFlags(
         { ...missingFlags(tally.offers, tally.without), ...ignored, suite },
         name,
@@ -175,16 +179,20 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     return { notes: [...new Set(notes)], compared };
   }
 
-  private async lookForCauses(
+  /** Repeats a failed case, preferably one in which this program is the odd one. A program is only looked into once. */
+  private async lookForDifferingRuns(
     participant: Participant<One>,
-    runs: ReadonlyMap<One, CaseOutputs>,
-    suspect: One | undefined,
+    ran: readonly { readonly one: One; readonly result: Case }[],
   ): Promise<void> {
-    participant.ignored = await this.lab.findIgnoredFlags?.(runs);
-    if (suspect === undefined || participant.uninitialised !== undefined) return;
-    participant.uninitialised = await this.lab.findUninitialisedMemory(
-      participant.program,
-      suspect,
+    const { name, program } = participant;
+    const failed = ran.filter(({ result }) => mayBeUninitialised(result));
+    const suspect =
+      failed.find(({ result }) => !result.cross?.groups[0]?.includes(name)) ?? failed[0];
+    if (suspect === undefined || participant.differingRuns !== undefined) return;
+    participant.differingRuns = await this.lab.findDifferingRuns(
+      program,
+      suspect.one,
+      suspect.result,
     );
   }
 
@@ -207,86 +215,36 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       if (run === null) return null;
       runs.push(run);
     }
-    if (isInterrupted()) return null;
-    const hasSteps = runs.some(({ digests }) => digests !== null);
-    return {
-      runs: hasSteps ? runs.map(withEmptyDigests) : runs,
-      seconds: (performance.now() - start) / 1000,
-    };
+    return isInterrupted() ? null : { runs, seconds: (performance.now() - start) / 1000 };
   }
 
-  /** Decides each program's outputs alone, and groups the programs that gave an answer. */
   private async group(
     one: One,
     { runs, seconds }: CollectedRow,
     programs = this.programs,
   ): Promise<Case> {
     const { lab } = this;
-    const outputs: ProgramOutput[] = [];
-    const failures: NonNullable<Cross["failures"]> = [];
-    const notes = new Set<string>();
-    for (const [i, { name, program, tally }] of programs.entries()) {
-      const run = runs[i] as Collected;
-      const verdict = decideCase(run.outputs, tally);
-      const { trouble, note } = verdict;
-      // Programs that correctly reject an input agree, whatever they print.
-      const { sha256 = EMPTY_SHA256 } =
-        givenOutput(run.outputs, "hash") ?? givenOutput(run.outputs, "dump") ?? {};
-      if (trouble === null) outputs.push({ ...run, name, program, verdict, sha256 });
-      else failures.push({ name, command: lab.commandOf(program, one, verdict), trouble });
-      if (note !== null) notes.add(`${name}: ${note}`);
-    }
-    const grouping = await groupOutputs(outputs, (a, b) => this.compare(one, a, b, notes));
-    const baseline = await lab.baselineOf(one, outputs);
-    const ran = outputs.map(({ name, program, verdict, sha256, digests }) => ({
-      name,
-      command: lab.commandOf(program, one, verdict),
-      sha256,
-      digests_command: digests && program.digestsCommand(lab.caseOf(one)),
-    }));
-    const flags = lab.caseOf(one).input ? undefined : lab.caseOf(one).flags;
-    const cross = {
-      ...grouping,
-      flags,
-      must_reject: lab.caseOf(one).isRejected,
-      outputs: ran,
-      failures,
-      ...(baseline && { baseline }),
-    };
-    const shown = ran.find(({ name }) => name === grouping.differences[0]?.name) ?? ran[0];
-    const result = {
-      ...crossCase(one.name, shown?.command ?? "", cross),
-      note: joinedNotes(...notes),
-      seconds,
-    };
-    // Agreement doesn't help programs that contradict themselves.
-    const failsAlone = outputs.some(({ verdict }) => verdict.outcome === "failed");
-    return failsAlone && result.outcome === "passed" ? { ...result, outcome: "failed" } : result;
+    const recorded = lab.caseOf(one);
+    const peers = programs.map(
+      ({ name, program, tally }, i): ProgramRun => ({
+        ...(runs[i] as Collected),
+        name,
+        program,
+        traits: tally,
+      }),
+    );
+    const { result, hasOtherDigests } = await decideCross(peers, {
+      name: one.name,
+      flags: recorded.input ? undefined : recorded.flags,
+      must_reject: recorded.isRejected,
+      stepName: lab.stepName,
+      hasSpecifiedDigests: lab.hasSpecifiedDigests,
+      compare: (a, b) => lab.compare(one, a, b),
+      baselineOf: (outputs) => lab.baselineOf(one, outputs),
+      commandOf: ({ program, verdict }) => lab.commandOf(program, one, verdict),
+      digestsCommandOf: ({ program }) => program.digestsCommand(recorded),
+    });
+    if (hasOtherDigests) this.withOtherDigests.add(one);
+    return { ...result, seconds };
   }
-
-  /** Compares the final states and the digests. Adds to `notes` what couldn't be compared. */
-  private async compare(
-    one: One,
-    a: ProgramOutput,
-    b: ProgramOutput,
-    notes: Set<string>,
-  ): Promise<PairDifference | null> {
-    const { lab } = this;
-    const atEnd = await lab.compare(one, a, b);
-    if (a.digests === null || b.digests === null) return atEnd;
-    const step = await firstDifferentStep(a.digests, b.digests, lab.hasSpecifiedDigests);
-    if (step === "incomparable") {
-      this.withOtherDigests.add(one);
-      notes.add(`${a.name} and ${b.name} share no digest, so only their final dumps were compared`);
-    }
-    if (typeof step !== "number") return atEnd;
-    const digests = { step_name: lab.stepName, first_step: step, has_equal_end: atEnd === null };
-    return { report: null, is_swapped: false, ...atEnd, digests };
-  }
-}
-
-/** Once another program shows that a case has steps, an empty answer to --digests counts. */
-function withEmptyDigests(run: Collected): Collected {
-  const { digests = run.emptyDigests } = run.outputs;
-  return { ...run, outputs: { ...run.outputs, digests } };
 }

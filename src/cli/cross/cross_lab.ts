@@ -1,14 +1,14 @@
 import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import type { DecidedPeer, Peer } from "../../front_door/verdict/decide_cross.ts";
 import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
 import type { Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
-import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { Case, Cross, Exam, GroupDifference, Split } from "../../report/exam/exam.ts";
+import type { Case, Cross, Exam, GroupDifference } from "../../report/exam/exam.ts";
+import type { Planner } from "../exam/planned_runs.ts";
 import type { NamedProgram } from "../exam/program_names.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Collected } from "../program/collect_scenario.ts";
@@ -35,9 +35,13 @@ export interface CrossLab<One> {
     outputs: readonly CaseOutputs[],
     before: SuiteTally,
   ): Promise<SuiteVerdict>;
-  findUninitialisedMemory(program: UserProgram, one: One): Promise<DifferingRuns | null>;
+  /** Whether runs of the program differ in a case that it failed, by chance or by uninitialised memory. */
+  findDifferingRuns(program: UserProgram, one: One, result: Case): Promise<DifferingRuns | null>;
   /** The flags of the lab that a program seems to ignore. */
-  findIgnoredFlags?(runs: ReadonlyMap<One, CaseOutputs>): Promise<Pick<Exam, "ignored_flags">>;
+  findIgnoredFlags?(
+    program: UserProgram,
+    runs: ReadonlyMap<One, CaseOutputs>,
+  ): Promise<Pick<Exam, "ignored_flags">>;
   /** Compares the final states; null if no difference counts. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
@@ -46,6 +50,7 @@ export interface CrossLab<One> {
   conclude?(
     runner: CrossRunner<One>,
     results: ReadonlyMap<One, Case>,
+    pairs: readonly DifferingPair<One>[],
     interruption: Interruption,
   ): Promise<CrossFindings>;
 }
@@ -56,32 +61,36 @@ export interface CrossRunner<One> {
   /** What all of them offer. */
   readonly offers: Offers;
   readonly lab: Pick<CrossLab<One>, "settings">;
+  /** Gives a single program the cases of this exam. */
+  readonly plannedAlone: Planner<One>;
   /** Runs two of them on one more case; null unless both give a final state, and those differ. */
   comparePair(one: One, from: string, name: string): Promise<GroupDifference | null>;
 }
 
+/** Two programs, and the cases in which they differ. */
+export interface DifferingPair<One> extends Pick<GroupDifference, "from" | "name"> {
+  /** `from`, and the programs that agree with it in the first of those cases. */
+  readonly peers: readonly string[];
+  readonly cases: readonly [DifferingCase<One>, ...DifferingCase<One>[]];
+}
+
+export interface DifferingCase<One> extends GroupDifference {
+  readonly one: One;
+  readonly hasOtherHash: boolean;
+  readonly isPublished: boolean;
+}
+
 export interface CrossFindings extends Pick<Exam, "auto"> {
-  readonly splits: Split[];
-  readonly notes: string[];
+  readonly cross: Pick<NonNullable<Exam["cross"]>, "splits" | "logs" | "lacks_events" | "odd">;
+  readonly notes: readonly string[];
 }
 
-export interface ProgramOutput extends Collected {
-  readonly name: string;
+/** A program's run of one case. */
+export interface ProgramRun extends Collected, Peer {
   readonly program: UserProgram;
-  readonly verdict: CaseVerdict;
-  /** The printed hash, or else that of the dump. */
-  readonly sha256: string;
 }
 
-/** The first step whose digests differ, or that only one list has; null if the lists are equal. */
-export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecified: boolean) {
-  const check = await compareDigests(a, b);
-  if (check.verdict === "match") return null;
-  if (!isSpecified && !areComparable(a, b, check) && describeStepMismatch(a, b) === null) {
-    return "incomparable";
-  }
-  return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);
-}
+export type ProgramOutput = DecidedPeer<ProgramRun>;
 
 /** The file name for a program's dump in printed commands. */
 export function dumpFileOf({ name }: ProgramOutput): string {

@@ -15,9 +15,9 @@ import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_fl
 import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
+import { explainCross } from "./cross_findings.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
 import { simulatedCrossLab } from "./cross_simulated.ts";
-import { searchSplits } from "./split_search.ts";
 
 /** `assay random --cross` in a built-in lab. Returns the exit code. */
 export async function crossRandomScenarios(
@@ -45,12 +45,12 @@ export async function crossRandomScenarios(
     }),
   );
   const not_run = plan.size - cases.length;
-  const { splits, notes } = await searchSplits(examiner, results, line, interruption);
-  notes.push(...undrawn);
+  const found = await explainCross(examiner, results, interruption);
+  const notes = [...found.notes, ...undrawn];
   return writeCrossExam(
     line,
     examiner,
-    { suite, cases, not_run, splits, notes, isRandom: true },
+    { ...found, suite, cases, not_run, notes, isRandom: true },
     interruption,
   );
 }
@@ -92,11 +92,12 @@ export async function crossRandomFlags(
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
   const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
   const suite = `random --seed ${context.line.text("seed") ?? "1"}`;
-  const notes = refused.length === 0 ? [] : [note];
+  const found = await explainCross(examiner, results, interruption);
+  const notes = [...found.notes, ...(refused.length === 0 ? [] : [note])];
   return writeCrossExam(
     context.line,
     examiner,
-    { suite, cases, not_run: 0, notes, isRandom: true },
+    { ...found, suite, cases, not_run: 0, notes, isRandom: true },
     interruption,
   );
 }

@@ -2,6 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
+import { firstDifferentStep } from "../../front_door/verdict/decide_cross.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
@@ -9,16 +10,10 @@ import {
   type FolderCase,
   type RecordedLabContext,
 } from "../lab_folder/lab_context.ts";
-import { findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
+import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
 import { collectCase, commandForCase, decideWithValidInput } from "../program/collect_case.ts";
 import { notice, UsageError } from "../usage.ts";
-import {
-  type CrossLab,
-  dumpFileOf,
-  firstDifferentStep,
-  type ProgramOutput,
-  saveDumpsCommand,
-} from "./cross_lab.ts";
+import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 
 /** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
 export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase> {
@@ -37,7 +32,8 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       collectCase(program, one, { wantsDigests: ignoresNothing(settings) }),
     decideAll: (program, outputs, before) =>
       decideWithValidInput(program, lab.cases, outputs, before),
-    findUninitialisedMemory: (program, { one }) => findUninitialisedMemoryOf(context, program, one),
+    findDifferingRuns: async (program, { one }, result) =>
+      (await detectNondeterminism(context, program, one, result)) ?? null,
 
     async compare({ one }, a, b) {
       if (a.sha256 === b.sha256) return null;

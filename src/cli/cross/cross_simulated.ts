@@ -1,14 +1,18 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
-import { type AutoSuite, describeChoice } from "../../front_door/auto_suite.ts";
+import { type AutoSuite, describeChoice, loadProbes } from "../../front_door/auto_suite.ts";
 import { Comparer } from "../../front_door/compare.ts";
 import { comparePeers } from "../../front_door/compare_peers.ts";
 import { expectedHash } from "../../front_door/expected.ts";
+import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import { commandForVerdict } from "../../front_door/verdict/decide_case.ts";
 import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
 import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
-import { findIgnoredFlags } from "../../front_door/verdict/ignored_flags.ts";
+import {
+  findIgnoredFlags,
+  findIgnoredRequirements,
+} from "../../front_door/verdict/ignored_flags.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { givenOutput } from "../../front_door/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -21,11 +25,13 @@ import { commandOf } from "../exam/examine_scenario.ts";
 import type { CommandLine } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
+import { findDifferingRuns } from "../program/differing_runs.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
+import { examineOddPrograms } from "./odd_programs.ts";
 import { searchSplits } from "./split_search.ts";
 
 /** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
@@ -44,6 +50,12 @@ export async function simulatedCrossLab(
     const usual = { ...settings, program: command };
     return is_large && !is_required ? withLargeRunTimeout(usual, line.effort) : usual;
   };
+  const collect = (program: UserProgram, one: SuiteCase, plan: CasePlan) =>
+    collectScenario(timed(program, one), one.scenario, {
+      ...plan,
+      isLarge: one.is_large,
+      collector: program.collector,
+    });
   return {
     id: lab.id,
     settings,
@@ -53,22 +65,44 @@ export async function simulatedCrossLab(
     caseOf,
     commandOf: ({ command }, { scenario }, verdict) =>
       commandForVerdict(commandOf(command, scenario), verdict),
-    collect: (program, one, plan) =>
-      collectScenario(timed(program, one), one.scenario, {
-        ...plan,
-        isLarge: one.is_large,
-        collector: program.collector,
-      }),
+    collect,
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
-    findUninitialisedMemory: (program, one) =>
-      findUninitialisedMemoryIn(timed(program, one), one.scenario),
-    findIgnoredFlags: (runs) => findIgnoredFlags(lab, listedHashes(runs)),
-    conclude: async (runner, results, interruption) => ({
-      ...(await searchSplits(runner, results, line, interruption)),
-      ...(auto && {
-        auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
-      }),
-    }),
+    findDifferingRuns: async (program, one) =>
+      (await findUninitialisedMemoryIn(timed(program, one), one.scenario)) ??
+      findDifferingRuns(timed(program, one), one.scenario),
+
+    async findIgnoredFlags(program, runs) {
+      const { ignored_flags = [] } = await findIgnoredFlags(lab, listedHashes(runs));
+      const seen = [...runs].flatMap(([{ scenario }, outputs]) => {
+        const sha256 = stateHashOf(outputs);
+        return sha256 === null ? [] : [[scenario, sha256] as const];
+      });
+      const probes = settings.required.length === 0 ? [] : await loadProbes(lab);
+      const unmet = await findIgnoredRequirements(
+        lab,
+        settings.required,
+        new Map(seen),
+        probes.map(({ scenario }) => scenario),
+        async (scenario) => {
+          const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
+          return stateHashOf(outputs);
+        },
+      );
+      const all = new Set([...ignored_flags, ...unmet.map((name) => `--${name}`)]);
+      return all.size === 0 ? {} : { ignored_flags: [...all] };
+    },
+
+    async conclude(runner, results, pairs, interruption) {
+      const { splits, notes } = await searchSplits(runner, pairs, line, interruption);
+      const odd = await examineOddPrograms(lab, line, runner, results, interruption);
+      return {
+        cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
+        notes,
+        ...(auto && {
+          auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
+        }),
+      };
+    },
 
     async compare(one, a, b) {
       const [first, second] = [dumpOf(a), dumpOf(b)];
@@ -101,6 +135,12 @@ export async function simulatedCrossLab(
       return { provenance: scenario.published ? "published" : "computed", sha256, agreeing };
     },
   };
+}
+
+const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
+
+function stateHashOf(outputs: CaseOutputs): string | null {
+  return (givenOutput(outputs, "hash") ?? givenOutput(outputs, "dump"))?.sha256 ?? null;
 }
 
 function caseOf({ name, scenario }: SuiteCase) {

@@ -42,7 +42,8 @@ export async function detectNondeterminism(
         output === "hash" ? "the hash" : changed.what,
         suspect.dumpCommand(askingFor(output, one)),
       );
-    if (!isDigestsFailure(result)) continue;
+    if (!isDigestsFailure(result) && !result.cross?.differences.some(({ digests }) => digests))
+      continue;
     const digests = await digestsOfProgram(suspect, one);
     const others = await digestsOfProgram(suspect, one);
     if (digests === null || others === null) continue;

@@ -83,17 +83,26 @@ export async function collectScenario(
 }
 
 /** Whether a start with `flag` after the scenario's `flags`, which gave nothing usable, shows that the program doesn't have it. */
-export async function lacksFlag(
+export function lacksFlag(
   timed: TimedProgram,
   flags: string,
   flag: string,
   start: Start,
 ): Promise<boolean> {
+  return answersAsWithoutFlag((more) => runProgram(timed, `${flags} ${more}`.trim()), flag, start);
+}
+
+/** {@link lacksFlag} in any lab. `run` starts the same case with more flags, or none. */
+export async function answersAsWithoutFlag(
+  run: (more: string) => Promise<Start>,
+  flag: string,
+  start: Start,
+): Promise<boolean> {
   if (isPlainRefusal(start)) return true;
   const [name = "", ...value] = flag.split(" ");
-  const unknown = await runProgram(timed, [flags, UNKNOWN_FLAG, ...value].join(" "));
+  const unknown = await run([UNKNOWN_FLAG, ...value].join(" "));
   if (isSameAnswer(start, name, unknown)) return true;
-  return start.kind === "output" && isSameOutput(start, await runProgram(timed, flags));
+  return start.kind === "output" && isSameOutput(start, await run(""));
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */

@@ -41,6 +41,7 @@ import {
   programEnvironment,
   refusalIfLeftOut,
   runProgram,
+  type Sink,
   type StartSettings,
 } from "./program.ts";
 
@@ -102,6 +103,11 @@ export class UserProgram {
     return this.run(one, flag, undefined, isPerturbed);
   }
 
+  /** Runs a case with one more flag, and gives its output to `sink` instead of keeping it. */
+  stream(one: CaseArguments, flag: string, sink: Sink): Promise<ProgramResult> {
+    return this.run(one, flag, undefined, false, sink);
+  }
+
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: CaseArguments, after: number | null = null): string {
     const command = joinWords(
@@ -116,7 +122,12 @@ export class UserProgram {
 
   /** A command that the user can paste to get the digests. */
   digestsCommand(one: CaseArguments): string {
-    return joinWords(this.command, withDumpPath(one), "--digests");
+    return this.commandWith(one, "--digests");
+  }
+
+  /** A command that the user can paste to run a case with one more flag. */
+  commandWith(one: CaseArguments, flag: string): string {
+    return joinWords(this.command, withDumpPath(one), flag);
   }
 
   /** Where the program may choose, --without dump leaves only the hash. */
@@ -137,6 +148,7 @@ export class UserProgram {
     flag: string,
     read?: typeof readWrittenDump,
     isPerturbed = false,
+    output: number | Sink = LIMITS.file_bytes,
   ): Promise<ProgramResult> {
     const refusal = refusalIfLeftOut(this.settings.without, flag);
     if (refusal !== null) return refusal;
@@ -162,11 +174,7 @@ export class UserProgram {
         inputCase: one,
         ...fed,
       };
-      const ended = await runProgram(
-        timed,
-        withDumpPath({ ...one, flags: args }, path),
-        LIMITS.file_bytes,
-      );
+      const ended = await runProgram(timed, withDumpPath({ ...one, flags: args }, path), output);
       if (ended.kind === "trouble" || !this.writesFile(one) || !read || one.isRejected)
         return ended;
       const written = read(path);

@@ -46,7 +46,7 @@ function namesInOwnLab({ cases }: OwnLab): Record<Option, readonly string[]> {
   const takesHashes = cases.every((one) => one.printsHash || one.mayPrintHash);
   return {
     require: OUTPUT_NAMES,
-    without: [...(takesHashes ? ["dump"] : []), "dump-after", "digests"],
+    without: [...(takesHashes ? ["dump"] : []), "dump-after", "digests", "events"],
   };
 }
 

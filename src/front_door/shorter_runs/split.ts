@@ -36,6 +36,7 @@ export async function findSplit(
       step_name: wrong.lab.step_name,
       is_first: isFirst,
       equal_flags: isRightInBoth ? right.flags : null,
+      flags: wrong.flags,
       commands: peers.map(({ program }) => `${program} ${wrong.flags}`),
       specified: await findSpecifiedSide(peers, wrong, node),
     };

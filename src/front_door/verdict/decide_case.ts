@@ -27,6 +27,8 @@ export interface ProgramTraits extends FlagSettings {
   readonly offers: Offers;
   /** Whether it answered --dump only where its hash is wrong. It fails those cases anyway, and trouble in the rest would hide that. */
   readonly dumpsOnlyFailures?: boolean;
+  /** Required flags of scenarios that change none of its hashes. Only needed where no expected hash shows that. */
+  readonly ignored?: readonly string[];
   /** What the opening cases of the plan showed. */
   readonly opening: Offers;
   /** Whether it accepted a valid input; null if it got none. */
@@ -79,6 +81,9 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
       (offers[name] !== "offered" || outputs[name]?.kind === "skipped"),
   );
   if (unmet !== undefined) return decideUnmet(outputs, unmet);
+  const ignored = outputs.flags?.find((flag) => traits.ignored?.includes(flag));
+  if (ignored !== undefined)
+    return mismatch("hash", state, `--${ignored} is required, but the program ignores it`);
   return { ...PASSED, report: state.report ?? null, note: noteOnPass(outputs), ...listing };
 }
 

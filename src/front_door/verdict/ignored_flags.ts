@@ -45,10 +45,60 @@ async function areHashesWithout(
 /** The hash of a scenario without some of its parameters; null if that is no valid scenario. */
 export async function hashWithout(
   names: readonly string[],
-  { lab, query }: Scenario,
+  scenario: Scenario,
 ): Promise<string | null> {
-  const plain = tryScenario(lab, new Map(query.filter(([name]) => !names.includes(name))));
+  const plain = scenarioWithout(names, scenario);
   return plain && expectedHash(plain);
+}
+
+function scenarioWithout(names: readonly string[], { lab, query }: Scenario): Scenario | null {
+  return tryScenario(lab, new Map(query.filter(([name]) => !names.includes(name))));
+}
+
+/** With other rules, a flag may change nothing in a few scenarios by chance, but not in this many. */
+const MAX_TRIED_SCENARIOS = 8;
+
+/**
+ * The required flags of scenarios that a program ignores, whatever its rules: it gives the same hash without the flag, in scenarios
+ * where Assay doesn't. `seen` are the hashes of the exam, and `hashOf` runs the program for one more.
+ */
+export async function findIgnoredRequirements(
+  lab: Lab,
+  required: readonly string[],
+  seen: ReadonlyMap<Scenario, string>,
+  probes: readonly Scenario[],
+  hashOf: (scenario: Scenario) => Promise<string | null>,
+): Promise<string[]> {
+  const ignored: string[] = [];
+  for (const [name, { flag }] of Object.entries(lab.parameters)) {
+    if (!required.includes(flag.slice(2))) continue;
+    const candidates = [...seen.keys(), ...probes].filter(({ query }) =>
+      query.some(([given]) => given === name),
+    );
+    const telling = await findTellingRuns(name, candidates);
+    // Assay's own hash shows the flag's effect without another run.
+    let hasEffect =
+      telling.length === 0 || telling.some(({ scenario, sha256 }) => seen.get(scenario) === sha256);
+    for (const { scenario, plain } of telling) {
+      if (hasEffect) break;
+      const given = seen.get(scenario) ?? (await hashOf(scenario));
+      hasEffect = given === null || given !== (await hashOf(plain));
+    }
+    if (!hasEffect) ignored.push(flag.slice(2));
+  }
+  return ignored;
+}
+
+/** The first scenarios whose expected hash depends on a parameter, each with the scenario that lacks it. */
+async function findTellingRuns(name: string, scenarios: readonly Scenario[]) {
+  const found: { scenario: Scenario; plain: Scenario; sha256: string | null }[] = [];
+  for (const scenario of scenarios) {
+    if (found.length === MAX_TRIED_SCENARIOS) break;
+    const plain = scenarioWithout([name], scenario);
+    const sha256 = scenario.listed?.sha256 ?? (await expectedHash(scenario));
+    if (plain && (await expectedHash(plain)) !== sha256) found.push({ scenario, plain, sha256 });
+  }
+  return found;
 }
 
 /** All subsets, the smallest first. */

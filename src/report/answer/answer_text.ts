@@ -7,6 +7,7 @@ import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
+import { logBlocks, splitAndHashBlocks } from "../exam/cross_conclusion.ts";
 import { describeGroups } from "../exam/cross_words.ts";
 import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -41,10 +42,11 @@ export function answerTexts(answers: readonly Answer[], look: RenderOptions = {}
     if (isSingleReport(answer.exam)) return [];
     const course = answer === excused.at(-1) ? [courseBlock(excused, answers)] : [];
     const ending = [aloneBlock(answer), ...course, ...(hasFailed(answer) ? answer.next : [])];
+    const paragraphsOf = answer.exam.cases[0]?.cross ? crossParagraphs : findingParagraphs;
     // No blank line after the count, so that the answer begins in the second line.
     return [
       ...countLine(answer),
-      ...separated([...findingParagraphs(answer, look), linesOf(ending, look)]),
+      ...separated([...paragraphsOf(answer, look), linesOf(ending, look)]),
     ];
   });
 }
@@ -160,6 +162,25 @@ function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
     lines(...unfound),
     ...rest,
   ];
+}
+
+/** Who differs, the plain exam's answer for an odd program, the first line in which the logs differ, a case, and the step. */
+function crossParagraphs(answer: Answer, look: RenderOptions): string[][] {
+  const { exam, observation, odd, failure, trouble } = answer;
+  const logs = logBlocks(exam);
+  const oddParagraphs = odd.flatMap((one) => {
+    const why = `${one.like} matches Assay's specification in every case, so Assay checked ${one.name} against that.`;
+    const [first = [], ...rest] = findingParagraphs(one, look).filter(({ length }) => length > 0);
+    return [[...linesOf([block("odd", why)]), ...first], ...rest];
+  });
+  const cases = [failure, trouble].map((one) => (one ? titledCaseLines(one, answer, look) : []));
+  const [first = [], ...rest] = [
+    ...oddParagraphs,
+    linesOf(logs, look),
+    ...cases,
+    linesOf(splitAndHashBlocks(exam, odd.length + logs.length > 0), look),
+  ].filter(({ length }) => length > 0);
+  return [[...linesOf(observation, look), ...first], ...rest];
 }
 
 function assumptionBlock(answer: Answer): Block {

@@ -11,7 +11,7 @@ import {
   summarizeCase,
   summaryOf,
 } from "../exam/summary.ts";
-import { type ReportSummary, withoutCourseLine } from "../report_summary.ts";
+import { isExplained, type ReportSummary, withoutCourseLine } from "../report_summary.ts";
 import type { Block } from "../words/block.ts";
 import { type BrokenInvariant, judgeByCourse } from "./course_verdict.ts";
 import { chooseLead } from "./lead.ts";
@@ -40,7 +40,14 @@ export interface Answer {
   readonly hasOwnCause: boolean;
   /** The broken invariant, if it is why the course is no excuse. */
   readonly broken: BrokenInvariant | null;
+  /** In a cross exam: the plain exam's answers for programs that differ from one that follows Assay's specification. */
+  readonly odd: readonly OddAnswer[];
   readonly next: readonly Block[];
+}
+
+export interface OddAnswer extends Answer {
+  /** The program that follows the specification. */
+  readonly like: string;
 }
 
 export interface SummarizedExam extends Exam {
@@ -49,7 +56,9 @@ export interface SummarizedExam extends Exam {
 
 /** Chooses a program's answer from its report alone, so a saved report gets the same one. */
 export function chooseAnswer(exam: Exam, name = ""): Answer {
-  const uncovered = exam.cases.filter((one) => !isCoveredBySplits(one, exam));
+  const odd = chooseOddAnswers(exam);
+  // An odd program's answer has a case of its own.
+  const uncovered = exam.cases.filter((one) => odd.length === 0 && !isCoveredBySplits(one, exam));
   const [failure] = rankFailures(uncovered, exam.conclusion);
   const ownCauses = failure ? summaryOf(failure).causes : [];
   const { observation, summary, mayHaveOwnCause } = chooseLead(exam, failure);
@@ -70,8 +79,27 @@ export function chooseAnswer(exam: Exam, name = ""): Answer {
     lead,
     hasOwnCause,
     broken,
-    next: nextAfterExam(exam, lead, failure),
+    odd,
+    // The plain exam would ask for --events, though the program has a log of its own form.
+    next: odd[0] && !exam.cross?.logs ? odd[0].next : nextAfterExam(exam, lead, failure),
   };
+}
+
+function chooseOddAnswers({ cross, ...exam }: Exam): OddAnswer[] {
+  // Any port from the course has the published hashes, so they alone don't show that a port has Assay's rules.
+  const hasAssaysRules = exam.cases.some(
+    ({ cross }) =>
+      cross?.baseline?.provenance === "computed" ||
+      cross?.outputs?.every(({ digests_command }) => digests_command !== null),
+  );
+  return (cross?.odd ?? []).flatMap(({ name, like, conclusion, ...found }) => {
+    const program = cross?.programs.find((one) => one.name === name)?.command ?? "";
+    // The course is no excuse for differing from the other port.
+    const unmarked = conclusion && { ...conclusion, beyond_course: undefined };
+    const answer = chooseAnswer({ ...exam, ...found, program, conclusion: unmarked }, name);
+    const isUseful = answer.failure !== undefined && (hasAssaysRules || isExplained(answer.lead));
+    return isUseful && !found.differing_runs ? { ...answer, like } : [];
+  });
 }
 
 export function chooseAnswers({ programs }: ProgramsExam): Answer[] {

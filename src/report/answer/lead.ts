@@ -2,7 +2,7 @@ import { fromOneScenario } from "../cause.ts";
 import { bugOf } from "../diagnosis/findings.ts";
 import { describeMissingFlags, summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
-import { crossBlocks } from "../exam/cross_conclusion.ts";
+import { groupBlocks } from "../exam/cross_conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
 import { summaryOf } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
@@ -21,7 +21,7 @@ const NO_LEAD: Lead = { observation: [], summary: EMPTY_SUMMARY, mayHaveOwnCause
 
 export function chooseLead(exam: Exam, failure: Case | undefined): Lead {
   const { cases, conclusion, differing_runs: differing } = exam;
-  if (cases[0]?.cross) return { ...NO_LEAD, observation: crossBlocks(exam) };
+  if (cases[0]?.cross) return { ...NO_LEAD, observation: groupBlocks(exam) };
   if (exam.ignored_flags && !hasOneCause(conclusion)) {
     const observation = [block("flags", ...describeMissingFlags(exam))];
     return { ...NO_LEAD, observation, mayHaveOwnCause: false };

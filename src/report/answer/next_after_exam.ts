@@ -7,6 +7,7 @@ import {
   suggestMoreOutput,
 } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
+import { suggestEventLogs } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
   nextStepAfterMatch,
@@ -28,7 +29,7 @@ import { findDumpCause } from "./lead.ts";
 /** The one next step after an exam. `failure` is the case that its answer shows. */
 export function nextAfterExam(exam: Exam, lead: ReportSummary, failure: Case | undefined): Block[] {
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
-  if (cases[0]?.cross) return largerSuiteBlocks([exam]);
+  if (cases[0]?.cross) return [...nextBlocks(suggestEventLogs(exam)), ...largerSuiteBlocks([exam])];
   if (differing_runs !== undefined) {
     // In a user's own lab, a timestamp is as likely a cause as a hash map's order.
     const isOpen = folder === undefined && lead.causes.length === 0;

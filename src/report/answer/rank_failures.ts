@@ -1,9 +1,13 @@
 import { summarizeDumpCause } from "../exam/advice.ts";
+import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { isDigestsFailure } from "../exam/summary.ts";
 
-export function hasWrongPublishedHash({ report }: Case): boolean {
-  return report?.provenance === "published" && report.verdict !== "match";
+export function hasWrongPublishedHash(one: Case): boolean {
+  const { report } = one;
+  return (
+    (report?.provenance === "published" && report.verdict !== "match") || differInPublished(one)
+  );
 }
 
 /**

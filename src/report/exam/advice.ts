@@ -6,6 +6,7 @@ import { autoCommand, crossCommand, waysOn } from "../course/ways_on.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
+import { describeDifferingRuns } from "./cross_words.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { examFailures, isBad } from "./summary.ts";
 
@@ -65,8 +66,9 @@ export function remarkBlocks(exam: Exam): Block[] {
   const parts = isPass(exam)
     ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
     : null;
+  const inAnswer = exam.cross?.differing_runs?.map(describeDifferingRuns) ?? [];
   return [
-    block("note", ...(exam.notes ?? [])),
+    block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
     block("ran", parts && joinList(parts)),
     leftOutBlock(exam),
     block("compared", describeCompared(exam)),

@@ -150,3 +150,10 @@ export function describeChange({ baseline, groups, outputs = [] }: Cross): strin
   const isSame = outputs.every(({ sha256 }) => sha256 === baseline.sha256);
   return isSame ? `${hash}, but other digests` : `differs from ${hash}`;
 }
+
+export function describeDifferingRuns({
+  name,
+  message,
+}: Record<"name" | "message", string>): string {
+  return `${name}: ${message}`;
+}

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { type Case, examSchema } from "../../../src/report/exam/exam.ts";
 import { orchardDump, writeOrchard } from "../../support/orchard.ts";
 import {
   type Damage,
@@ -14,29 +13,9 @@ import {
   temporaryFolder,
   write,
 } from "../support.ts";
+import { crossing, reported } from "./support.ts";
 
 const folder = temporaryFolder();
-
-/** Runs a command, and reads its JSON report too. */
-async function reported(command: string, ...args: readonly string[]) {
-  const file = join(temporaryFolder(), "report.json");
-  const ended = await runCli([
-    command,
-    "--format=json",
-    `--output=${file}`,
-    "--format=text",
-    ...args,
-  ]);
-  const exam = examSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-  return { ...ended, exam, cross: (exam.cases[0] as Case | undefined)?.cross };
-}
-
-/** The flags for programs named rust, go and cpp. A command may occur twice. */
-const crossing = (...commands: readonly string[]) => [
-  "--cross",
-  `--names=${["rust", "go", "cpp"].slice(0, commands.length)}`,
-  ...commands.map((command, i) => `--program=N=${i} ${command}`),
-];
 
 describe("in a built-in lab", () => {
   const withField =
@@ -95,6 +74,20 @@ describe("in a built-in lab", () => {
       groups: [["cpp"]],
       failures: [{ name: "rust" }, { name: "go" }],
     });
+  });
+
+  test("a case in trouble is no wrong published hash", async () => {
+    const { stdout } = await exam(OLD, "false");
+    expect(stdout).toContain("rust: the published hash in 1 of 1 scenario\n");
+    expect(stdout).toContain("go: no answer in 1 case\n");
+  });
+
+  test("programs that ignore a required flag fail, though they agree", async () => {
+    const constant = script(folder, "constant.sh", "printf %064d 0");
+    const args = ["--lab=zab", "--suite=auto", "--scenario=P*", "--require=outage"];
+    const { code, stdout } = await reported("exam", ...args, ...crossing(constant, constant));
+    expect(code).toBe(1);
+    expect(stdout).toContain("--outage is required, but the program ignores it");
   });
 
   test("a program without --dump differs by its hash", async () => {
@@ -157,6 +150,15 @@ describe("in a folder", () => {
     );
     expect(code).toBe(1);
     expect(stdout).toContain("cpp differs in step 1, though the final dumps agree");
+  });
+
+  test("a nondeterministic program is named", async () => {
+    const { exam } = await reported(
+      "exam",
+      `--lab=${lab}`,
+      ...crossing(PLAIN, own("pid", "echo $$")),
+    );
+    expect(exam.cross.differing_runs.map(({ name }) => name)).toEqual(["go"]);
   });
 
   test("a crash with --digests counts, even in the first case", async () => {

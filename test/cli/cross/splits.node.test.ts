@@ -69,6 +69,7 @@ test.each([
   expect([code, difference.name, difference.report !== null]).toEqual([1, "rust", kind === "dump"]);
   expect(stdout).toContain(`After tick ${step}, rust differs from go`);
   expect(/^runbook /m.test(stdout)).toBe(kind === "dump");
+  expect(exam.cross.lacks_events).toEqual(["go", "rust"]);
   expect([commands[0], equal_flags]).toEqual(
     [step + 1, step].map((n) => expect.stringContaining(`--rounds ${n} `)),
   );
@@ -94,9 +95,21 @@ test("Assay's events are quoted only for a port that has had its states", async 
   expect(await sideOf(programs.map((program) => `${detour} ${program}`))).toBeNull();
 });
 
+test("beside a port with Assay's rules, the odd one gets the plain exam's answer, then the line", async () => {
+  const leadOf = async (...programs: string[]) => {
+    const { stdout, exam } = await cross(programs);
+    expect(exam.cross.odd).toMatchObject([{ name: "rust", like: "go" }]);
+    expect(stdout).toMatch(/^groups .*^odd .*^(wrong|cause) .*^logs .*^split /ms);
+    return [exam.cross.odd[0].conclusion.first_fault.sentence, exam.cross.logs];
+  };
+  const [odd, correct] = withTimeouts("everything", 60, 150);
+  expect(await leadOf(odd, correct, correct)).toEqual(await leadOf(odd, correct));
+});
+
 test("a nondeterministic port is named, and gets no tick", async () => {
   const random = asKind(zab, script(temporaryFolder(), "random.sh", "printf %064d $$"), "hash");
-  const { exam } = await cross([...withTimeouts("hash", 100, 100), random], "exam");
+  const { exam, stdout } = await cross([...withTimeouts("hash", 100, 100), random], "exam");
+  expect(stdout.match(/^\w+(?= +cpp: the program is nondeterministic)/gm)).toEqual(["cause"]);
   expect([exam.cross.splits, exam.notes]).toEqual([
     undefined,
     [expect.stringMatching(/^cpp: the program is nondeterministic/)],

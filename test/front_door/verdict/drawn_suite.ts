@@ -43,13 +43,8 @@ export async function byJob(answers, required: string[] = []) {
     (posted) =>
       new ScenarioReader(posted, cases).readAll(new Map(cases.map((one) => [one, EVERY_OUTPUT]))),
   );
-  return {
-    ...decideSuite(
-      result.map(({ outputs }) => outputs),
-      { ...EMPTY_TALLY, required },
-    ),
-    requests,
-  };
+  const outputs = result.map((one) => one.outputs);
+  return { ...decideSuite(outputs, { ...EMPTY_TALLY, required }), outputs, requests };
 }
 
 export const outcomesOf = ({ verdicts }) => verdicts.map(({ outcome }) => outcome);

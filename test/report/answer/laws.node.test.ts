@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { expectedHash } from "../../../src/front_door/expected.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { judgeByCourse } from "../../../src/report/answer/course_verdict.ts";
 import { FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
@@ -138,6 +139,13 @@ describe("the answer keeps its laws", () => {
   ])("with the rules of %s, %s and %j", (rules, mistake, outputs) =>
     expectLaws({ rules, mistake, outputs }),
   );
+
+  test("the course never excuses an ignored flag", async () => {
+    const exam = await examByJob({ rules: "one of the course", mistake: "none", outputs: [] });
+    const marksOf = (one) => Object.keys(judgeByCourse(one, []).marks);
+    expect(marksOf(exam)).toContain("beyond_course");
+    expect(marksOf({ ...exam, ignored_flags: ["--outage"] })).toEqual([]);
+  });
 
   test("for drawn ports", () =>
     fc.assert(fc.asyncProperty(ports, expectLaws), { numRuns: 12, seed: 1, endOnFailure: true }));

@@ -1,0 +1,118 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { LIMITS } from "../../base/limits.ts";
+import { firstDifferentLine } from "../../front_door/first_different_line.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { LogDifference } from "../../report/exam/exam.ts";
+import { longText } from "../long_files.ts";
+import { answersAsWithoutFlag } from "../program/collect_scenario.ts";
+import type { UserProgram } from "../program/user_program.ts";
+import { UsageError } from "../usage.ts";
+
+/** Compares what two programs print with --events. Any lines will do, and the result never changes a verdict. */
+
+const FLAG = "--events";
+
+export interface LoggingProgram {
+  readonly name: string;
+  readonly program: UserProgram;
+}
+
+export interface LogFindings {
+  readonly difference?: LogDifference;
+  /** The programs that don't have the flag. */
+  readonly lacking: readonly string[];
+  readonly note?: string;
+}
+
+type SavedLog =
+  | { readonly kind: "saved"; readonly file: string; readonly isWhole: boolean }
+  | { readonly kind: "lacking" }
+  | { readonly kind: "failed"; readonly note: string };
+
+/** Compares the log of `odd` with that of the first of `peers` that has one. The logs go through files, so their size costs no memory. */
+export async function compareEventLogs(
+  peers: readonly LoggingProgram[],
+  odd: LoggingProgram,
+  one: RecordedCase,
+): Promise<LogFindings> {
+  const folder = mkdtempSync(join(tmpdir(), "assay-events-"));
+  try {
+    const own = await saveLog(odd, one, join(folder, "odd"));
+    const lacking = own.kind === "lacking" ? [odd.name] : [];
+    if (own.kind === "failed") return { lacking, note: own.note };
+    for (const peer of peers) {
+      const other = await saveLog(peer, one, join(folder, "peer"));
+      if (other.kind === "failed") return { lacking, note: other.note };
+      if (other.kind === "lacking") continue;
+      if (own.kind === "lacking") return { lacking };
+      return compareFiles([peer, odd], [other, own], one);
+    }
+    return { lacking: [...peers.slice(0, 1).map(({ name }) => name), ...lacking] };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function compareFiles(
+  [from, odd]: readonly [LoggingProgram, LoggingProgram],
+  logs: readonly Extract<SavedLog, { kind: "saved" }>[],
+  one: RecordedCase,
+): LogFindings {
+  const texts = [];
+  try {
+    for (const { file } of logs) texts.push(longText(file).open());
+    const [a, b] = texts;
+    const found = a && b && firstDifferentLine(a, b);
+    const difference = {
+      from: from.name,
+      name: odd.name,
+      commands: [from, odd].map(({ program }) => program.commandWith(one, FLAG)),
+      line: found?.line ?? null,
+      before: found?.before ?? [],
+      lines: found?.sides ?? [],
+      is_whole: logs.every(({ isWhole }) => isWhole),
+    };
+    return { difference, lacking: [] };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const note = `the logs of ${from.name} and ${odd.name} weren't compared: ${FLAG} must print lines of text`;
+    return { lacking: [], note };
+  } finally {
+    for (const text of texts) text.close();
+  }
+}
+
+/** Ends a program whose log has reached the limit. */
+class LogIsFull extends Error {}
+
+async function saveLog(
+  { name, program }: LoggingProgram,
+  one: RecordedCase,
+  file: string,
+): Promise<SavedLog> {
+  const handle = await open(file, "w");
+  let left: number = LIMITS.compared_log_bytes;
+  try {
+    const start = await program.stream(one, FLAG, async (chunk) => {
+      await handle.appendFile(chunk.subarray(0, left));
+      left -= chunk.length;
+      if (left < 0) throw new LogIsFull();
+    });
+    const failure = start.kind === "trouble" ? start.trouble : null;
+    // Each further run would wait for the timeout again.
+    const isLacking =
+      failure?.kind !== "timed-out" &&
+      (await answersAsWithoutFlag((more) => program.startWith(one, more), FLAG, start));
+    if (isLacking) return { kind: "lacking" };
+    if (failure === null) return { kind: "saved", file, isWhole: true };
+    return { kind: "failed", note: `${name}: with ${FLAG}, ${failure.message}` };
+  } catch (error) {
+    if (error instanceof LogIsFull) return { kind: "saved", file, isWhole: false };
+    throw error;
+  } finally {
+    await handle.close();
+  }
+}

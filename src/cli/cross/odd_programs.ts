@@ -1,0 +1,77 @@
+import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
+import { findingsOf, knownOffers } from "../../front_door/verdict/decide_suite.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { concludedCases } from "../../report/exam/conclusion.ts";
+import type { Case, OddProgram } from "../../report/exam/exam.ts";
+import { examOf } from "../../report/exam/exam_of.ts";
+import { isBad } from "../../report/exam/summary.ts";
+import type { SuiteCase } from "../exam/cases.ts";
+import { concludeExam } from "../exam/exam_simulated.ts";
+import { examineAll, planProgram, resultsOf } from "../exam/examine.ts";
+import { examinationOf, examinerOf } from "../exam/examine_scenario.ts";
+import type { Interruption } from "../interruption.ts";
+import { type CommandLine, jobsOf } from "../options.ts";
+import { checkerOf } from "../oracles/oracles.ts";
+import type { CrossRunner } from "./cross_lab.ts";
+
+/**
+ * If a program matches Assay's specification in every case, the programs that differ from it differ from that too. Each of them then
+ * gets the plain exam, on the same cases. Of those that always agree with each other, only the first does.
+ */
+export async function examineOddPrograms(
+  lab: Lab,
+  line: CommandLine,
+  runner: CrossRunner<SuiteCase>,
+  results: ReadonlyMap<SuiteCase, Case>,
+  interruption: Interruption,
+): Promise<OddProgram[]> {
+  const rows = [...results].filter(([{ is_large }]) => !is_large);
+  const isSpecified = (name: string, { cross }: Case) => cross?.baseline?.agreeing.includes(name);
+  const like = runner.programs.find(({ name }) => rows.every(([, one]) => isSpecified(name, one)));
+  if (like === undefined) return [];
+  const differs = (name: string, one: Case) =>
+    one.outcome === "failed" && one.cross?.groups.flat().includes(name) && !isSpecified(name, one);
+  const cases = rows.map(([one]) => one);
+  const found: OddProgram[] = [];
+  for (const { name, command } of runner.programs) {
+    if (interruption.isOver || !rows.some(([, one]) => differs(name, one))) continue;
+    if (found.some((other) => rows.every(([, one]) => agree(one, name, other.name)))) continue;
+    const plain = await examineAlone(lab, line, runner, command, cases, interruption);
+    found.push({ name, like: like.name, ...plain });
+  }
+  return found;
+}
+
+function agree({ cross }: Case, a: string, b: string): boolean {
+  return cross?.groups.some((group) => group.includes(a) && group.includes(b)) === true;
+}
+
+async function examineAlone(
+  lab: Lab,
+  line: CommandLine,
+  { lab: { settings }, plannedAlone }: CrossRunner<SuiteCase>,
+  program: string,
+  cases: readonly SuiteCase[],
+  interruption: Interruption,
+): Promise<Omit<OddProgram, "name" | "like">> {
+  const examination = examinationOf(line, { ...settings, program }, await checkerOf(line));
+  const schedule = { jobs: jobsOf(line), interruption };
+  const planned = await planProgram(examinerOf(examination), plannedAlone, schedule);
+  const { rows, tallies } = await examineAll([planned], cases, schedule);
+  const results = resultsOf(cases, rows, 0);
+  const tally = tallies[0] as SuiteTally;
+  const context = { lab, examination, offers: knownOffers(tally), ...schedule };
+  const { versions, conclusion = null, ...found } = await concludeExam(context, results);
+  const all = concludedCases(
+    results.map(({ result }) => result),
+    conclusion,
+  );
+  return {
+    totals: examOf({ program, lab: lab.id, suite: "", versions }, all).totals,
+    cases: all.filter(({ outcome }) => isBad(outcome)),
+    conclusion,
+    lacks: findingsOf(tally).lacks,
+    differing_runs: found.differing_runs,
+    ignored_flags: found.ignored_flags,
+  };
+}

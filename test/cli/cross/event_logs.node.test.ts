@@ -1,0 +1,70 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { script, temporaryFolder, write } from "../support.ts";
+import { crossing, reported } from "./support.ts";
+
+/** Programs that differ show the first line in which their event logs do. */
+
+const folder = temporaryFolder();
+const lab = temporaryFolder();
+write(lab, "cases.tsv", "--n 1\tone\n--n 2\ttwo\n");
+const STARTS = join(folder, "starts");
+
+let count = 0;
+function logging(dump: string, events: string): string {
+  const flags = `case $3 in --events) ${events} ;; --dump) echo ${dump}$2 ;; *) exit 2 ;; esac`;
+  return script(folder, `${count++}.sh`, `echo "$*" >> ${STARTS}; ${flags}`);
+}
+
+const exam = (...programs: string[]) => reported("exam", `--lab=${lab}`, ...crossing(...programs));
+const NINE = logging("a", "seq 9");
+
+test.each([
+  ["a line", "seq 9 | sed s/7/x/", { line: 7, before: ["4", "5", "6"], lines: ["7", "x"] }, ""],
+  ["the end", "seq 8", { line: 9, lines: ["9", null] }, "(ends here)"],
+  ["the form", "seq -f 'tick %g' 9", { line: 1, before: [] }, "may differ in form"],
+  ["nothing", "seq 9", { line: null, is_whole: true }, "are equal in this run"],
+])("logs that differ in %s", async (_, events, found, words) => {
+  const { code, stdout, exam: report } = await exam(NINE, logging("b", events));
+  expect([code, report.cross.logs]).toMatchObject([1, [{ from: "rust", name: "go", ...found }]]);
+  expect(stdout).toContain(words);
+});
+
+test("two programs, three, and random flags get the same line, early in the log", async () => {
+  const odd = logging("b", "seq 9 | sed s/7/x/");
+  const random = ["random", `--lab=${lab}`, ...crossing(NINE, odd), "--", "--n", "1..3"];
+  for (const { stdout } of [
+    await exam(NINE, odd),
+    await exam(NINE, odd, NINE),
+    await reported(...random),
+  ])
+    expect(stdout.split("\n").slice(0, 10).join("\n")).toMatch(/rust +\| 7\n +go +\| x$/m);
+});
+
+test("logs never decide, and aren't asked for after a pass", async () => {
+  write(folder, "starts", "");
+  expect((await exam(NINE, logging("a", "seq 3"))).code).toBe(0);
+  expect(readFileSync(STARTS, "utf8")).not.toContain("--events");
+});
+
+test("a program without a log is named, and one that agrees with it can stand in", async () => {
+  const [silent, odd] = [logging("a", "exit 2"), logging("b", "seq 3")];
+  expect((await exam(silent, odd)).exam.cross).toMatchObject({ lacks_events: ["rust"] });
+  expect((await exam(silent, odd, NINE)).exam.cross.logs).toMatchObject([{ from: "cpp", line: 4 }]);
+});
+
+test.each([
+  ["crashes", "kill -SEGV $$", "go: with --events, "],
+  ["isn't text", "head -c 100 /dev/zero", "must print lines of text"],
+])("a log that %s gets a note", async (_, events, words) => {
+  const { code, exam: report } = await exam(NINE, logging("b", events));
+  expect([code, report.cross.logs]).toEqual([1, undefined]);
+  expect(report.notes).toContainEqual(expect.stringContaining(words));
+});
+
+test("endless logs are read only in part", { tags: "deep" }, async () => {
+  const endless = `yes ${"x".repeat(200)}`;
+  const { exam: report } = await exam(logging("a", endless), logging("b", endless));
+  expect(report.cross.logs).toMatchObject([{ line: null, is_whole: false }]);
+});

@@ -1,0 +1,25 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Case, examSchema } from "../../../src/report/exam/exam.ts";
+import { runCli, temporaryFolder } from "../support.ts";
+
+/** Runs a command, and reads its JSON report too. */
+export async function reported(command: string, ...args: readonly string[]) {
+  const file = join(temporaryFolder(), "report.json");
+  const ended = await runCli([
+    command,
+    "--format=json",
+    `--output=${file}`,
+    "--format=text",
+    ...args,
+  ]);
+  const exam = examSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  return { ...ended, exam, cross: (exam.cases[0] as Case | undefined)?.cross };
+}
+
+/** The flags for programs named rust, go and cpp. A command may occur twice. */
+export const crossing = (...commands: readonly string[]) => [
+  "--cross",
+  `--names=${["rust", "go", "cpp"].slice(0, commands.length)}`,
+  ...commands.map((command, i) => `--program=N=${i} ${command}`),
+];

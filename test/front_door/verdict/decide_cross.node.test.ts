@@ -1,0 +1,134 @@
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import {
+  afterSecondRun,
+  decideCross,
+  firstDifferentStep,
+} from "../../../src/front_door/verdict/decide_cross.ts";
+import { decideSuite, EMPTY_TALLY } from "../../../src/front_door/verdict/decide_suite.ts";
+import { findIgnoredRequirements } from "../../../src/front_door/verdict/ignored_flags.ts";
+import { givenOutput, OUTPUT_NAMES } from "../../../src/front_door/verdict/outputs.ts";
+import { readPrintedDigests } from "../../../src/front_door/verdict/printed_digests.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { CASES, offeredBy, programs } from "./drawn_program.ts";
+import { answersOf, byJob, cases } from "./drawn_suite.ts";
+
+const RIGHT = Array(CASES).fill("right");
+const CORRECT = { unknown: "exit code 2", hash: RIGHT, dump: RIGHT, digests: RIGHT, logLines: 0 };
+
+const RULES = {
+  name: "kv/a",
+  stepName: "op",
+  hasSpecifiedDigests: true,
+  compare: async (a, b) => (a.sha256 === b.sha256 ? null : { report: null, is_swapped: false }),
+  baselineOf: async () => undefined,
+  commandOf: ({ name }) => name,
+  digestsCommandOf: ({ name }) => name,
+};
+
+/** With --cross nothing is expected, so only the other programs can show a wrong output. */
+function unchecked(outputs) {
+  const given = OUTPUT_NAMES.filter((name) => givenOutput(outputs, name)).map((name) => [
+    name,
+    { kind: "given", sha256: outputs[name].sha256, isExpected: null },
+  ]);
+  return { ...outputs, ...Object.fromEntries(given) };
+}
+
+/** A drawn program as a peer in each case. The job only hashes digests, so they are read again. */
+async function peerOf(name: string, program, required: string[] = []) {
+  const answers = answersOf(program);
+  const read = (await byJob(answers)).outputs.map(unchecked).map(async (outputs, i) => {
+    if (!givenOutput(outputs, "digests")) return { outputs, digests: null };
+    const stdout = Buffer.from(answers.get(`${cases[i].scenario.flags} --digests`).stdout);
+    const { output, list } = await readPrintedDigests({ kind: "output", stdout, stderr: "" });
+    return { outputs: { ...outputs, digests: output }, digests: list };
+  });
+  const runs = await Promise.all(read);
+  const all = runs.map(({ outputs }) => outputs);
+  const { tally } = decideSuite(all, { ...EMPTY_TALLY, required });
+  return runs.map((run) => ({ ...run, name, traits: tally }));
+}
+
+async function passes(...peers): Promise<boolean> {
+  const rows = cases.map((_, i) => peers.map((peer) => peer[i]));
+  const verdicts = await Promise.all(rows.map((row) => decideCross(row, RULES)));
+  return verdicts.every(({ result }) => result.outcome === "passed");
+}
+
+const correct = await peerOf("correct", CORRECT);
+const alsoCorrect = await peerOf("also correct", CORRECT);
+
+describe("beside a correct peer", () => {
+  test("every correct program passes, and no wrong one, in any place", async () => {
+    const property = fc.asyncProperty(
+      programs,
+      fc.nat(2),
+      fc.boolean(),
+      async (program, at, more) => {
+        const others = more ? [correct, alsoCorrect] : [correct];
+        const all = others.toSpliced(at, 0, await peerOf("drawn", program));
+        expect(await passes(...all)).toBe(offeredBy(program) !== null);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 400 });
+  });
+
+  test("a correct program passes exactly if it has the required outputs", async () => {
+    const property = fc.asyncProperty(
+      programs.filter((program) => offeredBy(program) !== null),
+      fc.subarray([...OUTPUT_NAMES]),
+      async (program, required) => {
+        const isMet = required.every((name) => offeredBy(program).includes(name));
+        expect(await passes(correct, await peerOf("drawn", program, required))).toBe(isMet);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 100 });
+  });
+
+  test("digests that are all wrong fail, unless the lab leaves their form open", async () => {
+    const [one] = correct;
+    const words = one.digests.words.map((word) => `0${word}`);
+    const row = [one, { ...one, name: "other", digests: { ...one.digests, words } }];
+    expect((await decideCross(row, RULES)).result.outcome).toBe("failed");
+    expect(await decideCross(row, { ...RULES, hasSpecifiedDigests: false })).toMatchObject({
+      result: { outcome: "passed" },
+      hasOtherDigests: true,
+    });
+  });
+});
+
+test("programs that agree fail if they ignore a required flag of the case", async () => {
+  const [one] = correct;
+  const outcomeWith = async (flags: string[]) => {
+    const peer = {
+      ...one,
+      outputs: { ...one.outputs, flags },
+      traits: { ...one.traits, required: ["outage"], ignored: ["outage"] },
+    };
+    return (await decideCross([peer, { ...peer, name: "other" }], RULES)).result.outcome;
+  };
+  expect([await outcomeWith(["outage"]), await outcomeWith([])]).toEqual(["failed", "passed"]);
+});
+
+test("a required flag is ignored if it changes no hash of a program, whatever its rules", async () => {
+  const flags = "--seed 1 --nodes 3 --rounds 900 --proposals 9 --outage 0,900,0,1,0,900,1,0";
+  const probes = [scenarioOfFlags(zab, flags)];
+  const ignoredBy = (hashOf) => findIgnoredRequirements(zab, ["outage"], new Map(), probes, hashOf);
+  expect(await ignoredBy(async ({ flags }) => flags.split(" --outage")[0])).toEqual(["outage"]);
+  expect(await ignoredBy(async ({ flags }) => flags)).toEqual([]);
+});
+
+test("a second run never undoes a failure", () => {
+  const [first, second] = [{ outcome: "failed" }, { outcome: "failed" }];
+  expect(afterSecondRun(first, second)).toBe(second);
+  for (const other of [{ outcome: "passed" }, { outcome: "trouble" }, null])
+    expect(afterSecondRun(first, other)).toBe(first);
+});
+
+test("a list of digests that ends early differs in its first missing step", async () => {
+  const list = (...words: string[]) => ({ first: 0, words });
+  expect(await firstDifferentStep(list("a", "b"), list("a"), false)).toBe(1);
+  expect(await firstDifferentStep(list("a"), list("a"), true)).toBeNull();
+});
