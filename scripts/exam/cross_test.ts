@@ -98,10 +98,9 @@ try {
   await oracle.stop();
 }
 
-const cpp = built.find(({ name }) => name === "cpp");
-if (cpp !== undefined && built.length === PORTS.length) {
+if (built.length === PORTS.length) {
   console.log("\nthree ports with a heartbeat every 40 ticks, compared with each other");
-  await examineSharedRule(tally, cpp);
+  await examineSharedRule(tally);
 } else skipped.push("the ports with another rule (all three must be built)");
 if (ports.some(({ name }) => name === "cpp")) {
   console.log("\na lab in a folder: conformance/examples/life");

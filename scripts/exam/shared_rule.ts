@@ -1,8 +1,9 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { logBlocks } from "../../src/report/exam/cross_conclusion.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
+import { linesOf } from "../../src/report/words/block.ts";
 import { buildEdited } from "../planted/edited_port.ts";
-import { type Port, programOf } from "./ports.ts";
 import { asKind } from "./program_kinds.ts";
 import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
@@ -17,15 +18,13 @@ const HEARTBEATS = [
   ["cpp", "src/zab/node.cpp", "heartbeat_interval = "],
 ] as const;
 
-/** They must agree by their hashes alone. With the unchanged `cpp`, the exam must name that port and a tick. */
-export async function examineSharedRule(tally: Tally, cpp: Port): Promise<void> {
+/** They must agree by their hashes alone. If the one in Go waits 45 ticks, the exam must name that port, a tick and a line of its log. */
+export async function examineSharedRule(tally: Tally): Promise<void> {
   try {
-    const changed = await Promise.all(
-      HEARTBEATS.map(([port, file, text]) =>
-        buildEdited(LAB, port, file, { [`${text}50`]: `${text}40` }),
-      ),
+    const changed = await Promise.all(HEARTBEATS.map((one) => buildWithHeartbeat(one, 40)));
+    const { cases, totals, log } = crossExam(
+      changed.map((one) => asKind(LAB, shellWord(one), "hash")),
     );
-    const { cases, totals, log } = crossExam(changed);
     const unlike = cases.filter(({ cross }) => cross?.baseline?.agreeing.length === 0).length;
     tally.check(totals.passed === cases.length && unlike > 0, `ports that share a rule:\n${log}`);
     printRow("they agree", [
@@ -33,23 +32,33 @@ export async function examineSharedRule(tally: Tally, cpp: Port): Promise<void> 
       `${unlike} of those hashes aren't Assay's`,
     ]);
 
-    const forgotten = crossExam(changed.with(-1, programOf(cpp, LAB.program)));
-    const [split] = forgotten.cross?.splits ?? [];
-    const isFound = split?.difference.name === "cpp" && split.step !== null;
-    tally.check(isFound, `a forgotten port:\n${forgotten.log}`);
+    const mixed = changed.with(1, await buildWithHeartbeat(HEARTBEATS[1], 45));
+    const odd = crossExam(
+      mixed.map((one) => shellWord(one)),
+      "--without=dump,digests",
+    );
+    const { splits: [split] = [], logs: [logs] = [] } = odd.cross ?? {};
+    const isFound = split?.difference.name === "go" && split.step !== null && !!logs?.line;
+    tally.check(isFound, `an odd port:\n${odd.log}`);
     printPlanted(
-      "cpp zabctl, which keeps the old rule",
+      "go zabctl, with a heartbeat every 45 ticks",
       isFound ? `it parts from the others in tick ${split.step}` : null,
     );
+    for (const line of linesOf(logBlocks(odd))) console.log(`  ${line}`);
   } catch (error) {
     tally.check(false, `ports that share a rule: ${(error as Error).message}`);
   }
 }
 
-function crossExam(programs: readonly string[]) {
+function buildWithHeartbeat([port, file, text]: (typeof HEARTBEATS)[number], ticks: number) {
+  return buildEdited(LAB, port, file, { [`${text}50`]: `${text}${ticks}` });
+}
+
+function crossExam(programs: readonly string[], ...options: readonly string[]) {
   const { json, log } = runAssay(
     ...["exam", "--cross", `--lab=${LAB.id}`, "--suite=auto", "--names=rust,go,cpp"],
-    ...programs.map((program) => `--program=${asKind(LAB, shellWord(program), "hash")}`),
+    ...programs.map((program) => `--program=${program}`),
+    ...options,
   );
   return { ...examSchema.parse(json), log };
 }
