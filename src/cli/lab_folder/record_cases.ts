@@ -2,7 +2,8 @@ import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
-import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import { findingsOf, type SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
+import { missingFlags } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { CONFIG_FILE } from "../../recorded/lab_files.ts";
@@ -60,14 +61,15 @@ async function runAndStore(
     });
     decided = await decideRuns(recorder, retried);
   }
-  const { outputs, tally, recordings } = decided;
+  const { outputs, recordings } = decided;
   const changes = recordings.flatMap((one) => ("change" in one && one.change) || []);
   // The old dumps may be all that shows the source.
   const lab = await withSource(golden.lab, REGISTRY);
   const isStored = await golden.store(program.command, changes);
   const isRenewed = await renewOffsetTable(folder, golden);
   const notes = [
-    ...(findingsOf(tally).notes ?? []),
+    ...(findingsOf(decided.tally).notes ?? []),
+    ...notesOnMissingFlags(outputs, decided),
     ...notesOnRemovals(changes),
     ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
     ...notesOnPublishedHashes(lab, cases, recordings),
@@ -81,7 +83,7 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]
   const recordings = ran.map(
     ({ recording }, i) => refusalOf(verdicts[i] as CaseVerdict) ?? recording,
   );
-  return { outputs, tally, recordings };
+  return { outputs, verdicts, tally, recordings };
 }
 
 /** The run under the rules of 0.8, if the case may have them and they give the recorded dump; else null. */
@@ -97,6 +99,19 @@ async function reproduceByFormerRules(
   const entry = "change" in run.recording ? run.recording.change?.entry : undefined;
   const known = manifest?.cases.get(one.name);
   return entry !== undefined && entry.sha256 === known?.sha256 ? run : null;
+}
+
+/** Names the missing flags if the lab lets the program choose its outputs, and shows the first unusual answer to a flag. */
+function notesOnMissingFlags(
+  outputs: readonly CaseOutputs[],
+  { verdicts, tally }: SuiteVerdict,
+): string[] {
+  const { lacks } = missingFlags(tally.offers);
+  const isNamed = lacks.length > 0 && outputs.some(({ required }) => required === "either");
+  const remark = verdicts.find(({ outcome, note }) => outcome === "passed" && note !== null)?.note;
+  return [isNamed && `the program has no ${lacks.join(" and no ")}`, remark].flatMap(
+    (note) => note || [],
+  );
 }
 
 const LOSSES = [

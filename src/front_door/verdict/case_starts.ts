@@ -116,7 +116,11 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
     dump,
   };
   return hasState(outputs)
-    ? { ...outputs, digests: optional("digests"), refusesFlags: ignoresFlags(starts) }
+    ? {
+        ...outputs,
+        digests: withIgnoredDigests(starts, optional("digests")),
+        refusesFlags: ignoresFlags(starts),
+      }
     : {
         ...outputs,
         refusesFlags: refusesFlags(starts, flags),
@@ -164,6 +168,19 @@ function declined(name: OutputName, output: Output | undefined): Output {
   if (output?.kind === "failed") return { ...output, isDeclined: true };
   const message = `with --${name}, the program prints the same as for an unknown flag`;
   return failedOutput(badOutput(message), true);
+}
+
+/** A program that declines --digests and prints its final state has no digests. They aren't unreadable. */
+function withIgnoredDigests(starts: CaseStarts, output: Output | undefined): Output | undefined {
+  const { digests } = starts;
+  if (!digests || output?.kind !== "failed" || !output.isDeclined) return output;
+  const printed = (["hash", "dump"] as const).find(
+    (name) =>
+      starts[name]?.output?.kind === "given" && isSameOutput(digests.start, starts[name].start),
+  );
+  if (printed === undefined) return output;
+  const message = `with --digests, the program prints its ${printed}; expected a line for each step`;
+  return { ...output, failure: { ...output.failure, message }, isIgnored: true };
 }
 
 function hashOf(one: PlannedCase, starts: CaseStarts): Output | undefined {

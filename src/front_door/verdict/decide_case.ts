@@ -219,6 +219,7 @@ function noteOnPass(outputs: CaseOutputs): string | null {
   const notes = OUTPUT_NAMES.flatMap((name) => {
     const output = outputs[name];
     if (output?.kind === "skipped") return `only the final dump was compared: ${output.why}`;
+    if (output?.kind === "failed" && output.isIgnored) return [];
     const failure = failureIn(outputs, name);
     if (failure === null || failure.kind === "refused") return [];
     // Only a built-in lab prescribes a form for digests, so only there is other output worth a remark.

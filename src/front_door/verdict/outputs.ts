@@ -65,6 +65,8 @@ export interface FailedOutput {
   readonly isDeclined: boolean;
   /** In a user's own lab: whether it printed something that isn't even an attempt at digests. */
   readonly isUnrelated?: boolean;
+  /** Whether it declined --digests by printing its final state again, so that there is no output to complain about. */
+  readonly isIgnored?: boolean;
 }
 
 /** An output that can't be compared, through no fault of the program. */

@@ -818,7 +818,7 @@ describe("assay random", () => {
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
       stdout: expect.stringMatching(
-        /^optional .*no --digests.*\nnote {6}zab\/x-\w+: the digests were not compared: .* \(and 3 more cases\)\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
+        /^optional .*no --digests.*\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
       ),
       stderr: "",
     });

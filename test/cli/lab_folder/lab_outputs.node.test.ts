@@ -146,6 +146,17 @@ test("a job for a replaced lab names the replacement", async () => {
   expect((await job("zab", "false")).stdout).toContain("LAB=myzab");
 });
 
+test.each([
+  ["prints its usual hash", `printf ${sha256("new")}`, 1],
+  ["ends with an error", "exit 1", 2],
+])("record doesn't repeat for each case that --digests %s", async (name, answer, lines) => {
+  const lab = writeLab("output: either", { "cases.tsv": "1\ta\n2\tb\n3\tc" });
+  const body = `case $2 in --dump) printf new;; '') printf ${sha256("new")};; *) ${answer};; esac`;
+  const { code, stdout } = await assay("record", lab, script(folder, `${name.length}.sh`, body));
+  expect(code).toBe(0);
+  expect(stdout.split("\n").filter((line) => line.includes("--digests"))).toHaveLength(lines);
+});
+
 test("hashes under another title still decide after a recording", async () => {
   const lab = writeLab("", { "cases.tsv": `label\targs\texpected\na\t1\t${sha256("new")}\n` });
   expect(await codeOf("record", lab, programOf("both", "new"))).toBe(0);
