@@ -2,6 +2,7 @@ import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { differingLabs, isDumpOf, labOfDumps } from "../diagnose/check/check_dumps.ts";
+import type { LabWithSource } from "../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
@@ -33,6 +34,8 @@ export type { NamedFile };
 export interface CompareContext {
   /** The labs whose dumps are recognised. */
   readonly registry: Registry;
+  /** The labs that the oracle serves. One that replaces a built-in lab may name the fields of its dumps. */
+  readonly served?: readonly LabWithSource[];
   /** The word that begins the rerun command. */
   readonly assay?: string;
   readonly runContext?: RunContext | undefined;
@@ -55,7 +58,7 @@ export async function compare(
   options: CompareOptions,
   context: CompareContext,
 ): Promise<Report> {
-  const comparer = await Comparer.of(options, context);
+  const comparer = await Comparer.forFiles([expected, actual], options, context);
   const { report } = await comparer.compare(expected, actual);
   comparer.confirmMatch();
   return report;
@@ -95,6 +98,25 @@ export class Comparer {
     return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
   }
 
+  /** Like {@link of}, but takes the layout of a served lab that fits the files, unless the options say how to read them. */
+  static async forFiles(
+    files: readonly NamedFile[],
+    given: CompareOptions,
+    context: CompareContext,
+  ): Promise<Comparer> {
+    const comparer = await Comparer.of(given, context);
+    const { layout, lab, format, options } = comparer;
+    if (!context.served?.length || layout || lab || format !== undefined) return comparer;
+    const { findServedLayout } = await import("./served_layout.ts");
+    // The comparison reports a file that can't be decoded.
+    const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
+    const dumps = decoded.map(({ bytes }) => bytes);
+    const found = await findServedLayout(context.served, dumps, context.runContext);
+    if (found === null) return comparer;
+    const named = [{ name: found.path, text: found.layout.text }];
+    return new Comparer({ ...options, layout: named }, context, found.layout, null, null);
+  }
+
   private constructor(
     options: CompareOptions,
     context: CompareContext,
@@ -117,7 +139,16 @@ export class Comparer {
     const { lab } = this;
     if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
     if (this.lab !== null || this.format !== undefined) return this.lab;
-    return labOfDumps(this.context.registry, dumps);
+    const found = await labOfDumps(this.context.registry, dumps);
+    // Without a layout, nothing shows that the served lab has kept the format. A second dump of the old format must not become the
+    // expected side because only it parses.
+    const mayBeOutdated = found !== null && this.replacementOf(found)?.layout === null;
+    return mayBeOutdated && !isDumpOf(found, dumps[0] as Uint8Array) ? null : found;
+  }
+
+  /** The served lab that replaces a built-in one. The built-in hashes then don't say which file is correct. */
+  replacementOf({ id }: Lab): LabWithSource | null {
+    return this.context.served?.find(({ source }) => source?.lab.id === id) ?? null;
   }
 
   async compare(
@@ -200,7 +231,8 @@ export class Comparer {
         { ...options, lab: lab.id },
         context.assay,
       );
-    const isOrdered = !context.isUnordered && !context.arePeers;
+    const isOrdered =
+      (!context.isUnordered && !context.arePeers) || this.replacementOf(lab) !== null;
     const { compareInLab } = await import("./compare_in_lab.ts");
     const found = await compareInLab(
       lab,

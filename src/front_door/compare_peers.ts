@@ -33,7 +33,7 @@ export async function baselineOfPeers(
   files: readonly NamedFile[],
 ): Promise<Pick<Cross, "baseline">> {
   const lab = await comparer.labOf(files.map(({ bytes }) => bytes));
-  if (lab === null) return {};
+  if (lab === null || comparer.replacementOf(lab) !== null) return {};
   const hashes = await Promise.all(files.map(({ bytes }) => sha256Hex(bytes)));
   const found = listedScenarios(lab).filter(({ sha256 }) => hashes.includes(sha256));
   const [first] = found;

@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { dropFile, dropFiles, openPage } from "../../scripts/support/browser.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { zab } from "../../src/labs/zab/index.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
+import { assetsOf, copyOf, dumpOfListed } from "../support/served_copy.ts";
 import { violations } from "./axe.ts";
 import { context } from "./pages.ts";
 
@@ -52,4 +54,23 @@ test("a served lab comes first, and the old specification's dumps fail", {
   expect([...methods]).toEqual(["GET"]);
   // The lab has no lab.yaml and no layout.
   expect(complaints.filter((text) => !text.includes("404"))).toEqual([]);
+});
+
+test("two and three dumps of a replaced lab get their field and row", {
+  tags: "deep",
+}, async () => {
+  const oracle = await startOracle({ labs: assetsOf(copyOf(zab)) });
+  onTestFinished(() => oracle.stop());
+  const published = dumpOfListed(zab, 0);
+  const pair = { "a.bin": published, "b.bin": published.with(17, 9) };
+  for (const files of [pair, { ...pair, "c.bin": pair["b.bin"] }]) {
+    const { page } = await openPage({ context }, `${oracle.url}/#compare`);
+    await page.getByRole("heading", { name: "Compare two files" }).waitFor();
+    await dropFiles(page, files);
+    await page.locator(".compare .verdict", { hasText: "current_epoch" }).waitFor();
+    const text = await page.locator(".compare").innerText();
+    expect(text).toMatch(/runbook/i);
+    expect(text).toContain("they weren't checked against ours");
+    expect(text).not.toMatch(/built-in specification|expected dump/);
+  }
 });

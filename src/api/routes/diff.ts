@@ -27,7 +27,7 @@ export const diff = defineEndpoint({
     const origin = originOf(c.req.url);
     // Few requests need this code. It includes the layout language.
     const { compareUploads } = await import("./diff_report.ts");
-    const { report, isDetailed } = await compareUploads(c.req.raw, registry, origin, runContext);
+    const { report, isDetailed } = await compareUploads(c, registry, origin, runContext);
     const name = `${report.lab}/diff`;
     return reportResponse(report, query, [name, report.reproduce.program], isDetailed);
   },

@@ -6,21 +6,23 @@ import { compare } from "../../front_door/compare.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Report } from "../../report/schema.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
+import { replacingLabs } from "./replaced_lab.ts";
 
 /** Worst-case memory use of a comparison, in bytes per byte of input. */
 const MEMORY_PER_INPUT_BYTE = 16;
 
 /** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
 export async function compareUploads(
-  request: Request,
+  c: AppContext,
   registry: Registry,
   origin: string,
   runContext: RequestRunContext,
 ): Promise<{ readonly report: Report; readonly isDetailed: boolean }> {
-  const form = await readDiffForm(request, runContext);
+  const form = await readDiffForm(c.req.raw, runContext);
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
   // Equal dumps need no extra memory and little time, so they don't count as heavy.
@@ -33,7 +35,8 @@ export async function compareUploads(
     { name: nameOfA, bytes: a },
     { name: nameOfB, bytes: b },
   ];
-  const context = { registry, runContext, layoutSteps: LIMITS.served_layout_steps };
+  const served = await replacingLabs(c, registry);
+  const context = { registry, served, runContext, layoutSteps: LIMITS.served_layout_steps };
   const report = await compare(expected, actual, options, context).catch((error) => {
     // Here the options are parts of the body.
     const isOptionError = error instanceof Problem && error.code === "invalid-parameters";

@@ -1,4 +1,3 @@
-import { Comparer } from "../../front_door/compare.ts";
 import {
   baselineOfPeers,
   comparePeers,
@@ -6,22 +5,20 @@ import {
   namePeers,
 } from "../../front_door/compare_peers.ts";
 import { groupOutputs } from "../../front_door/group_outputs.ts";
-import { REGISTRY } from "../../labs/registry.ts";
 import {
   describeCross,
   describeSwapped,
   sidesOfDifference,
 } from "../../report/exam/cross_words.ts";
-import type { FileSet } from "../model/packed_files.ts";
+import { type ComparerInput, comparerFor } from "./file_comparer.ts";
 import type { GroupedFiles, InputFile } from "./protocol.ts";
 
 /** Compares more than two files as `assay diff A B C` does. */
 export async function groupFiles(
-  input: Omit<FileSet, "files"> & { readonly files: readonly InputFile[] },
+  input: ComparerInput & { readonly files: readonly InputFile[] },
 ): Promise<GroupedFiles> {
   const peers = namePeers(input.files);
-  const context = { registry: REGISTRY, arePeers: true, isLenient: true };
-  const comparer = await Comparer.of({ ...input, layout: input.layouts }, context);
+  const comparer = await comparerFor(peers, input, { arePeers: true, isLenient: true });
   const grouping = await groupOutputs(peers, async (a, b) =>
     differenceIn(await comparePeers(comparer, a, b)),
   );

@@ -32,6 +32,12 @@ async function openLab(id: string): Promise<LabWithSource> {
   return withSource(await openRecordedLab(id, { read }), REGISTRY);
 }
 
+/** Leaves out a lab that can't be opened, because any files can be compared without it. */
+export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSource[]> {
+  const opened = await Promise.allSettled(ids.map(openLab));
+  return opened.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+}
+
 async function check(lab: RecordedLab, one: RecordedCase, submission: Submission): Promise<Report> {
   return checkServed(
     { origin: location.origin, lab, one },

@@ -32,7 +32,8 @@ export function CompareView(view: ViewProps) {
   const [swappedVerdict, onSwapped] = useState<string | null>(null);
   const [peers, setPeers] = useState<readonly InputFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
-  const { compared, percent, error: jobError } = useComparison(set, view.served);
+  const replacing = view.served.filter(({ replaces }) => replaces !== null).map(({ id }) => id);
+  const { compared, percent, error: jobError } = useComparison(set, replacing);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
@@ -102,7 +103,7 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {folders !== null && <FolderList {...{ folders, layouts, put }} />}
-      {peers !== null && <FileGroups {...{ peers, set, put, onSwapped }} />}
+      {peers !== null && <FileGroups {...{ peers, set, put, replacing, onSwapped }} />}
       <div class="intake">
         {hasSlots && (
           <div class="slots">
@@ -257,26 +258,25 @@ interface ComparisonState {
 const LARGE_FILE_BYTES = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
-function useComparison(set: FileSet, served: ViewProps["served"]): ComparisonState {
+function useComparison(set: FileSet, replacing: readonly string[]): ComparisonState {
   const [found, setFound] = useState({ ...NO_COMPARISON, of: NO_FILES });
   useEffect(() => {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
     if (first === null) return;
     const files = [first, second] as const;
-    const replaced = served.flatMap(({ replaces }) => replaces ?? []);
     const isLarge =
       second !== null && first.bytes.length > LARGE_FILE_BYTES && set.layouts.length > 0;
     let [isCurrent, isDone] = [true, false];
     const compare = async () => {
       const plain = isLarge
-        ? await runJob("compare", { files, layouts: [], as: set.as, replaced })
+        ? await runJob("compare", { files, layouts: [], as: set.as, replacing })
         : null;
       if (!isCurrent) return;
       const onProgress = (percent: number) => {
         if (isCurrent && isLarge) setFound({ of: set, compared: plain, percent, error: null });
       };
       onProgress(0);
-      const next = await runJob("compare", { ...set, files, replaced }, onProgress);
+      const next = await runJob("compare", { ...set, files, replacing }, onProgress);
       if (!isCurrent) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.

@@ -8,9 +8,12 @@ export function FileGroups({
   peers,
   set,
   put,
+  replacing,
   onSwapped,
 }: Pick<FilesState, "set" | "put"> & {
   peers: readonly InputFile[];
+  /** The ids of the served labs that replace a built-in one. */
+  replacing: readonly string[];
   /** Receives the `swappedVerdict` of the open pair. */
   onSwapped(verdict: string | null): void;
 }) {
@@ -22,7 +25,7 @@ export function FileGroups({
   useEffect(() => {
     let isCurrent = true;
     setFound(null);
-    runJob("group", { ...options, files: peers }).then(
+    runJob("group", { ...options, files: peers, replacing }).then(
       (grouped) => {
         if (!isCurrent) return;
         setFound(grouped);

@@ -1,0 +1,124 @@
+import { env } from "cloudflare:test";
+import { afterEach, expect, test, vi } from "vitest";
+import { createApp } from "../../src/api/app.ts";
+import { loadLabs } from "../../src/labs/lab_entry.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { compareFiles } from "../../src/web/engine/compare_files.ts";
+import { groupFiles } from "../../src/web/engine/group_files.ts";
+import { assetsOf, copyOf, dumpOfListed } from "../support/served_copy.ts";
+
+/** With a lab that replaces a built-in one, the web UI compares dumps as that oracle's /v1/diff does. */
+
+const LABS = await loadLabs(REGISTRY);
+const app = createApp();
+const OPTIONS = { layouts: [], replacing: ["ours"] };
+const named = (dumps: Uint8Array[]) => dumps.map((bytes, i) => ({ name: `${i}.bin`, bytes }));
+
+let versions = 0;
+function serve(files: ReadonlyMap<string, string>): void {
+  const read = assetsOf(files, `${++versions}`);
+  const assets = {
+    async fetch({ url }: Request) {
+      const found = await read(new URL(url).pathname);
+      return new Response(found, { status: found === null ? 404 : 200 });
+    },
+  };
+  vi.stubGlobal("fetch", (path: string, init?: RequestInit) =>
+    app.request(`https://oracle.test${path}`, init, { ...env, LABS: assets }),
+  );
+}
+afterEach(() => vi.unstubAllGlobals());
+
+/** The web UI's result, after checking it against the oracle's. */
+async function compareOnBoth(a: Uint8Array, b: Uint8Array) {
+  const body = new FormData();
+  body.set("expected", new File([a], "0.bin"));
+  body.set("actual", new File([b], "1.bin"));
+  const { verdict, first_divergence } = await (
+    await fetch("/v1/diff", { method: "POST", body })
+  ).json();
+  const compared = await compareFiles({ ...OPTIONS, files: named([a, b]) });
+  expect(compared.report).toMatchObject({ verdict, first_divergence });
+  return compared;
+}
+
+const withLastByteWrong = (dump: Uint8Array) => dump.with(-1, (dump.at(-1) as number) ^ 1);
+const A = dumpOfListed(zab, 0);
+/** `nodes[0].current_epoch`. */
+const EPOCH_AT = 17;
+
+test.for(LABS)("a copy of $id keeps its fields and rows, but not its hashes", async (lab) => {
+  serve(copyOf(lab));
+  for (const index of [0, 1]) {
+    const published = dumpOfListed(lab, index);
+    const wrong = withLastByteWrong(published);
+    const builtIn = await compareFiles({ layouts: [], files: named([published, wrong]) });
+    expect(builtIn.lab?.scenario).not.toBeNull();
+    const served = await compareOnBoth(published, wrong);
+    expect(served.report?.first_divergence).toEqual(builtIn.report?.first_divergence);
+    expect(served.lab).toEqual({ name: lab.name, scenario: null, replacement: "ours" });
+    expect((await compareOnBoth(wrong, published)).isSwapped).toBe(false);
+  }
+});
+
+test.for([
+  ["a renamed field", ["id: current_epoch", "id: era"], A, EPOCH_AT, "nodes[0].era"],
+  [
+    "an added field",
+    ["  - id: node_count", "  - {id: weight, type: u1}\n$&"],
+    Uint8Array.of(...A.subarray(0, 8), 7, ...A.subarray(8)),
+    EPOCH_AT + 1,
+    "nodes[0].current_epoch",
+  ],
+  ["another magic", ["DSEZAB01", "DSEZAB02"], A.with(7, 0x32), EPOCH_AT, "nodes[0].current_epoch"],
+] as const)(
+  "the served layout names the fields after %s",
+  async ([, [from, to], dump, at, field]) => {
+    serve(copyOf(zab, (layout) => layout.replace(from, to)));
+    const { read_as, report } = await compareOnBoth(dump, dump.with(at, 9));
+    expect(read_as).toBe("layout");
+    expect(report?.first_divergence).toMatchObject({
+      field,
+      culprit: { text: expect.any(String) },
+    });
+    expect(report?.reproduce.program).toBe("assay diff 0.bin 1.bin --layout ours/layout.ksy");
+
+    const files = named([dump, dump, dump.with(at, 9)]);
+    expect((await groupFiles({ ...OPTIONS, files })).sentences.join()).toContain(field);
+  },
+);
+
+test("other files, and dumps of other labs, are compared as without the served lab", async () => {
+  serve(copyOf(zab, (layout) => layout.replace("id: current_epoch", "id: era")));
+  const others = LABS.filter((lab) => lab !== zab).map((lab) => dumpOfListed(lab, 0));
+  for (const dump of [Uint8Array.of(0, 1, 2), ...others]) {
+    const files = named([dump, withLastByteWrong(dump)]);
+    expect(await compareFiles({ ...OPTIONS, files })).toEqual(
+      await compareFiles({ layouts: [], files }),
+    );
+  }
+});
+
+test("the user's layout comes before the served one", async () => {
+  serve(copyOf(zab, (layout) => layout.replace("id: current_epoch", "id: era")));
+  const layouts = [{ name: "all.ksy", text: "meta: {id: all}\nseq: [{id: rest, size-eos: true}]" }];
+  const files = named([A, A.with(EPOCH_AT, 9)]);
+  const { report } = await compareFiles({ ...OPTIONS, layouts, files });
+  expect(report?.first_divergence?.field).toMatch(/^rest/);
+});
+
+test("a broken lab doesn't stop a comparison", async () => {
+  serve(copyOf(zab, () => "seq: 1"));
+  expect((await compareOnBoth(A, A.with(EPOCH_AT, 9))).read_as).toBe("lab");
+});
+
+test("the built-in hashes don't say which of three dumps is correct", async () => {
+  serve(copyOf(zab));
+  const files = named([A, A.with(EPOCH_AT, 9), A.with(EPOCH_AT, 9)]);
+  const builtIn = await groupFiles({ layouts: [], files });
+  const served = await groupFiles({ ...OPTIONS, files });
+  expect(builtIn.sentences.join()).toContain("built-in");
+  expect(served.sentences.join()).not.toContain("built-in");
+  expect(served.sentences.join()).toContain("nodes[0].current_epoch");
+});
