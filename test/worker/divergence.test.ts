@@ -248,7 +248,7 @@ describe("a bisection", () => {
         "  append    999 <the 64 hex digits>  to your lines, and send them all again\n",
     );
     expect(await send([{ step: 0, sha256: NOBODY }])).toMatch(
-      /^DIVERGENCE {2}zab scenario A: the first state that is wrong is the one after tick 0\n {2}course .*\n {2}cause /,
+      /^DIVERGENCE {2}zab scenario A: the first state that is wrong is the one after tick 0\n {2}cause .*\n {2}course /,
     );
   });
 

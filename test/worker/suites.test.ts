@@ -217,8 +217,7 @@ describe("the score of a suite", () => {
     const response = await post(`${PUBLISHED}/score?format=text&fail=1`, `A ${ZERO}`);
     expect(response.status).toBe(422);
     const text = await response.text();
-    expect(text).toMatch(/^FAILED {2}zab\nA {2}failed\nB {2}missing\n/);
-    expect(text).toContain("\ncause     not found: ");
+    expect(text).toMatch(/^FAILED {2}zab\ncause +not found: .*\nA {2}failed\nB {2}missing\n/);
   });
 
   test("diagnoses wrong hashes, and names a bug that explains all of them", async () => {

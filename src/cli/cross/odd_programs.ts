@@ -6,7 +6,7 @@ import type { Case, OddProgram } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import type { SuiteCase } from "../exam/cases.ts";
-import { concludeExam } from "../exam/exam_simulated.ts";
+import { concludeExam } from "../exam/conclude_exam.ts";
 import { examineAll, planProgram, resultsOf } from "../exam/examine.ts";
 import { examinationOf, examinerOf } from "../exam/examine_scenario.ts";
 import type { Interruption } from "../interruption.ts";

@@ -1,14 +1,9 @@
-import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { describeChoice, suiteOfChoice } from "../../front_door/auto_suite.ts";
 import { planSuite } from "../../front_door/plan/plan_suite.ts";
 import { requestSuite } from "../../front_door/plan/suite_request.ts";
 import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
-import type { Lab } from "../../labs/lab.ts";
 import { LARGE } from "../../labs/named_scenarios.ts";
-import { idInLab, type Suite } from "../../labs/parts/suite.ts";
-import { suiteSha256 } from "../../labs/version.ts";
-import type { Case, Score } from "../../report/exam/exam.ts";
-import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
@@ -25,9 +20,9 @@ import {
   type SuiteCase,
   suiteCases,
 } from "./cases.ts";
-import type { ExamContext, Results } from "./exam_cause.ts";
-import type { ConcludingExaminer, ExamFindings, ExaminedLab } from "./examine.ts";
-import { commandOf, examinationOf, examinerOf, oracleVersions } from "./examine_scenario.ts";
+import { concludeExam } from "./conclude_exam.ts";
+import type { ConcludingExaminer, ExaminedLab } from "./examine.ts";
+import { commandOf, examinationOf, examinerOf } from "./examine_scenario.ts";
 import { plannerOf } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -91,30 +86,4 @@ export async function simulatedExam(
       });
     },
   };
-}
-
-/** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
-export async function concludeExam(
-  context: ExamContext,
-  results: Results,
-  suite: Suite | null = null,
-): Promise<ExamFindings> {
-  const { lab } = context;
-  const cases = results.map(({ result }) => result);
-  const versions = await oracleVersions(cases, lab);
-  const score = await scoreOfExam(lab, suite, cases);
-  if (cases.every(({ outcome }) => outcome === "passed")) return { versions, score };
-  const { findCause } = await import("./exam_cause.ts");
-  return { versions, score, ...(await findCause(context, results)) };
-}
-
-/** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
-async function scoreOfExam(
-  lab: Lab,
-  suite: Suite | null,
-  cases: readonly Case[],
-): Promise<Score | null> {
-  if (suite === null) return null;
-  const score = scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
-  return scoreDocument(score, await suiteSha256(suite));
 }

@@ -1,0 +1,35 @@
+import { scoreOf } from "../../diagnose/check/check_suite.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Suite } from "../../labs/parts/suite.ts";
+import { suiteSha256 } from "../../labs/version.ts";
+import type { Case, Score } from "../../report/exam/exam.ts";
+import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
+import type { ExamContext, Results } from "./exam_cause.ts";
+import type { ExamFindings } from "./examine.ts";
+import { oracleVersions } from "./examine_scenario.ts";
+
+/** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
+export async function concludeExam(
+  context: ExamContext,
+  results: Results,
+  suite: Suite | null = null,
+): Promise<ExamFindings> {
+  const { lab } = context;
+  const cases = results.map(({ result }) => result);
+  const versions = await oracleVersions(cases, lab);
+  const score = await scoreOfExam(lab, suite, cases);
+  if (cases.every(({ outcome }) => outcome === "passed")) return { versions, score };
+  const { findCause } = await import("./exam_cause.ts");
+  return { versions, score, ...(await findCause(context, results)) };
+}
+
+/** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
+async function scoreOfExam(
+  lab: Lab,
+  suite: Suite | null,
+  cases: readonly Case[],
+): Promise<Score | null> {
+  if (suite === null) return null;
+  const score = scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
+  return scoreDocument(score, await suiteSha256(suite));
+}
