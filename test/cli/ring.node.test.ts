@@ -7,7 +7,7 @@ vi.mock("../../src/labs/registry.ts", async () => {
   const { registryOf } = await import("../../src/labs/lab_entry.ts");
   const { zab } = await import("../../src/labs/zab/index.ts");
   const { ring: another } = await import("../support/ring/index.ts");
-  return { REGISTRY: registryOf([zab, another]) };
+  return { REGISTRY: registryOf([zab, another]), AUTO_SUITES: {} };
 });
 
 const [R1] = ring.suites[0].scenarios;
