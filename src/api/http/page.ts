@@ -52,7 +52,7 @@ export async function builtDocument(c: AppContext, path: string, type: string): 
 async function asset(c: AppContext, path: string, headers: Headers): Promise<Response | null> {
   const { ASSETS: assets } = bindingsOf(c);
   if (assets === undefined) return null;
-  const request = new Request(new URL(path, c.req.url), { method: c.req.method, headers });
-  const assetResponse = await assets.fetch(request);
+  // Also for HEAD, because some callers read the file. Hono drops the body of the final response.
+  const assetResponse = await assets.fetch(new Request(new URL(path, c.req.url), { headers }));
   return assetResponse.status === 404 ? null : assetResponse;
 }

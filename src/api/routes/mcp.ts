@@ -43,6 +43,11 @@ export const mcp = defineEndpoint({
       content: plain("application/json", "text/event-stream"),
     },
     202: { description: "The notification was accepted", content: {} },
+    400: {
+      description:
+        "An error of JSON-RPC if the message, its revision or its headers are invalid. An error of RFC 9457 if the body is no JSON object or array",
+      content: plain("application/json", "application/problem+json"),
+    },
   },
   async handle({ c, registry, runContext }) {
     requireOwnOrigin(c.req.header("Origin"), c.req.url);

@@ -39,6 +39,19 @@ test.each(["SIGTERM", "SIGKILL"])(
     expect(await page.text()).toContain("<!doctype html>");
     const right = `${url}/v1/labs/orchard/expected?scenario=spring&format=dump`;
     expect(Buffer.from(await (await fetch(right)).arrayBuffer())).toEqual(orchardDump(7, 40, 12));
+    for (const path of [
+      "/openapi.json",
+      "/v1/labs/zab/trace/schema",
+      "/index.html",
+      "/v1/labs/orchard",
+      "/nowhere",
+    ]) {
+      const [get, head] = await Promise.all(
+        ["GET", "HEAD"].map((method) => fetch(url + path, { method })),
+      );
+      await get.bytes();
+      expect(head.status, path).toBe(get.status);
+    }
     serving.kill(signal);
     await ended;
     // After a kill, another process stops the server, so this may take a moment.
