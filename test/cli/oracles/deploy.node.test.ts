@@ -38,6 +38,10 @@ test.each(ENVIRONMENTS)("the diagnosis has its full budget: env %j", (env) => {
   expect(read(env).vars["DIAGNOSIS_WORK"]).toBe(LIMITS.diagnosis_work);
 });
 
+test("a deployment soon reaches the Durable Object", () => {
+  expect(read("").durable_objects.code_update_strategy).toEqual({ mode: "deferred", max_delay: 5 });
+});
+
 test("only the free plan uses the Durable Object, but all keep its migration, so that either plan can replace the other", () => {
   const configs = ENVIRONMENTS.map(read);
   expect(configs.map(({ vars }) => vars["USE_DURABLE_OBJECT"])).toEqual([true, false, false]);
