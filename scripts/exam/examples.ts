@@ -63,11 +63,12 @@ function runExample(command: string, origin: string, folder: string): Promise<st
   });
 }
 
-/** Replaces the platform in the output, and drops the progress that a job shows only on a slow machine. */
+/** Replaces the platform in the output, and drops the progress, which depends on the speed of the machine. */
 function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
-    .replace(/^\S+: for \d+ s in .*\n/gm, "");
+    .replace(/^\S+: for \d+ s in .*\n/gm, "")
+    .replace(/^assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */

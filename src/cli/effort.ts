@@ -6,6 +6,8 @@ export interface Effort {
   readonly now: () => number;
   /** The timeout of the large run, unless --timeout is shorter. */
   readonly largeRunSeconds: number;
+  /** The time between two lines of progress in a log. */
+  readonly progressSeconds: number;
   /** How many random scenarios `explain` draws for a program that passes all suites. */
   readonly extraScenarios: number;
   /** How many simpler scenarios are tried for a failure. Each takes up to four runs of the program. */
@@ -19,6 +21,7 @@ export interface Effort {
 export const FULL_EFFORT: Effort = {
   now: () => performance.now(),
   largeRunSeconds: LIMITS.large_run_seconds,
+  progressSeconds: 10,
   extraScenarios: 160,
   shrinkAttempts: 100,
   // Far more than on a server, so that --budget is the real limit.

@@ -5,6 +5,7 @@ export const UNTIMED: Effort = {
   ...FULL_EFFORT,
   now: () => 0,
   largeRunSeconds: Number.POSITIVE_INFINITY,
+  progressSeconds: Number.POSITIVE_INFINITY,
 };
 
 /** Finds the verdict and a single cause. It leaves out the proof, and does only a little of each other search. */

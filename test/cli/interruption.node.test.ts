@@ -1,5 +1,19 @@
-import { expect, test } from "vitest";
-import { expectEnded, HASH_OF_A, runCli, script, temporaryFolder, waitForPid } from "./support.ts";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
+import { expect, test, vi } from "vitest";
+import { showProgress, withLoggedProgress } from "../../src/cli/progress.ts";
+import {
+  BIN,
+  expectEnded,
+  HASH_OF_A,
+  runCli,
+  script,
+  temporaryFolder,
+  waitForPid,
+  write,
+} from "./support.ts";
 
 const ZERO = "0".repeat(64);
 
@@ -34,3 +48,59 @@ test.each([
     await expectEnded(pid);
   },
 );
+
+test("SIGTERM ends an exam's programs, and then the exam, after it has written its reports", async () => {
+  const folder = temporaryFolder();
+  const body = `case "$*" in *--dump*|*--digests*) exit 2;; *"--seed 42"*) printf ${ZERO}; exit;; esac
+    echo $$ > ${folder}/pid; exec sleep 60`;
+  const formats = ["--format=text", "--format=junit", `--output=${folder}/report.xml`];
+  const args = ["exam", "--lab=zab", "--jobs=1", `--program=${script(folder, "p.sh", body)}`];
+  const exam = spawn(process.execPath, [BIN, ...args, ...formats]);
+  const printed = Promise.all([text(exam.stdout), text(exam.stderr)]);
+  const pid = await waitForPid(`${folder}/pid`);
+  exam.kill("SIGTERM");
+  expect(await once(exam, "close")).toEqual([null, "SIGTERM"]);
+  const [stdout, stderr] = await printed;
+  expect(stderr).toMatch(/^assay exam: first failure, in zab\/A: .*hash/m);
+  expect(stdout).toContain("0 passed, 1 failed, 0 in trouble, 5 not run");
+  expect(readFileSync(`${folder}/report.xml`, "utf8")).toContain("<failure");
+  await expectEnded(pid);
+});
+
+test("only a log gets the first failure at once, and not if it is known", async () => {
+  const folder = temporaryFolder();
+  const [lab, program] = [temporaryFolder(), script(folder, "p.sh", "echo x")];
+  write(lab, "cases.tsv", `name\tflags\tsha256\none\t--n 1\t${ZERO}\ntwo\t--n 2\t${ZERO}\n`);
+  const loggedBy = async (more: string[], isTerminal = false) => {
+    const args = ["exam", `--lab=${lab}`, "--jobs=1", `--program=${program}`, ...more];
+    return (await runCli(args, { isTerminal })).stderr.match(/(?<=first failure, in \S+\/)\w+/g);
+  };
+  expect(await loggedBy([])).toEqual(["one"]);
+  expect(await loggedBy([`--known-failing=${write(folder, "known.txt", "*/one")}`])).toEqual([
+    "two",
+  ]);
+  expect(await loggedBy([], true)).toBeNull();
+});
+
+test("a log gets progress at each interval, also while no case ends", async ({
+  onTestFinished,
+}) => {
+  vi.useFakeTimers();
+  const written = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => {
+    written.mockRestore();
+    vi.useRealTimers();
+  });
+  await withLoggedProgress("exam", 10, async () => {
+    showProgress(1, 3);
+    vi.advanceTimersByTime(20_000);
+    showProgress(3, 3);
+    vi.advanceTimersByTime(15_000);
+  });
+  vi.advanceTimersByTime(60_000);
+  expect(written.mock.calls.flat()).toEqual([
+    "assay exam: 1 of 3 done after 10 s\n",
+    "assay exam: 1 of 3 done after 20 s\n",
+    "assay exam: still running after 30 s\n",
+  ]);
+});

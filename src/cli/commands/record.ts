@@ -68,6 +68,8 @@ const OUTCOMES = {
   trouble: "trouble",
 } as const;
 
+export const hasProgress = true;
+
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, [
     ...([...PROGRAM_OPTIONS, "lab", "update", "force", "scenario", "jobs"] as const),

@@ -16,6 +16,7 @@ import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
 import { callMembers } from "../program/program_settings.ts";
+import { firstFailureLogger } from "../progress.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
@@ -38,7 +39,9 @@ export async function runCrossExam<One extends NamedCase>(
 
   const isLast = ([result]: ResultRow) =>
     line.has("fail-fast") && isBad(check(result as Case).outcome);
-  const schedule = { jobs: jobsOf(line), interruption, isLast };
+  const logFailure = firstFailureLogger("exam");
+  const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
+  const schedule = { jobs: jobsOf(line), interruption, isLast, onRow };
   const plan = new Map(await examiner.open(schedule));
   const hasLargeRun = large && plan.delete(large);
   const results = await examiner.examineAll(plan, schedule);

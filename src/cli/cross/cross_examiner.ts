@@ -14,10 +14,10 @@ import { PlannedRuns, type Planner } from "../exam/planned_runs.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { CommandLine } from "../options.ts";
-import { showProgress } from "../output.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
 import { UserProgram } from "../program/user_program.ts";
+import { showProgress } from "../progress.ts";
 import { UsageError } from "../usage.ts";
 import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
 
@@ -92,7 +92,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
   async examineAll(suite: SuitePlan<One>, schedule: ExamSchedule): Promise<Map<One, Case>> {
-    const { jobs, interruption, isLast } = schedule;
+    const { jobs, interruption, isLast, onRow } = schedule;
     const isInterrupted = () => interruption?.isOver === true;
     const cases = [...suite];
     // Only the whole suite shows whether a requirement is met.
@@ -104,6 +104,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       let result = await this.group(one, collected);
       if (result.outcome === "failed" && plan.dumpsIfWrong)
         result = afterSecondRun(result, await this.examine(one, isInterrupted, WITH_DUMP));
+      onRow?.([result]);
       isStopped ||= isLast?.([result]) === true;
       showProgress(++done, cases.length);
       return { one, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };

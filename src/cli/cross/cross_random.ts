@@ -11,6 +11,7 @@ import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
+import { firstFailureLogger } from "../progress.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
 import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
@@ -29,7 +30,12 @@ export async function crossRandomScenarios(
   interruption: Interruption,
 ): Promise<number> {
   const examiner = new CrossExaminer(await simulatedCrossLab(lab, line, settings), line, planner);
-  const schedule = { jobs: jobsOf(line), interruption, isLast };
+  const schedule = {
+    jobs: jobsOf(line),
+    interruption,
+    isLast,
+    onRow: firstFailureLogger("random"),
+  };
   const plan = await examiner.open(schedule);
   const undrawn = notesOnUndrawnFlags(examiner.offers, planner.settings, "at least one program");
   const results = await examiner.examineAll(plan, schedule);

@@ -1,0 +1,49 @@
+import type { Case } from "../report/exam/exam.ts";
+import { caseSummary, isBad, shownName } from "../report/exam/summary.ts";
+import { notice } from "./usage.ts";
+
+/** What a command says on standard error while it runs. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
+
+/** Null while nothing is counted, as in the search for a cause. */
+let count: string | null = null;
+
+export function showProgress(done: number, total: number): void {
+  count = done === total ? null : `${done} of ${total} done`;
+  if (process.stderr.isTTY !== true) return;
+  process.stderr.write(done === total ? "\r\u001b[K" : `\r${done}/${total}\u001b[K`);
+}
+
+/** Runs a command, and gives a log its progress at every multiple of `seconds`. */
+export async function withLoggedProgress<T>(
+  command: string,
+  seconds: number,
+  run: () => Promise<T>,
+): Promise<T> {
+  if (process.stderr.isTTY || !Number.isFinite(seconds)) return run();
+  const start = performance.now();
+  const timer = setInterval(() => {
+    const elapsed = Math.round((performance.now() - start) / 1000);
+    notice(`assay ${command}: ${count ?? "still running"} after ${elapsed} s`);
+  }, 1000 * seconds);
+  try {
+    return await run();
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+/** Returns a function that logs the first failure that it gets. A row has a case for each program; `names` are empty for a single one. */
+export function firstFailureLogger(
+  command: string,
+  names: readonly string[] = [],
+): (row: readonly (Case | null)[]) => void {
+  let isDone = process.stderr.isTTY === true;
+  return (row) => {
+    const at = row.findIndex((one) => one !== null && isBad(one.outcome));
+    const one = row[at];
+    if (isDone || !one) return;
+    isDone = true;
+    const name = [names[at] ?? [], shownName(one.name)].flat().join(":");
+    notice(`assay ${command}: first failure, in ${name}: ${caseSummary(one) || one.outcome}`);
+  };
+}
