@@ -49,6 +49,11 @@ test.each([
   [`Hashes\nA\t-n 1\t${HASH}`, "add a heading"],
   [`labelargssha256\nA--n 1${HASH}`, "c:2: no tab comes before this hash"],
   [`normal: ${HASH}`, "no tab comes before this hash"],
+  [`--n 1 ${HASH}`, "no tab comes before this hash"],
+  [`--n=1 ${HASH}`, "no tab comes before this hash"],
+  [`-v -n 1 ${HASH}`, "no tab comes before this hash"],
+  [`--seed 42 --nodes 3 --fast ${HASH}`, "no tab comes before this hash"],
+  [`| A | small | -n 1 | ${HASH} |\n|-|-|-|-|\n| B | big | -n 2 | ${HASH} |`, "add a heading"],
   [`-n 1\tA\tsha256:${HASH}`, "column 3 has a hash that wouldn't be checked"],
   ["| name | flags |\n|-|-|\n| A | -n 1|2 |", "c:3: more cells"],
   ["| name | flags |\n|-|-|\n| A | -n 1 |\n-n 2\tB", "c:4: this line isn't in the Markdown"],
@@ -71,6 +76,31 @@ test.each([
   `Scenario\tWorkload\tResult\nA\t-n 1\t${HASH}`,
 ])("the flags of %j are found by their option", (text) => {
   expect(readCases("c", text, { warn: expect.unreachable })).toEqual([{ ...CASE, flags: "-n 1" }]);
+});
+
+test.each([
+  `--key ${HASH}`,
+  `--key=${HASH}`,
+  `-k 0x${HASH} -n 1`,
+  `sign -v --key ${HASH}`,
+  `--key 'a ${HASH}'`,
+])("the hex digits in %j are a flag's value", (flags) => {
+  expect(readCases("c", flags)).toEqual([{ name: expect.any(String), flags }]);
+});
+
+test.each([
+  [`A | -n 1 | ${HASH}`, `B | -n 2 | ${HASH}`, ["A", "B"]],
+  [`run 1 | A | ${HASH}`, `run 2 | B | ${HASH}`, ["A", "B"]],
+  [`\`${HASH}\` | A | -n 1`, `${HASH} | B | -n 2`, ["A", "B"]],
+  [`options | name | ${HASH}`, `run | B | ${HASH}`, ["name", "B"]],
+  [`A | -n 1 | ${HASH}`, "", ["A"]],
+  ["A | --fast", "B | -n 2", ["A", "B"]],
+  ["name | -n 1", "B | -n 2", ["name", "B"]],
+  ["name | flags before --dump", "B | -n 2", ["B"]],
+  ["Run | Workload", "B | -n 2", ["B"]],
+])("Markdown's dashes below %j lose no case", (first, second, names) => {
+  const cases = readCases("c", `${first}\n---|---\n${second}`, { warn: expect.unreachable });
+  expect(cases.map(({ name }) => name)).toEqual(names);
 });
 
 test("a table is read as it was when it was recorded", () => {

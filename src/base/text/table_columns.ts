@@ -1,3 +1,4 @@
+import { SHA256_DIGITS } from "../hash_text.ts";
 import { CASE_HEADING } from "./line_cells.ts";
 
 /** Finds the columns of a table of flags, by their titles or by their values. */
@@ -5,7 +6,7 @@ import { CASE_HEADING } from "./line_cells.ts";
 export interface Row {
   readonly line: number;
   readonly cells: readonly string[];
-  /** Whether the format marks the row as the heading. */
+  /** Whether the format marks the row as the heading. Markdown does so even if a table has no titles. */
   readonly isHeading?: boolean;
 }
 
@@ -52,7 +53,7 @@ function titled(titles: readonly string[]): Heading {
 /** Whether the titles alone show that these cells are a heading. */
 export function isKnownHeading(cells: readonly string[]): boolean {
   const { flags, name, hash } = titled(cells);
-  return flags >= 0 && (name >= 0 || hash >= 0);
+  return flags >= 0 && (name >= 0 || hash >= 0) && !cells.some((cell) => SHA256_DIGITS.test(cell));
 }
 
 /** Whether a row is a title, the only kind of row allowed above the heading. */
@@ -76,7 +77,8 @@ export function columnsByValues(rows: readonly Row[]): Columns | null {
   if (first === undefined) return null;
   const { line, cells } = first;
   if (isKnownHeading(cells)) return withHashColumn(titled(cells), body, line);
-  if (!first.isHeading && !headsHashes(cells, body)) return columnsWithoutHeading(rows, line);
+  const isHeading = first.isHeading ? !isCase(cells, body) : headsHashes(cells, body);
+  if (!isHeading) return columnsWithoutHeading(rows, line);
 
   const known = titled(cells);
   const flags = known.flags >= 0 ? known.flags : onlyOne(optionColumns(body));
@@ -89,6 +91,17 @@ export function columnsByValues(rows: readonly Row[]): Columns | null {
   const name = known.name >= 0 && known.name !== flags ? known.name : onlyOne(names);
   const heading = { ...known, flags, name };
   return withHashColumn(heading, body, line) ?? { heading, body };
+}
+
+/** Whether the cells in a heading's place have a hash, or flags where the other rows do. A title may mention an option too. */
+function isCase(cells: readonly string[], body: readonly Row[]): boolean {
+  const { flags, name, hash } = titled(cells);
+  const hasTitle = Math.max(flags, name, hash) >= 0;
+  const areFlags = (cell = "") => HAS_OPTION.test(cell) && (!hasTitle || /\d/.test(cell));
+  return (
+    cells.some((cell) => HAS_HASH.test(cell)) ||
+    (flags < 0 && optionColumns(body).some((at) => areFlags(cells[at])))
+  );
 }
 
 /** Whether these cells have a known title, and a word where other rows have a hash. */
