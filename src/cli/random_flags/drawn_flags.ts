@@ -24,13 +24,17 @@ type SegmentOf<Kind extends PatternSegment["kind"]> = Extract<
 type DrawnWord = readonly DrawnSegment[];
 
 /** The flags of one run. Groups that the run leaves out are missing. */
-export type DrawnFlags = readonly (readonly DrawnWord[])[];
+export type DrawnFlags = readonly DrawnGroup[];
+
+interface DrawnGroup extends Pick<FlagGroup, "isOptional"> {
+  readonly words: readonly DrawnWord[];
+}
 
 /** Draws the flags of a run. Favours small and boundary values, because programs break there. */
 export function drawFlags(pattern: FlagPattern, draws: Draws): DrawnFlags {
   return pattern
     .filter(({ isOptional }) => !isOptional || draws.below(2) === 0)
-    .map(({ words }: FlagGroup) => words.map((word) => drawWord(word, draws)));
+    .map((group) => ({ ...group, words: group.words.map((word) => drawWord(word, draws)) }));
 }
 
 function drawWord(word: PatternWord, draws: Draws): DrawnWord {
@@ -99,7 +103,7 @@ function drawBigIntBelow(bound: bigint, draws: Draws): bigint {
 
 /** The flags, quoted for a shell. */
 export function flagText(flags: DrawnFlags): string {
-  return flags.flatMap((words) => words.map((word) => shellWord(wordText(word)))).join(" ");
+  return flags.flatMap(({ words }) => words.map((word) => shellWord(wordText(word)))).join(" ");
 }
 
 function wordText(word: DrawnWord): string {
@@ -112,12 +116,13 @@ function wordText(word: DrawnWord): string {
     .join("");
 }
 
-/** Yields every one-step simplification, the largest first: dropping a flag, then simplifying a value. */
+/** Yields every one-step simplification within the pattern, the largest first: dropping an optional flag, then simplifying a value. */
 export function* simplifyFlags(flags: DrawnFlags): Generator<DrawnFlags> {
-  for (let i = flags.length - 1; i >= 0; i--) yield flags.toSpliced(i, 1);
-  for (const [i, words] of flags.entries()) {
-    for (const [j, word] of words.entries()) {
-      for (const simpler of simplifyWord(word)) yield flags.with(i, words.with(j, simpler));
+  for (let i = flags.length - 1; i >= 0; i--) if (flags[i]?.isOptional) yield flags.toSpliced(i, 1);
+  for (const [i, group] of flags.entries()) {
+    for (const [j, word] of group.words.entries()) {
+      for (const simpler of simplifyWord(word))
+        yield flags.with(i, { ...group, words: group.words.with(j, simpler) });
     }
   }
 }

@@ -79,10 +79,18 @@ describe("shrinking", () => {
   };
 
   test.each([
-    ["a bound", (flags) => Number(/--a (\d+)/.exec(flags)?.[1]) > 1234, "--a 1235"],
-    ["a character", (flags) => /[^\x20-\x7e]/.test(flags), /^--name '[^\x20-\x7e]'$/],
-    ["a choice", (flags) => flags.includes("late"), "--frost late"],
-  ])("ends with %s, and without other flags", async (_, fails, expected) => {
+    [
+      "a bound",
+      (flags) => Number(/--a (\d+)/.exec(flags)?.[1]) > 1234,
+      "--a 1235 --frost none --name ''",
+    ],
+    [
+      "a character",
+      (flags) => /[^\x20-\x7e]/.test(flags),
+      /^--a 0 --frost none --name '[^\x20-\x7e]'$/,
+    ],
+    ["a choice", (flags) => flags.includes("late"), "--a 0 --frost late --name ''"],
+  ])("ends with %s, and without optional flags", async (_, fails, expected) => {
     const words = ["--a", "0..9999", "--frost", "none|late|early", "--name", "text:0..9"];
     const found = await smallest(fails, ...words, "[--snow]");
     if (typeof expected === "string") expect(found).toBe(expected);
@@ -92,6 +100,6 @@ describe("shrinking", () => {
   test("only tries flags that fit the pattern", () => {
     const pattern = readPattern(["--a", "5..9", "--name", "text:2..4"]);
     const steps = [...simplifyFlags(drawFlags(pattern, draws()))].map(flagText);
-    for (const flags of steps) expect(flags).toMatch(/^(--a [5-9])? ?(--name .{2,})?$/u);
+    for (const flags of steps) expect(flags).toMatch(/^--a [5-9] --name .{2,}$/u);
   });
 });
