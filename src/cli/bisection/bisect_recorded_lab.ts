@@ -1,10 +1,10 @@
+import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
-import { capitalise } from "../../labs/parts/narration.ts";
-import { areComparable, compareDigests } from "../../recorded/digest_list.ts";
+import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
@@ -30,9 +30,11 @@ import {
   mismatchResult,
   type RunSteps,
   type SteppedCase,
+  type StepSearchResult,
   searchDumps,
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
+import { type SkippedSteps, searchUnproven, unprovenSteps } from "./unproven_steps.ts";
 
 /** Bisects a case of a recorded lab: against the states of a reference program if possible, else by digests alone. */
 export function bisectRecordedLab(
@@ -41,9 +43,10 @@ export function bisectRecordedLab(
   one: RecordedCase,
 ): Promise<BisectResult> {
   const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
+  const budget = integerOption(context.line, "budget", 120, 1, 86_400);
   return context.expectedDumps.reference === null || program.settings.without.includes("dump-after")
     ? bisectByDigests(context, program, one)
-    : bisect(new ReferenceSteps(context, program, one, steps));
+    : bisect(new ReferenceSteps(context, program, one, steps, budget));
 }
 
 /** Without the dumps after steps, there is nothing to search. A normal exam of the case finds the first wrong digest. */
@@ -67,14 +70,17 @@ async function bisectByDigests(
     return refuse("Without it, your program needs --digests, which --without leaves out");
   const isRecorded = expectedDumps.reference === null;
   const source = isRecorded ? "recorded digests" : "the reference's digests";
-  if (!ignoresNothing(context.settings))
-    return refuse(`${capitalise(source)} can't be used, because they may include ignored fields`);
   const expected = await expectedDumps.digestsOf(one);
   if (expected === null) return refuse(`Without it, bisect needs ${source}`);
+  const isExact = ignoresNothing(context.settings);
+  if (!isExact) {
+    const doubt = await doubtOnDigests(program, one, expected);
+    if (doubt !== null) return refuse(doubt);
+  }
   const named = folderCase(context.lab, one);
   const run = await new RecordedLabProgram(context, program).run(named);
   const result = caseOfRun(named.name, run);
-  if (result.outcome !== "trouble" && result.listing === undefined) {
+  if (isExact && result.outcome !== "trouble" && result.listing === undefined) {
     const { digests } = run.outputs;
     return refuse(
       digests?.kind === "failed"
@@ -101,6 +107,29 @@ async function bisectByDigests(
     return paragraphs([[sentence.join("; ")], shown, advice]);
   };
   return { ...result, text };
+}
+
+/** Why digests alone can't decide a run in which some fields may differ; null if they are all equal. */
+async function doubtOnDigests(
+  program: UserProgram,
+  one: RecordedCase,
+  expected: DigestList,
+): Promise<string | null> {
+  const actual = (await collectDigests(program, one))?.list;
+  if (!actual) return "Without it, your program needs --digests";
+  const run = { first: expected.first, steps: expected.words.length };
+  const { count, at } = unprovenSteps(run, expected, actual);
+  const mismatch = describeStepMismatch(expected, actual);
+  if (mismatch !== null) return `Your program's ${mismatch}`;
+  return count === 0
+    ? null
+    : `The digests differ in ${plural(count, "step")}, first in step ${at(0)}. They may include ignored fields, so only dumps can decide`;
+}
+
+function describeSkipped({ count, from, to }: SkippedSteps, budget: number): string {
+  const which =
+    count === 1 ? `step ${from} wasn't` : `${count} steps from ${from} to ${to} weren't`;
+  return `${which} compared: the digests differ, perhaps in ignored fields, and --budget ${budget} left no time for the dumps`;
 }
 
 /** Says how to see the fields behind a wrong digest. */
@@ -146,8 +175,13 @@ function digestMismatchResult(command: string, { step, expected, actual }: Diges
   };
 }
 
+/** Comparing the dumps of more steps may take a while, so it is announced. */
+const QUIET_STEPS = 100;
+const DIGESTS_DISAGREE = "the digests and the dumps disagree";
+
 /** The expected and the actual state after a step. */
 interface StatePair {
+  readonly step: number;
   readonly expected: ExpectedDump;
   readonly dump: Uint8Array;
 }
@@ -161,10 +195,14 @@ class ReferenceSteps implements SteppedCase {
   private readonly one: RecordedCase;
   /** The number of steps that the user gives; null to take it from the digests. */
   private readonly steps: number | null;
+  /** The seconds for comparing the dumps of steps that the digests don't prove. */
+  private readonly budget: number;
+  /** Says which steps that budget left uncompared; null if there are none. */
+  private skipped: string | null = null;
   /** Whether a difference in formatting alone makes a state wrong. */
   private comparesFormatting = false;
-  /** Whether some step had equal values but different formatting. */
-  private hasFormatDifference = false;
+  /** The lowest step that had equal values but different formatting. */
+  private reformattedStep: number | null = null;
   /** The last pair of states that differed. After a search, they belong to the step that it found. */
   private wrong: StatePair | null = null;
   /** The comparison of the digests, if both programs make them in the same way. */
@@ -181,12 +219,14 @@ class ReferenceSteps implements SteppedCase {
     program: UserProgram,
     one: RecordedCase,
     steps: number | null,
+    budget: number,
   ) {
     this.command = program.dumpCommand(one);
     this.context = context;
     this.program = program;
     this.one = one;
     this.steps = steps;
+    this.budget = budget;
   }
 
   async begin() {
@@ -199,9 +239,10 @@ class ReferenceSteps implements SteppedCase {
       throw new ProgramFailure(output.failure);
     }
     const run = this.stepsOf(expected ?? actual);
+    if (expected && actual && !ignoresNothing(context.settings))
+      return { ...run, byDigests: await this.searchBesideDigests(run, expected, actual) };
     const check = expected && actual && (await compareDigests(expected, actual));
-    const isAlike =
-      ignoresNothing(context.settings) && check && areComparable(expected, actual, check);
+    const isAlike = check && areComparable(expected, actual, check);
     if (isAlike) this.digests = { listing: check };
     if (isAlike && (await this.dumpsConfirm(run, check.first_step))) {
       this.remark = ", by --digests";
@@ -214,10 +255,8 @@ class ReferenceSteps implements SteppedCase {
     }
     if (check) {
       this.whyDigestsFail = isAlike
-        ? "the digests and the dumps disagree"
-        : ignoresNothing(context.settings)
-          ? "the programs seem to make their digests in different ways"
-          : "the digests may include ignored fields";
+        ? DIGESTS_DISAGREE
+        : "the programs seem to make their digests in different ways";
     }
     const warning = await this.checkDumpAfterSupport(run, expected);
     if (warning !== null) this.remark = `. But ${warning}`;
@@ -233,17 +272,24 @@ class ReferenceSteps implements SteppedCase {
       ? ""
       : ". To be sure, give both programs --digests";
     const why = this.whyDigestsFail === null ? advice : `, because ${this.whyDigestsFail}`;
+    const doubt = this.skipped ?? `earlier steps may be wrong too${why}`;
     const place = isComplete
       ? `the first wrong step is ${step}`
-      : `step ${step} is wrong and step ${step - 1} correct; earlier steps may be wrong too${why}`;
+      : `step ${step} is wrong and step ${step - 1} correct; ${doubt}`;
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
   async findFormatDifference(run: RunSteps): Promise<BisectResult | null> {
+    const seen = this.reformattedStep;
+    if (seen === null) return null;
     this.comparesFormatting = true;
-    const step = this.hasFormatDifference ? (await searchDumps(this, run)).step : null;
-    const note = `all values are correct, but from step ${step} on they are written in another way`;
-    return step === null ? null : this.reportOn(step, note);
+    const { step } = await searchDumps(this, run);
+    // The search misses a difference that is gone by the last step.
+    if (step === null && !(await this.isWrongAfter(seen))) return null;
+    const values = this.skipped === null ? "all values" : "the compared values";
+    const when = step === null ? `in step ${seen}` : `from step ${step} on`;
+    const note = `${values} are correct, but ${when} they are written in another way`;
+    return this.reportOn(step ?? seen, this.skipped === null ? note : `${note}; ${this.skipped}`);
   }
 
   async checkEnd() {
@@ -261,7 +307,9 @@ class ReferenceSteps implements SteppedCase {
     const end = {
       report,
       ...digests,
-      whyIncomplete: why === null ? undefined : `others may be wrong, because ${why}`,
+      whyIncomplete:
+        this.skipped ?? (why === null ? undefined : `others may be wrong, because ${why}`),
+      isBudgetSpent: this.skipped !== null,
     };
     if (digests.listing?.verdict !== "mismatch") return end;
     const command = program.digestsCommand(one);
@@ -278,6 +326,35 @@ class ReferenceSteps implements SteppedCase {
     throw new UsageError(
       "--steps is missing; expected the number of steps in a run, because neither program has --digests",
     );
+  }
+
+  /** The search if some fields may differ: it compares the dumps of the steps that the digests don't prove. */
+  private async searchBesideDigests(
+    run: RunSteps,
+    expected: DigestList,
+    actual: DigestList,
+  ): Promise<StepSearchResult> {
+    const unproven = unprovenSteps(run, expected, actual);
+    const mismatch = describeStepMismatch(expected, actual);
+    if (mismatch !== null) notice(`assay bisect: your program's ${mismatch}`);
+    const warning = unproven.count === 0 ? null : await this.checkDumpAfterSupport(run, expected);
+    if (warning !== null) this.remark = `. But ${warning}`;
+    if (unproven.count > QUIET_STEPS) {
+      notice(
+        `assay bisect: the digests of ${unproven.count} steps differ; comparing their dumps for up to ${this.budget} s`,
+      );
+    }
+    const { now } = this.context.line.effort;
+    const deadline = now() + 1000 * this.budget;
+    const { step, skipped } = await searchUnproven(this, unproven, () => now() >= deadline);
+    // Digests may cover less state than dumps, so the last step that counts as correct is checked.
+    const before = (step ?? run.first + run.steps) - 1;
+    if (before >= run.first && (await this.isWrongAfter(before))) {
+      this.whyDigestsFail = DIGESTS_DISAGREE;
+      return searchDumps(this, { ...run, steps: before + 1 - run.first });
+    }
+    this.skipped = skipped && describeSkipped(skipped, this.budget);
+    return { step, isComplete: skipped === null };
   }
 
   /** Whether the dumps confirm the step that the digests found. Digests may cover more or less state than dumps. */
@@ -342,13 +419,14 @@ class ReferenceSteps implements SteppedCase {
       context.expectedDumps.dumpOf(one, step),
       program.dump(one, step),
     ]);
-    if (Buffer.isBuffer(dump)) return { expected, dump };
+    if (Buffer.isBuffer(dump)) return { step, expected, dump };
     throw failureWithFlag(outputFlag(step), dump);
   }
 
   private async isWrong(states: StatePair): Promise<boolean> {
     const found = await stateDifference(this.context, states.expected.dump, states.dump);
-    if (found?.kind === "form") this.hasFormatDifference = true;
+    if (found?.kind === "form")
+      this.reformattedStep = Math.min(states.step, this.reformattedStep ?? states.step);
     const isWrong = found !== null && (this.comparesFormatting || found.kind === "values");
     if (isWrong) this.wrong = states;
     return isWrong;

@@ -45,6 +45,8 @@ interface FinalOutput extends Pick<Case, "listing"> {
   readonly remark?: string;
   /** Why the digests don't show that every state is correct, if both programs have them. */
   readonly whyIncomplete?: string | undefined;
+  /** Whether a budget ended the comparison of the states. Then the run can't pass. */
+  readonly isBudgetSpent?: boolean;
   /** The result if the final output is correct, and the digests differ although no dump does. */
   readonly wrongDigests?: Pick<BisectResult, "command"> &
     Partial<Pick<BisectResult, "note" | "text">>;
@@ -75,7 +77,7 @@ const MAX_LINEAR_SCAN_STEPS = 32;
 
 /** Searches the dumps: a linear scan in a short run, a binary search in a long one. */
 export async function searchDumps(
-  stepped: SteppedCase,
+  stepped: Pick<SteppedCase, "isWrongAfter">,
   { first, steps }: RunSteps,
 ): Promise<StepSearchResult> {
   const known: { step: number; agrees: boolean }[] = [];
@@ -98,6 +100,7 @@ async function checkFinalOutput(
   const {
     remark = "",
     whyIncomplete = "without --digests no other was compared",
+    isBudgetSpent = false,
     wrongDigests,
     ...end
   } = await stepped.checkEnd();
@@ -110,6 +113,7 @@ async function checkFinalOutput(
       ...end,
     };
   }
+  if (isBudgetSpent) return unfinishedResult(command, note);
   const found = { outcome: "failed", command, trouble: null, note, ...end } as const;
   return wrongDigests === undefined ? matchResult(found, note) : { ...found, ...wrongDigests };
 }
@@ -131,6 +135,11 @@ export function mismatchResult(
 export function matchResult(found: UnnamedCase, note: string): BisectResult {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
   return { ...found, outcome: "passed", note, text };
+}
+
+function unfinishedResult(command: string, note: string): BisectResult {
+  const text = (paint: Paint) => `${paint("bad", "UNFINISHED")}  ${note}\n`;
+  return { ...failedRunVerdict(command, { kind: "timed-out", message: note, stderr: "" }), text };
 }
 
 function runFailureOf(error: unknown): RunFailure {

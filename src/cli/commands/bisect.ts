@@ -43,6 +43,7 @@ In JSON dumps, a wrong value is reported before a different member order.
   --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
   --ignore NAME         for a lab in a folder: what may differ, as for assay diff
                         --tolerance, --as, --proto and --message apply too
+  --budget SECONDS      if something may differ: for comparing the dumps of steps whose digests differ (default 120)
   --without NAMES       flags that the program never gets, as for assay exam. A reference gets all flags.
   --timeout SECONDS     for each run of the program (default 60)
   --format F, --output FILE, --color WHEN   as for assay exam
@@ -59,6 +60,7 @@ export async function run(call: Invocation): Promise<number> {
   const context = await readLabContext(folder, call, [
     ...PROGRAM_OPTIONS,
     "steps",
+    "budget",
     ...DUMP_OPTIONS,
     ...REPORT_OPTIONS,
   ]);
