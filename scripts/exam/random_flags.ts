@@ -11,12 +11,12 @@ const LAB = "conformance/examples/depot";
 const BUILD = join(ROOT, "build/depot");
 /** The fields in which the mistakes of depot.cpp show. */
 const WRONG_FIELDS = ["len_label", "balance", "average", "owners", "lightest_first"];
-/** Every mistake in depot.cpp can be reproduced with at most this many flags. */
-const MAX_FLAGS = 3;
+/** The flags of random.txt that aren't optional. Only the mistake in len_label needs --label too. */
+const REQUIRED_FLAGS = "--crates --owners --seed --price";
 
 /**
  * Checks that random flags find what recorded cases miss: depot.cpp passes all cases of its lab, and has five mistakes. Each must be
- * found, and shrunk to a few flags.
+ * found, and shrunk to the flags that it needs.
  */
 export function findByRandomFlags(tally: Tally): void {
   try {
@@ -45,7 +45,8 @@ export function findByRandomFlags(tally: Tally): void {
     for (const field of WRONG_FIELDS) {
       const at = cases.findIndex(({ report }) => report?.first_divergence?.field.startsWith(field));
       const flags = random?.found[at]?.flags.match(/--\w+/g) ?? [];
-      const isFound = at >= 0 && flags.length <= MAX_FLAGS;
+      const needed = field === "len_label" ? `${REQUIRED_FLAGS} --label` : REQUIRED_FLAGS;
+      const isFound = at >= 0 && flags.join(" ") === needed;
       tally.check(isFound, `${field} by random flags: ${flags}\n${log}`);
       printPlanted("depot.cpp", isFound ? `${field} differs` : null);
     }
