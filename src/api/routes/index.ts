@@ -18,6 +18,7 @@ import { listProblems } from "./problems.ts";
 import { scoreSuite } from "./score.ts";
 import { getSuite, listSuites } from "./suites.ts";
 import { getDiagram, getTrace, getTraceSchema } from "./trace.ts";
+import { decideVerdicts } from "./verdicts.ts";
 import { verify, verifyAny } from "./verify.ts";
 import { getJobScript, verifySuite } from "./verify_suite.ts";
 
@@ -31,6 +32,7 @@ const DECLARED: readonly Endpoint[] = [
   getSuite,
   scoreSuite,
   verifySuite,
+  decideVerdicts,
   explainProgram,
   listBugs,
   getBug,

@@ -8,10 +8,12 @@ import { explainRequestShape } from "../../../src/api/routes/explain.ts";
 import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/post_variant.ts";
 import { hashesSchema } from "../../../src/api/routes/score.ts";
 import { hashesShape } from "../../../src/api/routes/score_response.ts";
+import { verdictsRequestShape } from "../../../src/api/routes/verdicts.ts";
 import { submissionSchema } from "../../../src/api/routes/verify.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { explainRequestSchema } from "../../../src/report/explain/explain_schema.ts";
 import { bisectRequestSchema } from "../../../src/report/runs/bisect_response.ts";
+import { verdictsRequestSchema } from "../../../src/report/verdicts_schema.ts";
 
 /** The shapes that the Worker checks, and their schemas in the OpenAPI document. */
 const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
@@ -19,6 +21,7 @@ const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
   ["the hashes of a suite", hashesShape, hashesSchema],
   ["a scenario", scenarioShape, scenarioBodySchema],
   ["a bisection request", bisectRequestShape, bisectRequestSchema],
+  ["cases for verdicts", verdictsRequestShape, verdictsRequestSchema],
   ["observations for explain", explainRequestShape, explainRequestSchema],
 ];
 

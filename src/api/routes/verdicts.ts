@@ -1,0 +1,76 @@
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { versionsOf } from "../../labs/version.ts";
+import {
+  type HashedCase,
+  type Verdicts,
+  verdictsRequestSchema,
+  verdictsSchema,
+} from "../../report/verdicts_schema.ts";
+import { parseJson } from "../http/json_body.ts";
+import { choiceOf, either, listOf, membersOf, recordOf, text } from "../http/json_shape.ts";
+import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { originOf } from "../http/origin.ts";
+import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
+import { readText } from "../http/whole_body.ts";
+import { BODY_HEADERS, json, plain } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const EXPECTED = '{"cases": [{"parameters": {"seed": "1", …}, "hash": "<64 hex digits>"}, …]}';
+
+const hash = either(text(SHA256_DIGITS), choiceOf(null));
+const caseShape = membersOf(
+  { parameters: recordOf(text()), hash, dump: hash, digests: hash },
+  { hash: null, dump: null, digests: null },
+);
+/** {@link verdictsRequestSchema} documents this shape. */
+export const verdictsRequestShape = membersOf({ cases: listOf(caseShape, LIMITS.verdict_cases) });
+
+export const decideVerdicts = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/verdicts",
+  operationId: "decideVerdicts",
+  summary: "Check the hashes of many scenarios",
+  description:
+    "Says which hashes are correct, in any scenarios, without reports or causes. If the simulations take long, only the first " +
+    "cases get verdicts; send the others again. `assay exam --endpoint` asks in this way.",
+  query: {},
+  takes: "lab",
+  requestBody: {
+    description: `The hashes as JSON: at most ${LIMITS.verdict_body_bytes} bytes and ${LIMITS.verdict_cases} cases.`,
+    content: { [JSON_TYPE]: { schema: verdictsRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+  },
+  headers: BODY_HEADERS,
+  responses: { 200: { description: "The verdicts", content: json(verdictsSchema) } },
+  async handle({ c, lab, runContext }) {
+    const origin = originOf(c.req.url);
+    const body = await readText(c.req.raw, LIMITS.verdict_body_bytes, runContext);
+    await runContext.beforeParsing(body.text);
+    const cases = parseJson(body.text, verdictsRequestShape, EXPECTED).cases.map((one, index) => ({
+      ...one,
+      scenario: scenarioOf(lab, one, index),
+    }));
+    for (const { scenario } of cases) runContext.declareCost(scenario.weight, scenario.steps);
+    const { checkBatch } = await import("../../front_door/check_batch.ts");
+    const isSpent = () => runContext.sliceCount >= LIMITS.verdict_slices;
+    const verdicts = await checkBatch(lab, cases, runContext, isSpent);
+    const answer: Verdicts = { lab: lab.id, origin, verdicts, versions: await versionsOf(lab) };
+    return jsonResponse(answer, 200, NO_STORE_HEADERS);
+  },
+});
+
+/** Throws `invalid-body` with a pointer to the case. */
+function scenarioOf(lab: Lab, { parameters }: HashedCase, index: number): Scenario {
+  try {
+    return lab.scenario(new Map(Object.entries(parameters)));
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    const pointer = `/cases/${index}/parameters`;
+    throw new Problem(
+      "invalid-body",
+      error.items.map(({ detail }) => ({ pointer, detail })),
+    );
+  }
+}

@@ -1,0 +1,73 @@
+import { WorkLimitError } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import { releaseLarge } from "../base/memory.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
+import { sha256Hex, textSha256 } from "../base/sha256.ts";
+import { digestsOf } from "../labs/digests/digests.ts";
+import { simulateInSlices } from "../labs/expected.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
+import type { HashedCase, OutputVerdicts } from "../report/verdicts_schema.ts";
+import { loadAutoSuite } from "./auto_suite.ts";
+
+export interface BatchCase extends Omit<HashedCase, "parameters"> {
+  readonly scenario: Scenario;
+}
+
+/**
+ * Says which hashes are correct, and nothing else. It simulates only what no suite lists. Once `isSpent`, it leaves out the
+ * remaining cases, but never the first.
+ */
+export async function checkBatch(
+  lab: Lab,
+  cases: readonly BatchCase[],
+  runContext?: RunContext,
+  isSpent = (): boolean => false,
+): Promise<OutputVerdicts[]> {
+  const auto = cases.some(({ scenario }) => scenario.listed === null) && (await loadAutoSuite(lab));
+  const ofAuto = new Map(auto ? auto.cases.map((one) => [one.scenario.flags, one.listed]) : []);
+  const verdicts: OutputVerdicts[] = [];
+  for (const { scenario, hash, dump, digests } of cases) {
+    const listed = scenario.listed ?? ofAuto.get(scenario.flags);
+    const ofState =
+      (hash ?? dump) && (listed?.sha256 ?? (await withinLimits(stateHash(scenario, runContext))));
+    const ofDigests =
+      digests &&
+      (listed?.digests_sha256 || (await withinLimits(digestsHash(scenario, runContext))));
+    verdicts.push({
+      hash: verdictOn(hash, ofState),
+      dump: verdictOn(dump, ofState),
+      digests: verdictOn(digests, ofDigests),
+    });
+    if (isSpent()) break;
+  }
+  return verdicts;
+}
+
+function verdictOn(actual: string | null, expected: string | null): OutputVerdicts["hash"] {
+  if (actual === null || expected === null) return null;
+  return actual.toLowerCase() === expected ? "match" : "mismatch";
+}
+
+async function stateHash(scenario: Scenario, runContext?: RunContext): Promise<string> {
+  const dump = await runInSlices(simulateInSlices(scenario), runContext);
+  const sha256 = await sha256Hex(dump);
+  releaseLarge(dump);
+  return sha256;
+}
+
+async function digestsHash(scenario: Scenario, runContext?: RunContext): Promise<string | null> {
+  if (scenario.steps > LIMITS.digest_lines) return null;
+  const whole = { from: 0, until: scenario.steps, stride: 1 };
+  let text = "";
+  for await (const { step, sha256 } of digestsOf(scenario, whole, { runContext }))
+    text += `${step} ${sha256}\n`;
+  return textSha256(text);
+}
+
+/** One run beyond the limits must not cost the others their verdicts. */
+function withinLimits(hash: Promise<string | null>): Promise<string | null> {
+  return hash.catch((error) => {
+    if (error instanceof WorkLimitError) return null;
+    throw error;
+  });
+}
