@@ -1,6 +1,5 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { Stage } from "../diagnose/check/check_submission.ts";
-import { bugsUndetectedBy } from "../diagnose/check/undetected_bugs.ts";
 import { annotate } from "../formats/dump/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
@@ -9,20 +8,28 @@ import type { Expected } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 import { REGISTRY } from "../labs/registry.ts";
-import { versionsOf } from "../labs/version.ts";
+import { type Versions, versionsOf } from "../labs/version.ts";
+import { reproduceCommands, unseenDocument } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
-import { localReproduceCommands, programLines } from "../report/words/local_commands.ts";
 import { expected } from "./expected.ts";
 import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
+
+/** A remote oracle, as its reports name it. */
+interface NamedOracle {
+  readonly origin: string;
+  readonly versions: Versions;
+}
 
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalChecker {
   private readonly cache = new WeakMap<Scenario, Promise<Expected>>();
   private readonly assay: string | undefined;
   private readonly runContext: RunContext | undefined;
+  private readonly oracle: NamedOracle | undefined;
 
-  /** `assay` begins the commands in reports. */
-  constructor(assay?: string, runContext?: RunContext) {
+  /** `assay` begins the commands in reports. With `oracle`, they have its address and versions instead. */
+  constructor(assay?: string, runContext?: RunContext, oracle?: NamedOracle) {
+    this.oracle = oracle;
     this.assay = assay;
     this.runContext = runContext;
   }
@@ -55,16 +62,16 @@ export class LocalChecker {
 
   /** A suite has its hashes, so a correct one needs no simulation. */
   async onKnownHash(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
-    const own = programLines(scenario.command, null);
+    const { assay = "assay", oracle } = this;
+    const given = { kind: "hash", sha256: listed.sha256 } as const;
     const subject = {
       ...subjectOfScenario(scenario),
-      versions: await versionsOf(scenario.lab),
-      reproduce: localReproduceCommands(this.assay ?? "assay", scenario, own),
+      versions: oracle?.versions ?? (await versionsOf(scenario.lab)),
+      reproduce: reproduceCommands(scenario, given, null, oracle?.origin ?? null, assay),
     };
-    const unseen = bugsUndetectedBy(scenario);
     return {
       ...hashReport(subject, listed, listed.sha256),
-      unseen: unseen && { ...unseen, bugs: [...unseen.bugs] },
+      unseen: unseenDocument(scenario),
     };
   }
 
@@ -74,10 +81,12 @@ export class LocalChecker {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    const { assay, runContext } = this;
-    const context = { registry: REGISTRY, until, runContext, assay, onPlace };
+    const { assay, runContext, oracle } = this;
+    const origin = oracle?.origin ?? null;
+    const context = { registry: REGISTRY, until, runContext, assay, origin, onPlace };
     const { verify } = await import("./verify.ts");
-    return verify(await this.expected(scenario), given, context);
+    const report = await verify(await this.expected(scenario), given, context);
+    return oracle ? { ...report, versions: oracle.versions } : report;
   }
 }
 

@@ -5,11 +5,12 @@ import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
 import { LARGE } from "../../labs/named_scenarios.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
-import { checkerOf } from "../oracles/oracles.ts";
+import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { settingsOf } from "../program/program_settings.ts";
 import type { Invocation } from "../usage.ts";
 import { notice } from "../usage.ts";
+import { batchedExaminer } from "./batched_examiner.ts";
 import {
   autoSuiteIn,
   defaultSuite,
@@ -60,16 +61,19 @@ export async function simulatedExam(
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
     async examinersOf(programs, interruption) {
       const checker = await checkerOf(line);
+      const oracle = await batchOracleOf(line, lab);
+      const jobs = jobsOf(line);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
         const examination = examinationOf(line, { ...settings, program }, checker);
+        const batched = oracle && batchedExaminer(examination, oracle, { jobs, interruption });
         return {
-          ...examinerOf(examination),
+          ...(batched ?? examinerOf(examination)),
           async conclude(results, _, tally) {
             const context = {
               lab,
-              examination,
+              examination: batched?.examination() ?? examination,
               offers: knownOffers(tally),
-              jobs: jobsOf(line),
+              jobs,
               interruption,
             };
             if (auto === null) return concludeExam(context, results, namedSuite(lab, suite));

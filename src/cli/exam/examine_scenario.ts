@@ -42,7 +42,9 @@ export function examinationOf(
   };
 }
 
-export function examinerOf(exam: Examination): Examiner<SuiteCase> {
+export function examinerOf(
+  exam: Examination,
+): Required<Pick<Examiner<SuiteCase>, "run" | "diagnose">> {
   const collector = new OutputCollector(exam);
   return {
     async run(one, plan) {

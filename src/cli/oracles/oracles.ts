@@ -1,9 +1,10 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { LocalChecker } from "../../front_door/local_checker.ts";
-import type { Scenario } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
+import type { BatchOracle } from "./batch_oracle.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import type { Depth } from "./remote_checker.ts";
 import type { StateOracle } from "./state_oracle.ts";
@@ -13,7 +14,7 @@ type MismatchCallback = (report: Report) => void;
 
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
-  /** The report on a hash that a suite lists as correct. A remote oracle is always asked. */
+  /** The report on a hash that a suite lists as correct. A remote checker asks anyway. */
   onKnownHash?(scenario: Scenario, listed: SuiteScenario): Promise<Report>;
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
   onHash(
@@ -36,6 +37,13 @@ export async function checkerOf(line: CommandLine, runContext?: RunContext): Pro
   if (endpoint === undefined) return new LocalChecker(line.assay, runContext);
   const { RemoteChecker } = await import("./remote_checker.ts");
   return new RemoteChecker(endpoint);
+}
+
+/** The oracle of `--endpoint`, if it can decide cases of this lab in batches; else null. */
+export async function batchOracleOf(line: CommandLine, lab: Lab): Promise<BatchOracle | null> {
+  const endpoint = line.text("endpoint");
+  if (endpoint === undefined) return null;
+  return (await import("./batch_oracle.ts")).BatchOracle.at(endpoint, lab);
 }
 
 /** Loads the oracle when it is first asked: an exam that passes doesn't need it. */

@@ -60,7 +60,8 @@ async function serve(handler: Handler): Promise<{ url: string; asked: string[] }
 
 /** An oracle that only has the API's verify route. */
 const oracle: Handler = async (request, body, response) => {
-  response.write(JSON.stringify(await answered(request, body)));
+  if (request.url?.endsWith("/verdicts")) return response.writeHead(404);
+  return response.write(JSON.stringify(await answered(request, body)));
 };
 
 /** Imitates an oracle of another version by applying `change` to our reports. */
@@ -371,13 +372,13 @@ describe("--endpoint", () => {
       versions: { engine: "9.9.9" },
       cases: [{ report: { first_divergence: { offset: 0x1d } } }],
     });
-    // One request each for the hash, the dump and the diagnosis.
-    expect(asked).toHaveLength(3);
+    // The refused batch, then one request each for the hash, the dump and the diagnosis.
+    expect(asked).toHaveLength(4);
   });
 
   test("keeps an exam's verdict if the oracle goes down before the diagnosis", async () => {
     const { url, asked } = await serve((...exchange) =>
-      (asked.length <= 2 ? oracle : answer(503, "down"))(...exchange),
+      (asked.length <= 3 ? oracle : answer(503, "down"))(...exchange),
     );
     const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
     const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);

@@ -1,0 +1,58 @@
+import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { inParallel } from "../in_parallel.ts";
+import type { BatchOracle } from "../oracles/batch_oracle.ts";
+import { stateOracleOf } from "../oracles/oracles.ts";
+import { DigestChecker } from "../program/digest_checker.ts";
+import type { SuiteCase } from "./cases.ts";
+import type { Examiner, ExamSchedule } from "./examine.ts";
+import { type Examination, examinerOf } from "./examine_scenario.ts";
+
+export interface BatchedExaminer extends Examiner<SuiteCase> {
+  /** How the program is checked by now. */
+  examination(): Examination;
+}
+
+/**
+ * Compares a program's outputs here, and lets the oracle decide them in batches. A case that it doesn't confirm runs again with
+ * `direct`, which asks about each output; so does everything after that.
+ */
+export function batchedExaminer(
+  direct: Examination,
+  oracle: BatchOracle,
+  { jobs, interruption }: ExamSchedule,
+): BatchedExaminer {
+  const digestChecker = new DigestChecker(direct, stateOracleOf(undefined));
+  const local = { ...direct, checker: oracle.checker, digestChecker };
+  const [here, remote] = [examinerOf(local), examinerOf(direct)];
+  const undecided = new WeakMap<CaseOutputs, { one: SuiteCase; plan: CasePlan | undefined }>();
+  let isDirect = false;
+  return {
+    examination: () => (isDirect ? direct : local),
+    async run(one, plan) {
+      if (isDirect) return remote.run(one, plan);
+      const run = await here.run(one, plan);
+      undecided.set(run.outputs, { one, plan });
+      return run;
+    },
+    diagnose: (...args) => (isDirect ? remote : here).diagnose(...args),
+    async settle(runs) {
+      const asked = runs.flatMap(({ outputs }) => {
+        const known = undecided.get(outputs);
+        undecided.delete(outputs);
+        return known ? { ...known, scenario: known.one.scenario, outputs } : [];
+      });
+      const confirmed = await oracle.confirm(asked);
+      const doubted = new Map(
+        asked.filter((_, at) => !confirmed[at]).map((one) => [one.outputs, one]),
+      );
+      isDirect ||= doubted.size > 0;
+      return inParallel(runs, jobs, async (run) => {
+        const again = doubted.get(run.outputs);
+        if (again === undefined) return run;
+        const rerun = interruption?.isOver ? null : await remote.run(again.one, again.plan);
+        return interruption?.isOver ? null : rerun;
+      });
+    },
+  };
+}
