@@ -6,7 +6,7 @@ import { compareFiles } from "../diff/files/compare_files.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
+import { type ExpectedDump, type ExpectedHash, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
@@ -93,7 +93,7 @@ export function compareLabDumps(
 export function checkRecordedHash(
   lab: RecordedLab,
   testCase: RecordedCase,
-  expected: ExpectedDump,
+  expected: ExpectedHash,
   sha256: string,
   reproduce: Report["reproduce"],
 ): Report {
@@ -135,7 +135,7 @@ export function checkRecordedHash(
 
 function expectedDumpName(
   { name, expected }: RecordedCase,
-  { provenance, isHash }: ExpectedDump,
+  { provenance, isHash }: ExpectedHash,
 ): string {
   if (isHash) return "the expected hash";
   return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";

@@ -31,9 +31,14 @@ export interface ExpectedDump {
   readonly isHash?: true;
 }
 
+/** An expected dump, or what a manifest says about one that hasn't been read. */
+export type ExpectedHash =
+  ExpectedDump | (Omit<ExpectedDump, "dump"> & { readonly size_bytes: number });
+
 /** null if only the hash is known. */
-export function sizeOf({ dump, isHash }: ExpectedDump): number | null {
-  return isHash ? null : dump.length;
+export function sizeOf(expected: ExpectedHash): number | null {
+  if (expected.isHash) return null;
+  return "dump" in expected ? expected.dump.length : expected.size_bytes;
 }
 
 export const ONLY_HASHES = "the lab has only hashes, no dumps";

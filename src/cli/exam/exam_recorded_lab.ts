@@ -1,4 +1,4 @@
-import { recordedVersions } from "../../front_door/check_recorded.ts";
+import { checkRecordedHash, recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
@@ -14,8 +14,13 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
-import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
-import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+import {
+  type Expectation,
+  NoExpectationError,
+  readExpectation,
+  servedExpectation,
+} from "../lab_folder/expectation.ts";
+import { checkRecordedDump, recordedLabCommands } from "../lab_folder/folder_report.ts";
 import {
   DUMP_OPTIONS,
   type FolderCase,
@@ -83,7 +88,12 @@ export async function examRecordedLab(
       const isAll = !context.isAdHocCase && suite === "published";
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
-      const expectedOf = cacheRecent(jobsOf(line), (one) => expectedDumps.of(one));
+      const isFetched = isServedLab(folder) && expectedDumps.reference === null;
+      const expectedOf = cacheRecent(jobsOf(line), (one) =>
+        isFetched
+          ? servedExpectation(expectedDumps, lab, one)
+          : readExpectation(expectedDumps, one),
+      );
       return programs.map((program) => new RecordedLabProgram(context, own(program), expectedOf));
     },
   };
@@ -108,18 +118,20 @@ export async function collectAndCompare(
   context: RecordedLabContext,
   program: UserProgram,
   one: RecordedCase,
-  expected: ExpectedOutput | null,
+  expected: Expectation | null,
   { reportsEqualDumps = true } = {},
 ): Promise<Pick<CaseRun, "outputs" | "seconds">> {
-  const steps = expected?.digests?.words.length;
-  const isCovered = steps !== undefined && !ignoresNothing(context.settings);
-  const wantsDigests = steps !== undefined && !isCovered;
+  const hasDigests = expected?.hasDigests === true;
+  const isCovered = hasDigests && !ignoresNothing(context.settings);
+  const wantsDigests = hasDigests && !isCovered;
   // A hash would include the ignored fields.
   const asked =
     one.mayPrintHash && !ignoresNothing(context.settings) ? askingFor("dump", one) : one;
   const { outputs, seconds, ...actual } = await collectCase(program, asked, {
     wantsDigests,
-    steps,
+    countSteps: hasDigests
+      ? async () => (await expected.digestsFor(null))?.words.length
+      : undefined,
   });
   if (expected === null || actual.dump === null) return { outputs, seconds };
 
@@ -127,22 +139,38 @@ export async function collectAndCompare(
   for (const name of ["hash", "dump"] as const) {
     const given = givenOutput(outputs, name);
     if (given === undefined) continue;
-    const bytes = name === "hash" ? Buffer.from(given.sha256) : actual.dump;
-    compared[name] =
-      !reportsEqualDumps && given.sha256 === expected.dump.sha256
-        ? { ...given, isExpected: true }
-        : withReport(
-            given,
-            await checkRecordedDump(context, program, askingFor(name, one), expected.dump, bytes),
+    if (!reportsEqualDumps && given.sha256 === expected.hash.sha256) {
+      compared[name] = { ...given, isExpected: true };
+      continue;
+    }
+    const asking = askingFor(name, one);
+    const report =
+      name === "hash"
+        ? checkRecordedHash(
+            context.lab,
+            asking,
+            expected.hash,
+            given.sha256,
+            recordedLabCommands(context, program, asking),
+          )
+        : await checkRecordedDump(
+            context,
+            program,
+            asking,
+            await expected.dumpFor(actual.dump),
+            actual.dump,
           );
+    compared[name] = withReport(given, report);
   }
   let { digests } = outputs;
   const why = isCovered
     ? "digests may include ignored fields"
     : context.expectedDumps.digestsFailure(one);
   if (why !== null) digests = { kind: "skipped", why };
-  else if (expected.digests && actual.digests)
-    digests = await checkDigestList(expected.digests, actual.digests);
+  else if (actual.digests) {
+    const list = await expected.digestsFor(actual.digests);
+    if (list) digests = await checkDigestList(list, actual.digests);
+  }
   const withDump = () => program.startWith(one, "--dump");
   const { manifest } = context.expectedDumps;
   return {
@@ -155,12 +183,12 @@ export async function collectAndCompare(
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: RecordedLabContext;
-  private readonly expectedOf: (one: RecordedCase) => Promise<ExpectedOutput>;
+  private readonly expectedOf: (one: RecordedCase) => Promise<Expectation>;
 
   constructor(
     context: RecordedLabContext,
     program: UserProgram,
-    expectedOf = (one: RecordedCase) => context.expectedDumps.of(one),
+    expectedOf = (one: RecordedCase) => readExpectation(context.expectedDumps, one),
   ) {
     this.program = program;
     this.context = context;
@@ -176,18 +204,20 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
 
   async run({ one }: FolderCase): Promise<CaseRun> {
     const commandFor = commandForCase(this.program, one);
-    let expected: ExpectedOutput | null;
     try {
-      expected = one.isRejected ? null : await this.expectedOf(one);
+      const expected = one.isRejected ? null : await this.expectedOf(one);
+      return {
+        ...(await collectAndCompare(this.context, this.program, one, expected)),
+        commandFor,
+      };
     } catch (error) {
-      if (!(error instanceof UsageError)) throw error;
+      if (!(error instanceof NoExpectationError)) throw error;
       return {
         outputs: { required: "dump", dump: uncheckedOutput(error.message) },
         commandFor,
         seconds: null,
       };
     }
-    return { ...(await collectAndCompare(this.context, this.program, one, expected)), commandFor };
   }
 
   decideAll(outputs: readonly CaseOutputs[], before: SuiteTally): Promise<SuiteVerdict> {

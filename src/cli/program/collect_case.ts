@@ -1,3 +1,5 @@
+import { areEqual } from "../../base/bytes.ts";
+import { latin1Text } from "../../base/text/byte_characters.ts";
 import { type CaseStarts, plannedCaseOf, stateIn } from "../../front_door/verdict/case_starts.ts";
 import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
 import {
@@ -6,7 +8,7 @@ import {
   needsValidInput,
   type SuiteVerdict,
 } from "../../front_door/verdict/decide_suite.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { CaseOutputs, Start } from "../../front_door/verdict/outputs.ts";
 import { givenOutput, isEmpty } from "../../front_door/verdict/outputs.ts";
 import {
   type ReadDigests,
@@ -24,8 +26,8 @@ import type { UserProgram } from "./user_program.ts";
 
 interface CollectOptions {
   readonly wantsDigests: boolean;
-  /** The number of steps, if it is known. */
-  readonly steps?: number | undefined;
+  /** Counts the steps, if the case is known to have some. It is only called for digests that can't be read. */
+  readonly countSteps?: (() => Promise<number | undefined>) | undefined;
   /** False for a dump that is stored, because its ignored bytes may be uninitialised. */
   readonly isPerturbed?: boolean;
   /** The starts that the case already had. */
@@ -41,7 +43,7 @@ export interface CollectedCase extends Collected {
 export async function collectCase(
   program: UserProgram,
   one: RecordedCase,
-  { wantsDigests, steps, isPerturbed = true, known }: CollectOptions,
+  { wantsDigests, countSteps, isPerturbed = true, known }: CollectOptions,
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
@@ -51,7 +53,10 @@ export async function collectCase(
     if (output === null) return { start: await program.startWith({ ...one, flags }) };
     if (output === "digests") {
       const start = await program.startWith(one, "--digests");
-      const read = await readDigestList(start, dumpIn(before), steps);
+      let read = await readDigestList(start, dumpIn(before));
+      // Several lines in another format count as digests if there is one for each step.
+      if (countSteps && read.list === null && hasSeveralLines(start, dumpIn(before)))
+        read = await readDigestList(start, dumpIn(before), await countSteps());
       digests = read.list;
       return { start, output: read.output };
     }
@@ -70,12 +75,18 @@ export async function collectCase(
       ? Buffer.from(hash.sha256)
       : null;
   const collected = { outputs, starts, dump, digests, seconds };
-  if (steps !== undefined || !isEmpty(starts.digests?.start)) return collected;
+  if (countSteps !== undefined || !isEmpty(starts.digests?.start)) return collected;
   return {
     ...collected,
     outputs: { ...outputs, digests: undefined },
     emptyDigests: outputs.digests,
   };
+}
+
+/** Whether the program printed more than one line, and not just its dump again. */
+function hasSeveralLines(start: Start, dump: Uint8Array | null): boolean {
+  if (start.kind === "trouble" || (dump !== null && areEqual(start.stdout, dump))) return false;
+  return /[\r\n]/.test(latin1Text(start.stdout).trim());
 }
 
 function dumpIn(starts: CaseStarts): Uint8Array | null {

@@ -9,6 +9,7 @@ import { expectedFrom } from "../../recorded/recorded_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
 import { inParallel } from "../in_parallel.ts";
+import { expectationFrom } from "../lab_folder/expectation.ts";
 import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { caseOfFlags } from "../lab_folder/lab_context.ts";
@@ -169,9 +170,15 @@ export async function collectRun(
       }
     : null;
   return inParallel(programs, 1, async (program) => {
-    const { outputs } = await collectAndCompare(context, program, one, expected, {
-      reportsEqualDumps: false,
-    });
+    const { outputs } = await collectAndCompare(
+      context,
+      program,
+      one,
+      expected && expectationFrom(expected),
+      {
+        reportsEqualDumps: false,
+      },
+    );
     requireStart(program, decideCase(outputs).trouble);
     return { outputs, referenceFailure };
   });

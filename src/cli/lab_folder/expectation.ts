@@ -1,0 +1,83 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import type { DigestList, ExpectedDump, ExpectedHash } from "../../labs/any_lab.ts";
+import { digestText } from "../../recorded/digest_list.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import {
+  digestsSha256,
+  expectationOf,
+  inputError,
+  type RecordedLab,
+} from "../../recorded/recorded_lab.ts";
+import { UsageError } from "../usage.ts";
+import type { ExpectedDumpSource, ExpectedOutput } from "./expected_dumps.ts";
+
+/** What a case expects, handed out once the program's output is known. Methods throw a {@link NoExpectationError}. */
+export interface Expectation {
+  /** Enough to check a printed hash. */
+  readonly hash: ExpectedHash;
+  readonly hasDigests: boolean;
+  dumpFor(actual: Uint8Array): Promise<ExpectedDump>;
+  /** `actual` is null if the program's digests can't be read. */
+  digestsFor(actual: DigestList | null): Promise<DigestList | null>;
+}
+
+/** The expected output of a case can't be had, so the case has no verdict. */
+export class NoExpectationError extends UsageError {}
+
+function orNoExpectation<T>(read: Promise<T>): Promise<T> {
+  return read.catch((error) => {
+    throw error instanceof UsageError ? new NoExpectationError(error.message) : error;
+  });
+}
+
+export function expectationFrom({ dump, digests }: ExpectedOutput): Expectation {
+  return {
+    hash: dump,
+    hasDigests: digests !== null,
+    dumpFor: async () => dump,
+    digestsFor: async () => digests,
+  };
+}
+
+/** Reads all that a case expects at once. */
+export async function readExpectation(
+  source: ExpectedDumpSource,
+  one: RecordedCase,
+): Promise<Expectation> {
+  return expectationFrom(await orNoExpectation(source.of(one)));
+}
+
+/**
+ * For a lab that an oracle serves, where each file costs a request. The manifest has the hashes of all of them, and an output with
+ * such a hash is that file. So only the files that differ are fetched, once for all programs.
+ */
+export async function servedExpectation(
+  source: ExpectedDumpSource,
+  lab: RecordedLab,
+  one: RecordedCase,
+): Promise<Expectation> {
+  const known = inputError(lab, one) === null ? expectationOf(lab, one) : undefined;
+  if (known === undefined) return readExpectation(source, one);
+  const dump = once(() => orNoExpectation(source.dumpOf(one)));
+  const digests = once(() => orNoExpectation(source.digestsOf(one)));
+  const { sha256, size_bytes, digests_sha256 } = known;
+  const listed = { sha256, provenance: "recorded" } as const;
+  const isFile = size_bytes !== null && !one.printsHash;
+  return {
+    hash: isFile ? { ...listed, size_bytes } : await dump(),
+    // Older manifests don't say whether there are digests.
+    hasDigests: (digests_sha256 === undefined ? await digests() : digests_sha256) !== null,
+    dumpFor: async (actual) =>
+      isFile && (await sha256Hex(actual)) === sha256 ? { ...listed, dump: actual } : dump(),
+    digestsFor: async (actual) =>
+      actual && (await digestsSha256(digestText(actual))) === digests_sha256 ? actual : digests(),
+  };
+}
+
+function once<T>(make: () => Promise<T>): () => Promise<T> {
+  let made: Promise<T> | undefined;
+  return () => {
+    made ??= make();
+    return made;
+  };
+}
