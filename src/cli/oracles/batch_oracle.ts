@@ -11,7 +11,6 @@ import {
 } from "../../report/verdicts_schema.ts";
 import { OracleError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
-import type { Checker } from "./oracles.ts";
 import { postToLab } from "./remote_checker.ts";
 
 /** A program's outputs, compared by {@link BatchOracle.checker}. */
@@ -23,7 +22,7 @@ export interface ComparedCase {
 /** A remote oracle with our specification. It decides many cases in one request, and leaves their reports to the engine here. */
 export class BatchOracle {
   /** Writes the reports that the oracle would. Their verdicts only count after {@link confirm}. */
-  readonly checker: Checker;
+  readonly checker: LocalChecker;
   private readonly endpoint: string;
   private readonly lab: Lab;
 
