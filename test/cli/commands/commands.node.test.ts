@@ -485,7 +485,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(right, "--suite catalogue");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /\nnote .*\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs.*\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
+      /\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs.*\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
     const one = await exam(right, "--scenario K01 --format json");
     const { suite, score, cases } = examSchema.parse(JSON.parse(one.stdout));
