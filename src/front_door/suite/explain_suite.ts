@@ -77,6 +77,7 @@ export async function explainSuite(
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
     await addFirstWrongStep(shown, shown.result, context);
   }
+  posted.deliverFindings();
   if (posted.isPending) return {};
 
   const cause = diagnosis?.findings.find(isReproducing);

@@ -1,8 +1,11 @@
+import { fromBase64Url, toBase64Url } from "../../base/base64.ts";
+import { mixHash } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { checkedDigests, failedOutput, type Output } from "../verdict/outputs.ts";
 
-/** A compared output as one word, which a job sends back. A client can only mislead itself by changing it. */
+/** What an output showed, as one word, which a job sends back. A client can only mislead itself by changing it. */
 
 export function formatNote(output: Output | undefined): string {
   return fieldsOf(output)
@@ -45,6 +48,25 @@ export function parseNote(word: string): Output | undefined {
     agrees_again,
     extra_lines: extra_lines ?? 0,
   });
+}
+
+/** A finding is any JSON. The Worker has no schemas to check it by, so a checksum shows damage. */
+export function formatFinding(found: unknown): string {
+  const text = toBase64Url(utf8Bytes(JSON.stringify(found)));
+  return `${keyOf(text)},${text}`;
+}
+
+export function parseFinding(word: string): unknown {
+  const [checksum, text = ""] = word.split(",");
+  const bytes = checksum === keyOf(text) ? fromBase64Url(text) : null;
+  if (bytes === null) throw damagedNote();
+  return JSON.parse(new TextDecoder().decode(bytes));
+}
+
+/** A word that stands for a text in the name of a start or a note. */
+export function keyOf(text: string): string {
+  const bytes = utf8Bytes(text);
+  return [0, 1].map((seed) => (mixHash(seed, bytes) >>> 0).toString(36)).join("-");
 }
 
 function decoded(field: string): string {

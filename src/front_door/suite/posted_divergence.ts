@@ -1,6 +1,4 @@
-import { mixHash } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
-import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { DivergenceFinder, searchedRuns, wrongRunOfCase } from "../divergence_finder.ts";
@@ -12,6 +10,7 @@ import { readHash, readOptionalDump } from "../verdict/read_outputs.ts";
 import { verify } from "../verify.ts";
 import { verifyDigests } from "../verify_digests.ts";
 import { verifyEvents } from "../verify_events.ts";
+import { keyOf } from "./output_note.ts";
 import { asStart, commandOf, dumpRequest, requestFor, startName } from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 import { decidingDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
@@ -44,12 +43,6 @@ export async function findDivergence(
 function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null {
   const start = posted.start(request);
   return start && asStart(start).kind === "trouble" ? null : posted.bytes(request);
-}
-
-/** A word that stands for a text in the name of a start or a note. */
-function keyOf(text: string): string {
-  const bytes = utf8Bytes(text);
-  return [0, 1].map((seed) => (mixHash(seed, bytes) >>> 0).toString(36)).join("-");
 }
 
 function probeOf(
@@ -97,13 +90,16 @@ function probeOf(
     async firstEvent(scenario) {
       const request = requestFor(numbered(scenario), "events");
       // Event logs are large, so a job sends one only once its size is known.
-      const events = posted.start(request) && outputOf(posted, request);
-      if (!events) return "none";
-      const whole = { from: 0, until: scenario.steps, stride: 1 };
-      const report = await unlessUnreadable(
-        verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
-      );
-      return report === null ? "none" : firstEventOf(report);
+      const start = posted.start(request);
+      if (start === undefined || asStart(start).kind === "trouble") return "none";
+      const found = await posted.finding(request, async (events) => {
+        const whole = { from: 0, until: scenario.steps, stride: 1 };
+        const report = await unlessUnreadable(
+          verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
+        );
+        return report === null ? "none" : firstEventOf(report);
+      });
+      return found === undefined ? "none" : found;
     },
     async dump(scenario, flag) {
       if (flag === "--dump") return outputOf(posted, requestOf(scenario, "dump"));
@@ -129,16 +125,17 @@ export async function addFirstWrongStep(
 ): Promise<void> {
   const { listing } = result;
   if (listing?.verdict !== "mismatch" || listing.first_step !== null) return;
-  const digests = posted.bytes(requestFor(one, "digests"));
-  if (digests === null || posted.isPending) return;
-  const whole = { from: 0, until: one.scenario.steps, stride: 1 };
-  const checked = await unlessUnreadable(
-    verifyDigests(one.scenario, whole, (push) => push(digests), { runContext, diagnoses: false }),
-  );
-  if (checked === null) return;
-  const { step = null, agrees_again = null } = checked.first_divergence ?? {};
-  const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
-  result.listing = { ...listing, first_step: step, agrees_again, extra_lines };
+  const found = await posted.finding(requestFor(one, "digests"), async (digests) => {
+    const whole = { from: 0, until: one.scenario.steps, stride: 1 };
+    const checked = await unlessUnreadable(
+      verifyDigests(one.scenario, whole, (push) => push(digests), { runContext, diagnoses: false }),
+    );
+    if (checked === null) return null;
+    const { step = null, agrees_again = null } = checked.first_divergence ?? {};
+    const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
+    return { first_step: step, agrees_again, extra_lines };
+  });
+  if (found && !posted.isPending) result.listing = { ...listing, ...found };
 }
 
 /** Output that can't be read or is too long explains nothing, but the verdicts still hold. */

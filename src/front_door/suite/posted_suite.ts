@@ -1,9 +1,10 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { CaseInput } from "../../recorded/read_cases.ts";
 import { SHELL } from "../verdict/ending.ts";
 import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
-import { formatNote, parseNote } from "./output_note.ts";
+import { formatFinding, formatNote, parseFinding, parseNote } from "./output_note.ts";
 
 /** A start of the program that the exam needs. */
 export interface StartRequest {
@@ -81,7 +82,11 @@ export class PostedSuite {
   private readonly maxComparisons: number;
   private hungStarts: number | undefined;
   private comparisons = 0;
-  private wantedBytes = 0;
+  /** The outputs that the exam uses, whole or by their findings, and their total size. */
+  private readonly used = new Set<string>();
+  private usedBytes = 0;
+  /** The size of the posted outputs whose findings this request has noted. */
+  private notedBytes = 0;
   private partBytes = 0;
 
   constructor(results: PostedResults, hasSmallParts: boolean) {
@@ -120,19 +125,48 @@ export class PostedSuite {
     return start;
   }
 
-  /** A whole output. If it is missing, a job is asked for it, unless the request would get too large. */
+  /** A whole output. If it is missing, a job is asked for it, unless the exam would use too much. */
   bytes(request: StartRequest): Uint8Array | null {
     const output = this.start(request)?.output;
     if (output && output.head.length === output.size) return output.head;
     if (output === null || !this.isJob) return null;
-    const { sends } = this.instructions;
-    const total = this.wantedBytes + (sends.has(request.name) ? 0 : (output?.size ?? 0));
-    if (total > LIMITS.recorded_body_bytes) return null;
-    this.wantedBytes = total;
-    sends.add(request.name);
+    if (!this.use(request.name)) return null;
+    this.instructions.sends.add(request.name);
     const file = this.results.files.get(request.name) ?? null;
     this.isPending ||= file === null;
     return file;
+  }
+
+  /** What `read` finds in a whole output; undefined without that output. A job posts it once, and then a note on the finding. */
+  async finding<Finding>(
+    request: StartRequest,
+    read: (bytes: Uint8Array) => Promise<Finding>,
+  ): Promise<Finding | undefined> {
+    // After a deployment, findings may have another form.
+    const name = `${request.name}.${ENGINE_VERSION}`;
+    const note = this.note(name);
+    if (note !== undefined) {
+      // It still counts, or each round would ask for further outputs.
+      this.use(request.name);
+      return parseFinding(note) as Finding;
+    }
+    const { sends } = this.instructions;
+    const isNeededWhole = sends.has(request.name);
+    const bytes = this.bytes(request);
+    if (bytes === null) return undefined;
+    const found = await read(bytes);
+    const word = isNeededWhole || !sends.has(request.name) ? null : formatFinding(found);
+    if (word !== null && word.length < bytes.length) {
+      this.keepNote(name, word);
+      sends.delete(request.name);
+      this.notedBytes += bytes.length;
+    }
+    return found;
+  }
+
+  /** A report brings no notes, and a job repeats its last post for each further report. So that post shouldn't have large outputs. */
+  deliverFindings(): void {
+    this.isPending ||= this.notedBytes > LIMITS.reposted_bytes;
   }
 
   note(name: string): string | undefined {
@@ -174,6 +208,15 @@ export class PostedSuite {
     const bytes = this.results.files.get(request.name) ?? this.bytes(request);
     if (bytes !== null) return compare(bytes);
     return this.instructions.sends.has(request.name) ? PENDING : this.postpone(request);
+  }
+
+  /** Counts an output as used, unless the total would no longer fit into one request. */
+  private use(name: string): boolean {
+    const size = this.used.has(name) ? 0 : (this.find(name)?.output?.size ?? 0);
+    if (this.usedBytes + size > LIMITS.recorded_body_bytes) return false;
+    this.usedBytes += size;
+    this.used.add(name);
+    return true;
   }
 
   private postpone(request: StartRequest): Output {

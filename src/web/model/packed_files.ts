@@ -1,3 +1,4 @@
+import { fromBase64Url, toBase64Url } from "../../base/base64.ts";
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
@@ -8,7 +9,6 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../front_door/compare_options.ts";
-import { fromBase64Url, toBase64Url } from "../../report/page_url.ts";
 import type { InputFile, InputLayout } from "../engine/protocol.ts";
 
 /** The options stored in a link's header. The layout isn't one: it has its own editor, and its bytes follow the files. */

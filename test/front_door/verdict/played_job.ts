@@ -17,10 +17,13 @@ export function postedStart({ code = 0, stdout = "", stderr = "", standsFor }: A
 export async function playJob(program: (flags: string) => Answer | Promise<Answer>, examine) {
   const [starts, outputs, notes] = [new Map(), new Map(), new Map()];
   let files = new Map();
+  /** The names of the whole outputs in each post. */
+  const posts: string[][] = [];
   for (let requests = 1; requests < 10; requests++) {
     const posted = new PostedSuite({ program: "program", starts, files, notes }, true);
+    posts.push([...files.keys()]);
     const result = await examine(posted);
-    if (!posted.isPending) return { result, requests };
+    if (!posted.isPending) return { result, requests, posts };
     for (const { name, flags } of posted.instructions.runs.values()) {
       const answer = await program(flags);
       outputs.set(name, Buffer.from(answer.stdout ?? ""));

@@ -87,8 +87,12 @@ const digests = new Map<string, string>();
 
 /** The report that the job's short log is printed from. */
 export async function examByJob(port) {
+  return (await jobOf(port)).result;
+}
+
+export async function jobOf(port) {
   const request = await requestSuite(zab, null, casesOf(zab, SUITE), NO_SETTINGS);
-  const { result } = await playJob(
+  return playJob(
     (line) => runPort(port, line),
     (posted) =>
       verifySimulatedSuite(zab, SUITE, request, {
@@ -108,5 +112,4 @@ export async function examByJob(port) {
         },
       }),
   );
-  return result;
 }
