@@ -8,7 +8,7 @@ import { runJob } from "../exam/curl_job.ts";
 import { PORTS, programOf } from "../exam/ports.ts";
 import { asKind, type ProgramKind } from "../exam/program_kinds.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
-import { readPlantedBugs } from "../planted/planted_patches.ts";
+import { COSTLIEST_BUG, readPlantedBugs } from "../planted/planted_patches.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { fullOrShort } from "./bench_size.ts";
 import { benchLargeJobs } from "./large_jobs.ts";
@@ -38,6 +38,8 @@ interface Round {
   /** The CPU time of each request. */
   readonly outer: readonly number[];
   readonly object: readonly number[];
+  /** The size of all posts. */
+  readonly bytes: number;
 }
 
 /** Measures the curl job in the default deployment. `bug` is the planted bug of the failing job, and so chooses the lab and the port. */
@@ -49,12 +51,14 @@ export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> 
   }
   const passing = { name: "no bug", lab: plant.lab, program: plant.correct, passes: true };
   const [failing, searching] = [await failingJob(plant), await failingJob(unindexed)];
+  const costliest = await failingJob(findPlanted(COSTLIEST_BUG));
   const jobs: Job[] = [
     { ...passing, suite: SUITE, kind: "everything" },
     { ...failing, suite: SUITE, kind: "everything" },
     { ...passing, suite: RECOMMENDED, kind: "everything" },
     { ...failing, suite: RECOMMENDED, kind: "hash" },
     { ...searching, suite: RECOMMENDED, kind: "hash" },
+    { ...costliest, suite: fullOrShort("auto", "basic"), kind: "everything" },
   ];
   console.log(`the curl job, ${CONNECTION_MILLISECONDS} ms a connection; medians of ${ROUNDS}`);
   for (const job of jobs) printRounds(job, await measureRounds(job));
@@ -96,7 +100,13 @@ async function measureRounds({ name, lab, program, suite, kind, passes }: Job): 
         if ((code === 0) !== passes)
           throw new Error(`the job (${name}) ended with ${code}:\n${log}`);
       });
-      rounds.push({ ratio: job / bare, outer: outer.cpu.splice(0), object: inner.cpu.splice(0) });
+      const bytes = outer.posts.splice(0).reduce((sum, { body }) => sum + body.length, 0);
+      rounds.push({
+        bytes,
+        ratio: job / bare,
+        outer: outer.cpu.splice(0),
+        object: inner.cpu.splice(0),
+      });
     }
   } finally {
     for (const { server } of [outer, inner]) server.close();
@@ -108,7 +118,7 @@ async function measureRounds({ name, lab, program, suite, kind, passes }: Job): 
 function printRounds({ name, suite, kind }: Job, rounds: readonly Round[]): void {
   const ratio = median(rounds.map((one) => one.ratio)).toFixed(1);
   console.log(
-    `  ${suite} with ${kind}, ${name}: ${rounds[0]?.outer.length} requests, ${ratio} times a bash loop with the starts of ${SUITE}`,
+    `  ${suite} with ${kind}, ${name}: ${rounds[0]?.outer.length} requests with ${rounds[0]?.bytes} bytes, ${ratio} times a bash loop with the starts of ${SUITE}`,
   );
   const shown = (times: readonly number[]) => times.map((ms) => ms.toFixed(1)).join(", ");
   for (const [part, where] of [

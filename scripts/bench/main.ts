@@ -13,7 +13,7 @@
  *   -- exam: the CPU time of `assay exam` for 1000 small input files, beside a bash loop with cmp; of a passing `thorough`
  *     exam, beside a bash loop with the same starts; and of a failing one. `-- exam LAB/PORT/NAME`: with that planted bug.
  *     Also that of `assay record` for 1000 and 10,000 cases.
- *   -- job: the requests of the curl job, their CPU time, and its time beside a bash loop. It takes a planted bug too.
+ *   -- job: the requests of the curl job, their size and CPU time, and its time beside a bash loop. It takes a planted bug too.
  *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
  *     `-- diff JSON`: only for JSON. `-- diff options`: a log, CSV and MessagePack, beside sed, Python and a decoder.
  */

@@ -125,3 +125,6 @@ export function pairsOf(bugs: readonly PlantedBug[]): PlantedBug[] {
   }
   return pairs;
 }
+
+/** The bug with the costliest curl job that we know: only a mutation explains it, and its event logs have 6 MB. */
+export const COSTLIEST_BUG = "zab/go/highest-id-wins";

@@ -1,3 +1,4 @@
+import { COSTLIEST_JOB } from "./costliest_job.ts";
 import { DIFF_ROWS } from "./diff_rows.ts";
 import { LAB_ROWS } from "./lab_rows.ts";
 import { CONCURRENT_MEMORY_MB, DUMP_HEADERS, type RequestRow, times } from "./row.ts";
@@ -71,6 +72,11 @@ export const CONCURRENT_LOADS: readonly ConcurrentLoad[] = [
       const row = all[i % all.length] as RequestRow;
       return row.path.includes("seed=") ? seeded(row, i) : row;
     }),
+    memory_mb: CONCURRENT_MEMORY_MB,
+  },
+  {
+    name: "5 failing jobs with 6 MB of event logs",
+    requests: times(5, () => COSTLIEST_JOB),
     memory_mb: CONCURRENT_MEMORY_MB,
   },
   {

@@ -19,14 +19,14 @@ export interface Cost {
 }
 
 async function send(
-  { url, ...init }: PreparedRequest,
+  { url, next, ...init }: PreparedRequest,
   disconnectMs: number | undefined,
 ): Promise<string> {
   const signal = AbortSignal.timeout(disconnectMs ?? TIMEOUT_MS);
   try {
     const response = await fetch(url, { ...init, signal });
     for await (const _ of response.body ?? []);
-    return String(response.status);
+    return next && response.ok ? await send(next, disconnectMs) : String(response.status);
   } catch (error) {
     const { name, message, cause } = error as Error;
     if (name !== "TimeoutError") return `failed: ${message}: ${cause}`;

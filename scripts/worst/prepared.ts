@@ -6,6 +6,8 @@ export interface PreparedRequest {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: ArrayBuffer | null;
+  /** The request that follows a successful answer. */
+  readonly next?: PreparedRequest | undefined;
 }
 
 /** Prepares requests. Equal rows share their bodies. */
@@ -15,13 +17,16 @@ export async function prepareRequests(
 ): Promise<readonly PreparedRequest[]> {
   const bodies = new Map<RequestRow["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
   return Promise.all(
-    rows.map(async ({ path, body, headers }) => {
+    rows.map(async ({ path, body, laterBodies, headers }) => {
       const url = origin + path;
       if (body === undefined) return { url, method: "GET", headers: {}, body: null };
       const known = bodies.get(body) ?? encodeBody(body);
       bodies.set(body, known);
       const { headers: own, body: bytes } = await known;
-      return { url, method: "POST", headers: { ...own, ...headers }, body: bytes };
+      let next: PreparedRequest | undefined;
+      for (const later of ((await laterBodies?.()) ?? []).toReversed())
+        next = { url, method: "POST", ...(await encodeBody(() => later)), next };
+      return { url, method: "POST", headers: { ...own, ...headers }, body: bytes, next };
     }),
   );
 }

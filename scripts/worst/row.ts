@@ -3,6 +3,8 @@ export interface RequestRow {
   readonly name: string;
   readonly path: string;
   readonly body?: () => BodyInit | Promise<BodyInit>;
+  /** The bodies that the same client posts afterwards, one by one. */
+  readonly laterBodies?: () => Promise<readonly BodyInit[]>;
   readonly headers?: Readonly<Record<string, string>>;
   /** A memory limit for this request alone, if it is lower than the general one. */
   readonly memory_mb?: number;
