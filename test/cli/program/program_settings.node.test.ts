@@ -126,7 +126,7 @@ describe("in a folder", () => {
 
   test("--without dump doesn't apply if fields may differ, because a hash covers them", async () => {
     const args = ["exam", `--lab=${exported}`, `--program=${mutantProgram("zab none")}`];
-    const { code, stderr } = await runCli([...args, "--ignore=role", "--without=dump"]);
+    const { code, stderr } = await runCli([...args, "--ignore=nodes[].role", "--without=dump"]);
     expect(code).toBe(0);
     expect(stderr).toContain("--without dump doesn't apply");
   });
