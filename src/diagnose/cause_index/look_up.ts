@@ -38,14 +38,17 @@ export async function lookUpCauses(
     : causes;
 }
 
-/** The kind of cause that the index has for a hash; null if it has no entry. This runs nothing, so a diagnosis must confirm it. */
+/** The kind of cause that the index has for a hash; null if it has no entry, or both kinds. This runs nothing, so a diagnosis must confirm it. */
 export async function lookUpKind(
   scenario: Scenario,
   sha256: string,
   runContext: RunContext,
 ): Promise<"state" | "encoding" | null> {
   const causes = await readCauses(scenario, sha256, runContext);
-  return causes && (causes.hypotheses.some(changesEncoding) ? "encoding" : "state");
+  if (causes === null) return null;
+  if (causes.hypotheses.every(changesEncoding)) return "encoding";
+  // If both kinds fit, a report needs the invariants as well as the alignment.
+  return causes.hypotheses.some(changesEncoding) ? null : "state";
 }
 
 function changesEncoding({ part }: Hypothesis): boolean {

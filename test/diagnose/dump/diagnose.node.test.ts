@@ -283,7 +283,7 @@ describe("a dump that no bug reproduces", () => {
     const dump = dumpWith(scenario, { bug: "epoch-plus-two", variant: 0 });
     const { findings } = await diagnosisOfDump(await expectedOf(scenario), dump.subarray(0, 1000));
     expect(findings[0]).toMatchObject({ certainty: "consistent", bug: "epoch-plus-two" });
-    expect(findings[0]?.evidence).toMatch(/^reproduces all bytes of your dump, and more/);
+    expect(findings[0]?.evidence).toMatch(/^reproduces all bytes of your dump, and writes more/);
   });
 
   test("has a report on what was tried and what the budget left out", {
