@@ -93,7 +93,8 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
         expect.stringContaining("commit_to"),
       ]);
       expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
-      expect(stdout.split("\n").length).toBeLessThanOrEqual(28);
+      // With --dump alone, the log has the bytes of a published case, and then a shorter run.
+      expect(stdout.split("\n").length, stdout).toBeLessThanOrEqual(kind === "dump" ? 34 : 28);
       expect(stderr.match(/^request$/gm)?.length ?? 0).toBeLessThanOrEqual(8);
       await expectFollowable(stdout);
     },
