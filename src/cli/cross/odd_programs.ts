@@ -16,7 +16,7 @@ import type { CrossRunner } from "./cross_lab.ts";
 
 /**
  * If a program matches Assay's specification in every case, the programs that differ from it differ from that too. Each of them then
- * gets the plain exam, on the same cases. Of those that always agree with each other, only the first does.
+ * gets the plain exam, on the same cases. A majority doesn't: it may have changed a rule on purpose, and forgotten one port.
  */
 export async function examineOddPrograms(
   lab: Lab,
@@ -31,11 +31,17 @@ export async function examineOddPrograms(
   if (like === undefined) return [];
   const differs = (name: string, one: Case) =>
     one.outcome === "failed" && one.cross?.groups.flat().includes(name) && !isSpecified(name, one);
+  /** The programs that agree with this one in every case, itself included. The first stands for them all. */
+  const alliesOf = (name: string) =>
+    runner.programs.filter(
+      (other) => other.name === name || rows.every(([, one]) => agree(one, name, other.name)),
+    );
   const cases = rows.map(([one]) => one);
   const found: OddProgram[] = [];
   for (const { name, command } of runner.programs) {
     if (interruption.isOver || !rows.some(([, one]) => differs(name, one))) continue;
-    if (found.some((other) => rows.every(([, one]) => agree(one, name, other.name)))) continue;
+    const allies = alliesOf(name);
+    if (allies.length > alliesOf(like.name).length || allies[0]?.name !== name) continue;
     const plain = await examineAlone(lab, line, runner, command, cases, interruption);
     found.push({ name, like: like.name, ...plain });
   }

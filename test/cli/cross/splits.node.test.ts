@@ -106,6 +106,11 @@ test("beside a port with Assay's rules, the odd one gets the plain exam's answer
   expect(await leadOf(odd, correct, correct)).toEqual(await leadOf(odd, correct));
 });
 
+test("a majority with another rule isn't checked against Assay's", async () => {
+  const { exam } = await cross(withTimeouts("hash", 100, 100, 150));
+  expect([exam.cross.odd, exam.cross.splits[0].difference.name]).toEqual([undefined, "cpp"]);
+});
+
 test("a nondeterministic port is named, and gets no tick", async () => {
   const random = asKind(zab, script(temporaryFolder(), "random.sh", "printf %064d $$"), "hash");
   const { exam, stdout } = await cross([...withTimeouts("hash", 100, 100), random], "exam");
