@@ -856,7 +856,8 @@ describe.concurrent("output that can't be written", () => {
     const exam = `${BIN_COMMAND} exam --lab zab --scenario B --program '${HALF_WRONG}'`;
     // `yes` only ends once the reader has closed the pipe.
     const line = `{ yes 2>/dev/null; exec ${exam}; } | :; echo "\${PIPESTATUS[0]}"`;
-    expect(await bash(line)).toEqual({ code: 0, stdout: "1\n", stderr: "" });
+    const stderr = expect.stringMatching(/^(assay exam: (first failure, .*|.* after \d+ s)\n)+$/);
+    expect(await bash(line)).toEqual({ code: 0, stdout: "1\n", stderr });
   });
 
   // output.node.test.ts has a quick test of another limit.

@@ -59,8 +59,10 @@ async function expectFollowable(report: string): Promise<void> {
     expect(expected).toBe(`expected ${await expectedHashOf(fails)}`);
     expect(expected).not.toContain((await shell(fails)).stdout);
   }
-  if (rerun.length > 1) expect((await shell(rerun.join("\n"))).stdout).toMatch(/^MISMATCH/);
-  else if (rerun.length > 0) expect((await shell(rerun[0])).code).toBe(0);
+  if (rerun.length > 1) {
+    const { stdout, stderr } = await shell(rerun.join("\n"));
+    expect(stdout, `${rerun.join("\n")}\n${stderr}`).toMatch(/^MISMATCH/);
+  } else if (rerun.length > 0) expect((await shell(rerun[0])).code).toBe(0);
 }
 
 describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {

@@ -50,6 +50,7 @@ interface Action {
 
 const action: Action = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
 /** The annotation with the cause of the failures, or with the bugs that are ruled out. */
+const ANSWER = /^::notice title=Assay%3A the answer::1 of 1 case /;
 const CONCLUSION = /^::notice title=Assay%3A conclusion::/;
 const SCRIPT = readFileSync(join(ROOT, "scripts/action.sh"), "utf8");
 const variable = (input: string): string => `ASSAY_${input.toUpperCase().replaceAll("-", "_")}`;
@@ -209,7 +210,7 @@ describe.concurrent("scripts/action.sh", () => {
       1,
       "divergence",
       "0 passed, 1 failed, 0 in trouble",
-      [/^::error title=zab\/D%3A failed::mismatch at 0x1d/, CONCLUSION],
+      [/^::error title=zab\/D%3A failed::mismatch at 0x1d/, ANSWER],
     ],
     [
       "missing",
@@ -217,7 +218,7 @@ describe.concurrent("scripts/action.sh", () => {
       2,
       "trouble",
       "0 passed, 0 failed, 1 in trouble",
-      [/^::error title=zab\/D%3A trouble%3A not-started::/],
+      [/^::error title=zab\/D%3A trouble%3A not-started::/, ANSWER],
     ],
   ])("reports a program that is %s", async (_, command, code, outcome, totals, errors) => {
     // A single line of `programs` is like `program`.
