@@ -68,7 +68,7 @@ function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
     .replace(/^\S+: for \d+ s in .*\n/gm, "")
-    .replace(/^assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
+    .replace(/^# assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */

@@ -61,7 +61,7 @@ test("SIGTERM ends an exam's programs, and then the exam, after it has written i
   exam.kill("SIGTERM");
   expect(await once(exam, "close")).toEqual([null, "SIGTERM"]);
   const [stdout, stderr] = await printed;
-  expect(stderr).toMatch(/^assay exam: first failure, in zab\/A: .*hash/m);
+  expect(stderr).toMatch(/^# assay exam: first failure, in zab\/A: .*hash/m);
   expect(stdout).toContain("0 passed, 1 failed, 0 in trouble, 5 not run");
   expect(readFileSync(`${folder}/report.xml`, "utf8")).toContain("<failure");
   await expectEnded(pid);
@@ -99,8 +99,8 @@ test("a log gets progress at each interval, also while no case ends", async ({
   });
   vi.advanceTimersByTime(60_000);
   expect(written.mock.calls.flat()).toEqual([
-    "assay exam: 1 of 3 done after 10 s\n",
-    "assay exam: 1 of 3 done after 20 s\n",
-    "assay exam: still running after 30 s\n",
+    "# assay exam: 1 of 3 done after 10 s\n",
+    "# assay exam: 1 of 3 done after 20 s\n",
+    "# assay exam: still running after 30 s\n",
   ]);
 });

@@ -29,6 +29,7 @@ import {
   spawnCli,
   temporaryFolder,
   waitForPid,
+  withoutProgress,
   write,
 } from "../support.ts";
 
@@ -402,7 +403,7 @@ describe("assay exam", () => {
 
   test("prints the report of the first failure, of each with --details, and exits with 1", async () => {
     const { code, stdout, stderr } = await exam(HALF_WRONG);
-    expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
+    expect([code, withoutProgress(stderr)]).toEqual([1, ""]);
     expect(stdout.split("\n")[0]).toBe("2 of 6 cases failed: B, D");
     expect(stdout.match(/^MISMATCH /gm)).toHaveLength(1);
     const details = (await exam(HALF_WRONG, "--details")).stdout;
@@ -629,11 +630,14 @@ describe("known failures", () => {
     const { code, stdout, stderr } = await exams(list);
     expect(code).toBe(1);
     expect(stdout.trimEnd().split("\n").at(-1)).toContain(total);
-    expect(stderr).toBe(`\n# The known-failing list corrected by this run\n${corrected}`);
+    expect(withoutProgress(stderr)).toBe(
+      `\n# The known-failing list corrected by this run\n${corrected}`,
+    );
   });
 
   test("don't include a new failure: it fails the exam and isn't added to the list", async () => {
-    expect(await exams("zab/B\n")).toMatchObject({ code: 1, stderr: "" });
+    const { code, stderr } = await exams("zab/B\n");
+    expect([code, withoutProgress(stderr)]).toEqual([1, ""]);
   });
 
   test("stay listed if their cases aren't run", async () => {
@@ -689,12 +693,12 @@ describe("formats", () => {
       "D",
       ...pairs,
     ]);
-    expect(all).toEqual({ code: 1, stdout: "", stderr: "" });
+    expect([all.code, all.stdout, withoutProgress(all.stderr)]).toEqual([1, "", ""]);
     // One run each for the hash, the dump and --digests (which may be unsupported). The rest find the first divergence.
     expect(readFileSync(runs, "utf8").length).toBeLessThanOrEqual(7);
     for (const [format, start] of Object.entries(STARTS)) {
       const { code, stdout, stderr } = await exam(counting, `--scenario D --format ${format}`);
-      expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
+      expect([code, withoutProgress(stderr)]).toEqual([1, ""]);
       expect(stdout).toMatch(start);
       expect(masked(readFileSync(file(format), "utf8"))).toBe(masked(stdout));
     }
@@ -856,8 +860,8 @@ describe.concurrent("output that can't be written", () => {
     const exam = `${BIN_COMMAND} exam --lab zab --scenario B --program '${HALF_WRONG}'`;
     // `yes` only ends once the reader has closed the pipe.
     const line = `{ yes 2>/dev/null; exec ${exam}; } | :; echo "\${PIPESTATUS[0]}"`;
-    const stderr = expect.stringMatching(/^(assay exam: (first failure, .*|.* after \d+ s)\n)+$/);
-    expect(await bash(line)).toEqual({ code: 0, stdout: "1\n", stderr });
+    const { code, stdout, stderr } = await bash(line);
+    expect([code, stdout, withoutProgress(stderr)]).toEqual([0, "1\n", ""]);
   });
 
   // output.node.test.ts has a quick test of another limit.
@@ -876,7 +880,9 @@ test("a signal to the command line ends the programs that it runs", async () => 
   const line = `${BIN_COMMAND} exam --lab zab --scenario A --program '${command}' & pid=$!
     until [ -s ${marker} ]; do sleep 0.05; done
     kill -TERM $pid; wait $pid; echo $?`;
-  expect((await run("bash", ["-c", line], { env: COMPILE_CACHE_ENV })).stdout).toBe("143\n");
+  expect((await run("bash", ["-c", line], { env: COMPILE_CACHE_ENV })).stdout).toMatch(
+    / 1 not run\n143\n$/,
+  );
   await expectEnded(await waitForPid(marker));
 });
 
