@@ -35,7 +35,7 @@ async function cross(programs: string[], ...command: string[]) {
     ...[
       "--cross",
       "--lab=zab",
-      "--names=rust,go,cpp",
+      `--names=${["rust", "go", "cpp"].slice(0, programs.length)}`,
       "--format=json",
       `--output=${file}`,
       "--format=text",
@@ -100,7 +100,9 @@ test("beside a port with Assay's rules, the odd one gets the plain exam's answer
     const { stdout, exam } = await cross(programs);
     expect(exam.cross.odd).toMatchObject([{ name: "rust", like: "go" }]);
     expect(stdout).toMatch(/^groups .*^odd .*^(wrong|cause) .*^logs .*^split /ms);
-    return [exam.cross.odd[0].conclusion.first_fault.sentence, exam.cross.logs];
+    // Two programs are shown in their own order, and three with the majority first.
+    const [{ line, lines }] = exam.cross.logs;
+    return [exam.cross.odd[0].conclusion.first_fault.sentence, line, lines.toSorted()];
   };
   const [odd, correct] = withTimeouts("everything", 60, 150);
   expect(await leadOf(odd, correct, correct)).toEqual(await leadOf(odd, correct));

@@ -13,6 +13,7 @@ import {
   script,
   temporaryFolder,
   waitForPid,
+  withoutProgress,
   write,
 } from "../support.ts";
 
@@ -34,7 +35,7 @@ const exam = (commands: readonly string[], ...more: readonly string[]) =>
 
 test("an exam prints the answer for each program, then a table and the totals", async () => {
   const { code, stdout, stderr } = await exam([RIGHT, HALF, OTHER], "--names", "rust,go,c++");
-  expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
+  expect([code, withoutProgress(stderr)]).toEqual([1, ""]);
   const lines = stdout.split("\n");
   const table = lines.findIndex((line) => line.startsWith("case "));
   expect(lines.slice(0, table).filter((line) => /^(go|c\+\+|FAILED|alone)\W/.test(line))).toEqual([
@@ -139,7 +140,9 @@ test("a known failure may name its program", async () => {
   expect(code).toBe(1);
   expect(stdout).toContain("\nzab/D  passed               known failing, byte 29\n");
   expect(stdout).toContain("\nzab/F  unexpectedly passed  passed\n");
-  expect(stderr).toBe("\n# The known-failing list corrected by this run\nhalf:B # bug 1\nD\n");
+  expect(withoutProgress(stderr)).toBe(
+    "\n# The known-failing list corrected by this run\nhalf:B # bug 1\nD\n",
+  );
 });
 
 test.each([
