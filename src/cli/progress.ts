@@ -2,7 +2,7 @@ import type { Case } from "../report/exam/exam.ts";
 import { caseSummary, isBad, shownName } from "../report/exam/summary.ts";
 import { notice } from "./usage.ts";
 
-/** What a command says on standard error while it runs. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
+/** Prints a command's progress on standard error. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
 
 /** Null while nothing is counted, as in the search for a cause. */
 let count: string | null = null;

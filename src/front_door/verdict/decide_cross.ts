@@ -24,7 +24,7 @@ export type DecidedPeer<P extends Peer> = P & {
   readonly sha256: string;
 };
 
-/** What a lab knows about one case. */
+/** A lab supplies these facts and comparisons for one case. */
 export interface CrossRules<P extends Peer> extends Pick<Cross, "flags" | "must_reject"> {
   readonly name: string;
   readonly stepName: string;

@@ -164,7 +164,7 @@ function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
   ];
 }
 
-/** Who differs, the plain exam's answer for an odd program, the first line in which the logs differ, a case, and the step. */
+/** A cross exam's log names the groups first. An odd program's answer, the event logs, a case and the split follow. */
 function crossParagraphs(answer: Answer, look: RenderOptions): string[][] {
   const { exam, observation, odd, failure, trouble } = answer;
   const logs = logBlocks(exam);
@@ -194,7 +194,7 @@ function assumptionBlock(answer: Answer): Block {
 }
 
 function causeBlocksOf({ lead, failure }: Answer, { isDetailed }: RenderOptions): Block[] {
-  // An effect in another scenario than the one that is shown would confuse.
+  // The effect must belong to the scenario that is shown.
   const causes = lead.causes.map((one) => {
     const isShown = !failure || one.departure?.scenario === failure.report?.scenario;
     return isShown || isDetailed ? one : { ...one, departure: undefined, harm: undefined };
