@@ -23,7 +23,7 @@ export async function withLoggedProgress<T>(
   const start = performance.now();
   const timer = setInterval(() => {
     const elapsed = Math.round((performance.now() - start) / 1000);
-    log(command, `${count ?? "still running"} after ${elapsed} s`);
+    logProgress(command, `${count ?? "still running"} after ${elapsed} s`);
   }, 1000 * seconds);
   try {
     return await run();
@@ -44,11 +44,11 @@ export function firstFailureLogger(
     if (isDone || !one) return;
     isDone = true;
     const name = [names[at] ?? [], shownName(one.name)].flat().join(":");
-    log(command, `first failure, in ${name}: ${caseSummary(one) || one.outcome}`);
+    logProgress(command, `first failure, in ${name}: ${caseSummary(one) || one.outcome}`);
   };
 }
 
-/** As a comment, because users save standard error as their corrected known-failing list. */
-function log(command: string, text: string): void {
-  notice(`# assay ${command}: ${text}`);
+/** Prints lines as comments, because users save standard error as their corrected known-failing list. */
+export function logProgress(command: string, text: string): void {
+  notice(`# assay ${command}: ${text.replaceAll("\n", "\n#   ")}`);
 }

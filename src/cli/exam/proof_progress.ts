@@ -10,8 +10,7 @@ import { summarizeDiagnosis } from "../../report/next_step.ts";
 import { linesOf } from "../../report/words/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
-import { ProgressLine } from "../progress_line.ts";
-import { notice } from "../usage.ts";
+import { logProgress, showProgress } from "../progress.ts";
 
 /** Shows an exam's cause before it is proven, and then how far the proof is. Uses standard error, so that reports stay clean. */
 export class ProofProgress implements ProofListener {
@@ -29,12 +28,12 @@ export class ProofProgress implements ProofListener {
     const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
     // Only the log knows enough for the line on the course.
     const lines = linesOf(findingBlocks(withWhoseRule(summary, this.course)));
-    const heading = "assay exam: this fits so far. More runs test it; press Ctrl-C to skip them";
-    notice([heading, ...lines].join("\n  "));
+    const heading = "this fits so far. More runs test it; press Ctrl-C to skip them";
+    logProgress("exam", [heading, ...lines].join("\n"));
   }
 
   onWithdrawn(): void {
-    notice("assay exam: these runs don't confirm that cause");
+    logProgress("exam", "these runs don't confirm that cause");
   }
 
   /** Runs the program on scenarios, and counts them if they are part of a proof. */
@@ -48,10 +47,11 @@ export class ProofProgress implements ProofListener {
     const which = scenarios.some(({ listed }) => listed !== null)
       ? `every step of ${plural(length, "scenario")}`
       : plural(length, "new scenario");
-    const line = new ProgressLine(`assay exam: tests the cause on ${which}`, length);
+    logProgress("exam", `tests the cause on ${which}`);
+    let done = 0;
     await inParallel(scenarios, jobs, async (scenario) => {
       await observer.observe([scenario], 1);
-      if (observer.fullObservation(scenario) !== null) line.advance();
-    }).finally(() => line.end());
+      if (observer.fullObservation(scenario) !== null) showProgress(++done, length);
+    }).finally(() => showProgress(length, length));
   }
 }

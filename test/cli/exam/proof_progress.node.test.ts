@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mutantProgram, spawnCli } from "../support.ts";
+import { mutantProgram, spawnCli, withoutProgress } from "../support.ts";
 
 test("an exam shows the cause on standard error before its proof, and reports it as proven", {
   tags: "deep",
@@ -9,6 +9,7 @@ test("an exam shows the cause on standard error before its proof, and reports it
   expect(code).toBe(1);
   expect(stderr).toMatch(/ cause +found: [^\n]*\(commit-late\)\n.* fix .* 20\d new scenarios\n/s);
   expect(stderr).not.toMatch(/\r|proven/);
+  expect(withoutProgress(stderr)).toBe("");
   expect(JSON.parse(stdout).conclusion.diagnosis.findings).toMatchObject([
     { bug: "commit-late", certainty: "proven" },
   ]);
