@@ -1,5 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { LruCache } from "../../base/lru_cache.ts";
 import { release } from "../../base/memory.ts";
 import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
@@ -9,7 +10,6 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { AppContext } from "./app_env.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
-import { LruCache } from "./lru_cache.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */

@@ -9,7 +9,8 @@ import { getAnnotated, getExpected } from "./expected.ts";
 import { explainProgram } from "./explain.ts";
 import { healthz } from "./health.ts";
 import { home } from "./home.ts";
-import { getLab, getLabFile, getScenario, listLabs, listScenarios } from "./labs.ts";
+import { getLabFile, readLabFiles } from "./lab_files.ts";
+import { getLab, getScenario, listLabs, listScenarios } from "./labs.ts";
 import { llms } from "./llms.ts";
 import { mcp } from "./mcp.ts";
 import { openApi } from "./openapi.ts";
@@ -51,6 +52,7 @@ const DECLARED: readonly Endpoint[] = [
   verifyAny,
   diff,
   getLabFile,
+  readLabFiles,
   listProblems,
   healthz,
   openApi,

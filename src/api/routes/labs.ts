@@ -1,11 +1,9 @@
 import * as z from "zod";
-import { Problem } from "../../base/errors.ts";
 import { loadLabs } from "../../labs/lab_entry.ts";
-import type { ParameterType } from "../../labs/parts/parameter_types.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse } from "../http/respond.ts";
-import { json, plain } from "./declarations.ts";
+import { json } from "./declarations.ts";
 import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -75,41 +73,5 @@ export const getScenario = defineEndpoint({
   handle({ c, lab }) {
     const id = c.req.param("id") ?? "";
     return lab.withCaching(["scenario", id], async () => jsonResponse(await lab.scenario(id)));
-  },
-});
-
-const WORD: ParameterType<string> = {
-  name: "text",
-  expected: "a text",
-  pattern: "^.+$",
-  parse: (text) => (text === "" ? null : text),
-  format: (value) => value,
-  toJson: (value) => value,
-  shrink: () => [],
-};
-
-export const getLabFile = defineEndpoint({
-  method: "GET",
-  path: "/v1/lab-files",
-  operationId: "getLabFile",
-  summary: "A file of a lab with recorded dumps",
-  description: "The command line reads these files for `assay exam --endpoint URL --lab NAME`.",
-  query: {
-    lab: { type: WORD, description: "The name of the lab" },
-    path: { type: WORD, description: "The path in the lab's folder, such as golden/spring.bin" },
-  },
-  takes: "nothing",
-  responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
-  async handle({ c, query: { lab = "", path = "" } }) {
-    const labs = await servedLabs(c);
-    const served = labs.find(({ id }) => id === lab);
-    if (served === undefined) {
-      const ids = labs.map(({ id }) => id).join(", ");
-      const known = ids === "" ? "this oracle has no recorded labs" : `expected one of ${ids}`;
-      const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
-      throw new Problem("not-found", [{ parameter: "lab", detail }]);
-    }
-    const { serveLabFile } = await import("./offer_recorded.ts");
-    return serveLabFile(c, served, path);
   },
 });

@@ -9,13 +9,11 @@ import { caseUrl, checkServed, commandOf } from "../../front_door/check_served.t
 import { recordedDigestsReport } from "../../front_door/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import { CONFIG_FILE, FILE_LIST, LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
-import { MANIFEST } from "../../recorded/manifest.ts";
+import { CONFIG_FILE, LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   CASES_FILE,
   createAnnotator,
-  goldenFile,
   inputError,
   type RecordedLab,
   readGoldenDigests,
@@ -27,7 +25,7 @@ import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
-import { labFile, openServedLab } from "../http/recorded_labs.ts";
+import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { readText } from "../http/whole_body.ts";
 import { findOrThrow } from "./declarations.ts";
@@ -55,33 +53,6 @@ export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]
       }
     }),
   );
-}
-
-/** A file of the lab. Other files in its folder stay private. */
-export async function serveLabFile(
-  c: AppContext,
-  served: ServedLab,
-  path: string,
-): Promise<Response> {
-  const { id } = served;
-  const { cases, layout, options, hasInputs } = await withLabFileErrors(
-    id,
-    openServedLab(c, served),
-  );
-  const isLabFile =
-    [CASES_FILE, MANIFEST, CONFIG_FILE].includes(path) ||
-    (hasInputs && path === FILE_LIST) ||
-    cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
-    options.proto?.some(({ name }) => path === name) ||
-    cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
-    [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
-  const file = isLabFile ? await withLabFileErrors(id, labFile(c, id, path)) : null;
-  if (file === null) {
-    const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
-    throw new Problem("not-found", [{ parameter: "path", detail }]);
-  }
-  const headers = { "Content-Type": "application/octet-stream", "Cache-Control": "no-cache" };
-  return new Response(file.body, { headers });
 }
 
 /** Awaits `work`, and converts a LabFileError to a Problem. */

@@ -48,8 +48,8 @@ export async function readExpectation(
 }
 
 /**
- * For a lab that an oracle serves, where each file costs a request. The manifest has the hashes of all of them, and an output with
- * such a hash is that file. So only the files that differ are fetched, once for all programs.
+ * For a lab that an oracle serves, where files cost requests. The manifest has the hashes of all of them, and an output with
+ * such a hash is that file. So only the files that differ are read, once for all programs.
  */
 export async function servedExpectation(
   source: ExpectedDumpSource,

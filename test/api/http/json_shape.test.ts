@@ -5,6 +5,7 @@ import type { BodyShape, ValidationIssue } from "../../../src/api/http/json_shap
 import { submissionShape } from "../../../src/api/http/submission_json.ts";
 import { bisectRequestShape } from "../../../src/api/routes/bisect.ts";
 import { explainRequestShape } from "../../../src/api/routes/explain.ts";
+import { labFilesRequestSchema, labFilesRequestShape } from "../../../src/api/routes/lab_files.ts";
 import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/post_variant.ts";
 import { hashesSchema } from "../../../src/api/routes/score.ts";
 import { hashesShape } from "../../../src/api/routes/score_response.ts";
@@ -22,6 +23,7 @@ const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
   ["a scenario", scenarioShape, scenarioBodySchema],
   ["a bisection request", bisectRequestShape, bisectRequestSchema],
   ["cases for verdicts", verdictsRequestShape, verdictsRequestSchema],
+  ["paths of a lab", labFilesRequestShape, labFilesRequestSchema],
   ["observations for explain", explainRequestShape, explainRequestSchema],
 ];
 
@@ -43,6 +45,7 @@ const body = fc.oneof(
       hashes: fc.oneof(leaf, fc.dictionary(fc.constantFrom("A", "B"), leaf)),
       digests: fc.oneof(leaf, fc.array(entry, { maxLength: 3 })),
       of: leaf,
+      paths: fc.oneof(leaf, fc.array(leaf, { maxLength: 3 })),
       seed: leaf,
     },
     { requiredKeys: [] },

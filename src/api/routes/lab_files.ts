@@ -1,0 +1,95 @@
+import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { ParameterType } from "../../labs/parts/parameter_types.ts";
+import type { ServedLab } from "../../recorded/lab_files.ts";
+import type { AppContext } from "../http/app_env.ts";
+import { parseJson } from "../http/json_body.ts";
+import { listOf, membersOf, text } from "../http/json_shape.ts";
+import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { servedLabs } from "../http/recorded_labs.ts";
+import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
+import { readText } from "../http/whole_body.ts";
+import { BODY_HEADERS, json, plain } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const WORD: ParameterType<string> = {
+  name: "text",
+  expected: "a text",
+  pattern: "^.+$",
+  parse: (word) => (word === "" ? null : word),
+  format: (value) => value,
+  toJson: (value) => value,
+  shrink: () => [],
+};
+
+const LAB = { type: WORD, description: "The name of the lab" };
+
+export const getLabFile = defineEndpoint({
+  method: "GET",
+  path: "/v1/lab-files",
+  operationId: "getLabFile",
+  summary: "A file of a lab with recorded dumps",
+  description: "The command line reads these files for `assay exam --endpoint URL --lab NAME`.",
+  query: {
+    lab: LAB,
+    path: { type: WORD, description: "The path in the lab's folder, such as golden/spring.bin" },
+  },
+  takes: "nothing",
+  responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
+  async handle({ c, query: { lab = "", path = "" } }) {
+    const served = await findServedLab(c, lab);
+    const { serveLabFile } = await import("./serve_lab_files.ts");
+    return serveLabFile(c, served, path);
+  },
+});
+
+/** {@link labFilesRequestSchema} documents this shape. */
+export const labFilesRequestShape = membersOf({ paths: listOf(text(), LIMITS.batch_files) });
+export const labFilesRequestSchema = z
+  .strictObject({ paths: z.array(z.string()).max(LIMITS.batch_files) })
+  .meta({ id: "LabFilesRequest" });
+
+const labFilesSchema = z
+  .strictObject({
+    files: z
+      .array(z.string().nullable().describe("Base64. If it is null, ask for the file with GET"))
+      .describe("In the order of the paths. If there are fewer, send the other paths again"),
+  })
+  .meta({ id: "LabFiles" });
+
+export const readLabFiles = defineEndpoint({
+  method: "POST",
+  path: "/v1/lab-files",
+  operationId: "readLabFiles",
+  summary: "Several small files of a lab with recorded dumps",
+  description: `Saves requests. A file is null if it is missing or has more than ${LIMITS.batch_file_bytes} bytes.`,
+  query: { lab: LAB },
+  takes: "nothing",
+  requestBody: {
+    description: `At most ${LIMITS.batch_files} paths in the lab's folder, as JSON.`,
+    content: { [JSON_TYPE]: { schema: labFilesRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+  },
+  headers: BODY_HEADERS,
+  responses: { 200: { description: "The files", content: json(labFilesSchema) } },
+  async handle({ c, query: { lab = "" }, runContext }) {
+    const served = await findServedLab(c, lab);
+    const body = await readText(c.req.raw, LIMITS.batch_paths_bytes, runContext);
+    const expected = '{"paths": ["golden/spring.bin", …]}';
+    const { paths } = parseJson(body.text, labFilesRequestShape, expected);
+    const { readSmallFiles } = await import("./serve_lab_files.ts");
+    runContext.declareCost(LIMITS.batch_answer_bytes);
+    await runContext.begin();
+    return jsonResponse({ files: await readSmallFiles(c, served, paths) }, 200, NO_STORE_HEADERS);
+  },
+});
+
+async function findServedLab(c: AppContext, lab: string): Promise<ServedLab> {
+  const labs = await servedLabs(c);
+  const served = labs.find(({ id }) => id === lab);
+  if (served !== undefined) return served;
+  const ids = labs.map(({ id }) => id).join(", ");
+  const known = ids === "" ? "this oracle has no recorded labs" : `expected one of ${ids}`;
+  const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
+  throw new Problem("not-found", [{ parameter: "lab", detail }]);
+}

@@ -1,0 +1,73 @@
+import { toBase64 } from "../../base/base64.ts";
+import { concatenated } from "../../base/bytes.ts";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { CONFIG_FILE, FILE_LIST, LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { MANIFEST } from "../../recorded/manifest.ts";
+import { CASES_FILE, goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
+import type { AppContext } from "../http/app_env.ts";
+import { labFile, openServedLab } from "../http/recorded_labs.ts";
+import { withLabFileErrors } from "./offer_recorded.ts";
+
+export async function serveLabFile(
+  c: AppContext,
+  served: ServedLab,
+  path: string,
+): Promise<Response> {
+  const { id } = served;
+  const lab = await withLabFileErrors(id, openServedLab(c, served));
+  const file = await withLabFileErrors(id, usedFile(c, lab, path));
+  if (file === null) {
+    const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
+    throw new Problem("not-found", [{ parameter: "path", detail }]);
+  }
+  const headers = { "Content-Type": "application/octet-stream", "Cache-Control": "no-cache" };
+  return new Response(file.body, { headers });
+}
+
+/** The first files in base64, until the answer is full. null stands for a file that is large, missing or unreadable. */
+export async function readSmallFiles(
+  c: AppContext,
+  served: ServedLab,
+  paths: readonly string[],
+): Promise<(string | null)[]> {
+  const lab = await withLabFileErrors(served.id, openServedLab(c, served));
+  const files: (string | null)[] = [];
+  let total = 0;
+  for (const path of paths) {
+    const file = await usedFile(c, lab, path).catch((error) => {
+      if (error instanceof LabFileError) return null;
+      throw error;
+    });
+    const bytes = file && (await bodyUpTo(file, LIMITS.batch_file_bytes));
+    files.push(bytes && toBase64(bytes));
+    total += bytes?.length ?? 0;
+    if (total >= LIMITS.batch_answer_bytes) break;
+  }
+  return files;
+}
+
+/** A file that the lab uses, or null. Other files in its folder stay private. */
+async function usedFile(c: AppContext, lab: RecordedLab, path: string): Promise<Response | null> {
+  const { id, cases, layout, options, hasInputs } = lab;
+  const isUsed =
+    [CASES_FILE, MANIFEST, CONFIG_FILE].includes(path) ||
+    (hasInputs && path === FILE_LIST) ||
+    cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
+    options.proto?.some(({ name }) => path === name) ||
+    cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
+    [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
+  return isUsed ? labFile(c, id, path) : null;
+}
+
+/** null if the body has more than `max` bytes. */
+async function bodyUpTo({ body }: Response, max: number): Promise<Uint8Array | null> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of body ?? []) {
+    size += chunk.length;
+    if (size > max) return null;
+    chunks.push(chunk);
+  }
+  return concatenated(chunks);
+}

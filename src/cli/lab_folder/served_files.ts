@@ -1,0 +1,81 @@
+import { LIMITS } from "../../base/limits.ts";
+import { LruCache } from "../../base/lru_cache.ts";
+import type { LabFiles } from "../../recorded/lab_files.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { goldenFile, needsRecording } from "../../recorded/recorded_lab.ts";
+import { fetchLabFile, fetchSmallLabFiles } from "../oracles/http_oracle.ts";
+
+/** Enough for a full batch of each kind of file, and for the files of the cases that are running. */
+const KEPT_BYTES = 32 * 1024 * 1024;
+
+/** The files of one kind, such as the inputs, in the order of their cases. */
+interface Series {
+  readonly paths: readonly string[];
+  isBegun: boolean;
+}
+
+/**
+ * The files of a lab that an oracle serves. An oracle limits a client's requests, and a command that reads two files of a kind
+ * will likely read those of the following cases too. So from the second file on, it fetches them in batches.
+ */
+export class ServedFiles implements LabFiles {
+  private readonly endpoint: string;
+  private readonly lab: string;
+  private readonly kept = new LruCache<Uint8Array>(KEPT_BYTES);
+  private readonly seriesOf = new Map<string, Series>();
+  /** The files that no further batch asks for. */
+  private readonly asked = new Set<string>();
+  private hasBatches = true;
+  /** Batches go one after the other, because a running one may bring the next wanted file. */
+  private lastBatch: Promise<void> = Promise.resolve();
+
+  constructor(endpoint: string, lab: string) {
+    this.endpoint = endpoint;
+    this.lab = lab;
+  }
+
+  /** Says in which order the cases will run. */
+  expect(cases: readonly RecordedCase[]): void {
+    const recorded = cases.filter(needsRecording);
+    for (const paths of [
+      cases.flatMap(({ input }) => input?.path ?? []),
+      cases.flatMap(({ expected }) => expected?.path ?? []),
+      recorded.map(({ name }) => goldenFile(name)),
+      recorded.map(({ name }) => goldenFile(name, "digests")),
+    ]) {
+      const series = { paths: [...new Set(paths)], isBegun: false };
+      for (const path of paths) this.seriesOf.set(path, series);
+    }
+  }
+
+  async read(path: string): Promise<Uint8Array | null> {
+    this.lastBatch = this.lastBatch.then(() => this.readAhead(path));
+    await this.lastBatch;
+    const bytes = this.kept.peek(path) ?? (await fetchLabFile(this.endpoint, this.lab, path));
+    if (bytes === null) return null;
+    this.kept.use(path, bytes, bytes.length);
+    // The caller may free its bytes.
+    return bytes.slice();
+  }
+
+  private async readAhead(path: string): Promise<void> {
+    const series = this.seriesOf.get(path);
+    if (series === undefined || this.asked.has(path)) return;
+    if (series.isBegun && this.hasBatches) {
+      const following = series.paths.slice(series.paths.indexOf(path));
+      const unasked = following.filter((one) => !this.asked.has(one));
+      await this.fetchBatch(unasked.slice(0, LIMITS.batch_files));
+    }
+    series.isBegun = true;
+    this.asked.add(path);
+  }
+
+  private async fetchBatch(paths: readonly string[]): Promise<void> {
+    const files = await fetchSmallLabFiles(this.endpoint, this.lab, paths);
+    this.hasBatches = files !== null;
+    for (const [path, bytes] of files ?? []) {
+      this.asked.add(path);
+      if (bytes !== null) this.kept.use(path, bytes, bytes.length);
+    }
+  }
+}
