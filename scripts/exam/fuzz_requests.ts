@@ -165,6 +165,24 @@ function nextVerify(draws: Draws, publishedDumps: readonly PublishedDump[]): Fuz
   return { path, body: bytes, headers };
 }
 
+/** A request for verdicts on published scenarios, with odd parameters or damaged JSON. */
+function nextVerdicts(draws: Draws): FuzzRequest {
+  const lab = draws.pick(LABS);
+  const odd = ["", "0", "1", "-1", "2", "65", "1e3", "0,1", "__proto__", "18446744073709551616"];
+  const cases = Array.from({ length: draws.below(4) }, () => {
+    const query = [...scenarioOfSuite(lab, draws.pick(lab.scenarios)).query];
+    const changed = draws.below(2 * query.length);
+    const pairs = query.map(([name, value], i) => [name, i === changed ? draws.pick(odd) : value]);
+    return { parameters: Object.fromEntries(pairs), hash: "0".repeat(64) };
+  });
+  const json = Uint8Array.from(new TextEncoder().encode(JSON.stringify({ cases })));
+  return {
+    path: `/v1/labs/${lab.id}/verdicts`,
+    body: draws.below(2) === 0 ? json : damage(draws, json),
+    headers: { "Content-Type": "application/json", ...draws.pick(ODD_HEADERS) },
+  };
+}
+
 /** Sends `count` fuzz requests, `parallel` at a time. Returns a message for every 5xx response and wrong result. */
 export async function sendFuzzRequests(
   url: string,
@@ -180,10 +198,8 @@ export async function sendFuzzRequests(
     while (sent < count) {
       const number = sent++;
       const kind = areAllBinary ? 0 : draws.below(10);
-      const attempt = await ([nextBinaryDiff, nextDiff, nextDiff][kind] ?? nextVerify)(
-        draws,
-        dumps,
-      );
+      const next = [nextBinaryDiff, nextDiff, nextDiff, nextVerdicts][kind] ?? nextVerify;
+      const attempt = await next(draws, dumps);
       const { path, body, headers, checkReport } = attempt;
       const response = await fetch(url + path, { method: "POST", body, headers });
       const text = await response.text();

@@ -72,6 +72,21 @@ const EXPLAIN_ROWS: readonly RequestRow[] = [
   },
 ];
 
+/** A request for verdicts on as many cases as are allowed, with every output. Each case has another seed. */
+function verdictsRow(id: string, what: string, query: string): RequestRow {
+  const zero = "0".repeat(64);
+  const cases = Array.from({ length: LIMITS.verdict_cases }, (_, seed) => ({
+    parameters: { ...Object.fromEntries(new URLSearchParams(query)), seed: String(seed) },
+    ...{ hash: zero, dump: zero, digests: zero },
+  }));
+  return {
+    name: `${id} verdicts, ${what}`,
+    path: `/v1/labs/${id}/verdicts`,
+    body: () => JSON.stringify({ cases }),
+    headers: { "Content-Type": "application/json" },
+  };
+}
+
 /** The first leader in a scenario, and the tick in which it is elected. */
 function firstLeader(lab: Lab, query: string): { readonly leader: number; readonly tick: number } {
   const run = lab.scenario(new Map(new URLSearchParams(query))).start();
@@ -328,6 +343,11 @@ export const LAB_ROWS: readonly RequestRow[] = [
   },
   ...["raft", "paxos"].flatMap(replicatedLogRows),
   ...EXPLAIN_ROWS,
+  verdictsRow("zab", "as many short runs as are allowed", "nodes=3&rounds=200&proposals=2"),
+  verdictsRow("zab", "runs of a usual length", "nodes=5&rounds=3000&proposals=20"),
+  verdictsRow("zab", "as many bytes as are hashed", "nodes=5&rounds=20000&proposals=2000"),
+  verdictsRow("zab", "dumps of 26 MB", "nodes=5&rounds=2000000&proposals=260000"),
+  verdictsRow("kv", "a million keys", `${MILLION_KEYS}&workload=default`),
   {
     name: "verify of a gzip bomb",
     path: "/v1/labs/zab/verify?scenario=A",
