@@ -62,6 +62,7 @@ test("SIGTERM ends an exam's programs, and then the exam, after it has written i
   expect(await once(exam, "close")).toEqual([null, "SIGTERM"]);
   const [stdout, stderr] = await printed;
   expect(stderr).toMatch(/^# assay exam: first failure, in zab\/A: .*hash/m);
+  expect(stderr).toContain("# assay: SIGTERM ends this run early\n");
   expect(stdout).toContain("0 passed, 1 failed, 0 in trouble, 5 not run");
   expect(readFileSync(`${folder}/report.xml`, "utf8")).toContain("<failure");
   await expectEnded(pid);

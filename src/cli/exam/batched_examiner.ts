@@ -1,5 +1,7 @@
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { isBad } from "../../report/exam/summary.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { BatchOracle } from "../oracles/batch_oracle.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
@@ -51,7 +53,9 @@ export function batchedExaminer(
         const again = doubted.get(run.outputs);
         if (again === undefined) return run;
         const rerun = interruption?.isOver ? null : await remote.run(again.one, again.plan);
-        return interruption?.isOver ? null : rerun;
+        if (!interruption?.isOver) return rerun;
+        // Only the oracle can pass a case, but a report should still show what failed here.
+        return isBad(decideCase(run.outputs).outcome) ? run : null;
       });
     },
   };

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { plural } from "../../base/text/plural.ts";
 import { NoResponseError, notice } from "../usage.ts";
+import { requestDeadline } from "./request_deadline.ts";
 
 /** The pauses between tries, if the oracle doesn't say how long to wait. */
 const PAUSE_SECONDS = [1, 2, 4];
@@ -28,7 +29,7 @@ export class Retrier {
   /** Once a request has used up its tries, others get one try until one succeeds. Otherwise every case would wait for a dead oracle. */
   private hasGivenUp = false;
 
-  constructor(endpoint: string, sleep: Retrier["sleep"] = wait) {
+  constructor(endpoint: string, sleep: Retrier["sleep"] = waitBeforeDeadline) {
     this.endpoint = endpoint;
     this.sleep = sleep;
   }
@@ -41,7 +42,7 @@ export class Retrier {
         this.hasGivenUp = false;
         return response;
       } catch (error) {
-        if (!(error instanceof TransientError)) throw error;
+        if (!(error instanceof TransientError) || requestDeadline().aborted) throw error;
         const seconds = error.retryAfter ?? PAUSE_SECONDS[waits] ?? Number.POSITIVE_INFINITY;
         this.hasGivenUp ||= seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS;
         if (this.hasGivenUp) throw error;
@@ -57,6 +58,11 @@ export class Retrier {
     }
     this.busyUntil = Math.max(this.busyUntil, now + seconds * 1000);
   }
+}
+
+/** At the deadline it returns early, and the following request fails at once. */
+function waitBeforeDeadline(milliseconds: number): Promise<unknown> {
+  return wait(milliseconds, null, { signal: requestDeadline() }).catch(() => null);
 }
 
 /** Retry-After is in seconds or a date (RFC 9110, 10.2.3). */

@@ -1,5 +1,7 @@
+import { spawn } from "node:child_process";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { BatchOracle } from "../../../src/cli/oracles/batch_oracle.ts";
@@ -7,13 +9,16 @@ import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.
 import type { Exam } from "../../../src/report/exam/exam.ts";
 import type { Verdicts } from "../../../src/report/verdicts_schema.ts";
 import {
+  BIN,
   flip,
   HASH_OF_A,
   mutantProgram,
   program,
   published,
   runCli,
+  script,
   temporaryFolder,
+  waitForPid,
   write,
 } from "../support.ts";
 
@@ -43,7 +48,8 @@ async function proxy(change: Change = (answer) => answer, route = (path: string)
     const real = await fetch(oracle.url + route(url), init);
     const text = await real.text();
     const answer = name === "verdicts" ? change(JSON.parse(text)) : null;
-    if (typeof answer === "number") response.writeHead(answer, { "Retry-After": "0" }).end();
+    const pause = { "Retry-After": answer === 429 ? "60" : "0" };
+    if (typeof answer === "number") response.writeHead(answer, pause).end();
     else response.writeHead(real.status).end(answer === null ? text : JSON.stringify(answer));
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -168,6 +174,22 @@ describe("the oracle decides", () => {
     const result = await exam(url, command, "--scenario", "A");
     expect(asked.slice(0, 5)).toEqual(["verdicts", "verdicts", "verify", "verify", "verify"]);
     expect(result).toEqual(await exam((await proxy(older)).url, command, "--scenario", "A"));
+  });
+
+  test.each([
+    ["an answer", withVerdicts((some) => some), 1],
+    ["a busy oracle", withVerdicts(() => 429), 0],
+  ])("after SIGTERM too: with %s, the report has the failure", async (_, change, passed) => {
+    const folder = temporaryFolder();
+    const body = `case "$*" in *--dump*|*--digests*) exit 2;; "${A.flags}") printf ${HASH_OF_A};;
+      "${published("B").flags}") printf %064d 0;; *) echo $$ > ${folder}/pid; exec sleep 60;; esac`;
+    const options = ["--jobs=1", "--format=json", `--endpoint=${(await proxy(change)).url}`];
+    const line = ["exam", "--lab=zab", `--program=${script(folder, "p.sh", body)}`, ...options];
+    const child = spawn(process.execPath, [BIN, ...line]);
+    const report = json(child.stdout);
+    await waitForPid(`${folder}/pid`);
+    child.kill("SIGTERM");
+    expect(await report).toMatchObject({ totals: { passed, failed: 1 } });
   });
 
   test("before --fail-fast stops", async () => {
