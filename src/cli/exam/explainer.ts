@@ -29,8 +29,9 @@ import { runContractChecks } from "../program/contract_checks.ts";
 import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
+import { logProgress } from "../progress.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
-import { NoResponseError, notice, UsageError } from "../usage.ts";
+import { NoResponseError, UsageError } from "../usage.ts";
 import { isCrash, summariseCrashes } from "./crashes.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import { differsFromSuite, findEarlyDivergence } from "./early_divergence.ts";
@@ -103,12 +104,13 @@ export class Explainer {
     const newObserver = (): ProgramObserver =>
       new ProgramObserver(examination, untriedOffers(examination), () => this.isOver);
     const first = newObserver();
-    logProgress("looks for the first wrong scenario");
+    logProgress("explain", "looks for the first wrong scenario");
     const lines = await findEarlyDivergence(this.input, first);
-    if (lines.length > 0) logProgress(["found what goes wrong first:", ...lines].join("\n  "));
+    if (lines.length > 0)
+      logProgress("explain", ["found what goes wrong first:", ...lines].join("\n"));
     // After a run failure, a new observer runs all scenarios again in their usual order.
     const observer = first.trouble.length === 0 ? first : newObserver();
-    logProgress(`checks the contract of ${lab.program}`);
+    logProgress("explain", `checks the contract of ${lab.program}`);
     const checks = await runContractChecks(examination, contractScenario(lab));
     const hash = checks.find(({ id }) => id === "hash");
     for (const { id, outcome } of checks) {
@@ -193,12 +195,12 @@ export class Explainer {
   ): Promise<void> {
     if (scenarios.length === 0) return;
     const { interruption, seconds, jobs } = this.input;
-    logProgress("looks for what goes wrong first");
+    logProgress("explain", "looks for what goes wrong first");
     const shouldContinue = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     const wrong = scenarios
       .map((one) => observer.fullObservation(one))
       .filter((one) => one !== null);
-    const onNew = (sentence: string): void => logProgress(`wrong: ${sentence}`);
+    const onNew = (sentence: string): void => logProgress("explain", `wrong: ${sentence}`);
     await this.finder?.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
   }
 
@@ -256,7 +258,7 @@ export class Explainer {
   private async reportCrashes(observer: ProgramObserver): Promise<ExplainReport["crash"]> {
     const { examination, interruption, seconds } = this.input;
     if (!observer.trouble.some(isCrash)) return null;
-    logProgress("looks for the smallest scenario in which the program crashes");
+    logProgress("explain", "looks for the smallest scenario in which the program crashes");
     return summariseCrashes(
       examination,
       observer,
@@ -275,7 +277,7 @@ export class Explainer {
     } catch (error) {
       if (!(error instanceof NoResponseError && observer.observations.some(differsFromSuite)))
         throw error;
-      logProgress(`goes on with the built-in engine: ${error.message}`);
+      logProgress("explain", `goes on with the built-in engine: ${error.message}`);
       this.fallback = explainOracleOf(undefined);
       return this.fallback.ask(lab, observations, this.queryOptions());
     }
@@ -299,7 +301,7 @@ export class Explainer {
       const scenarios = next.scenarios.map(({ query }) =>
         lab.scenario(new Map(Object.entries(query))),
       );
-      logProgress(`runs the program on ${next.why}`);
+      logProgress("explain", `runs the program on ${next.why}`);
       // findEarlyDivergence() has already run some of the first scenarios.
       const before = i === 0 ? 0 : observer.observations.length;
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
@@ -325,6 +327,7 @@ export class Explainer {
       }
       const limitText = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       logProgress(
+        "explain",
         `looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`,
       );
       const later = await this.ask(observer, observer.observations);
@@ -345,7 +348,7 @@ export class Explainer {
   private async failingUserScenario(observer: ProgramObserver): Promise<Scenario[]> {
     const { own, jobs } = this.input;
     if (own === null || observer.fullObservation(own) !== null) return [];
-    logProgress(`runs the program with ${own.flags}`);
+    logProgress("explain", `runs the program with ${own.flags}`);
     await observer.observe([own], jobs);
     const seen = observer.fullObservation(own);
     if (seen !== null && (await isWrong(seen))) return [own];
@@ -356,6 +359,7 @@ export class Explainer {
         : "";
       const isRight = await hasExpectedEvents(seen);
       logProgress(
+        "explain",
         isRight
           ? `the program is correct in that scenario${more}`
           : "every state is correct in that scenario, but not every event",
@@ -389,6 +393,7 @@ export class Explainer {
         const seconds = Math.ceil((this.deadline - this.effort.now()) / 1000);
         const limitText = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
         logProgress(
+          "explain",
           `no single mistake fits: tries two and three at once${limitText}. Press Ctrl-C to see what is known`,
         );
       },
@@ -426,7 +431,7 @@ export class Explainer {
     // A program with a run failure hasn't passed all suites.
     if (this.extraScenarioCount !== null || observer.trouble.length > 0) return false;
     const { lab, examination, interruption, jobs, seconds } = this.input;
-    logProgress("all suites pass: tries random scenarios");
+    logProgress("explain", "all suites pass: tries random scenarios");
     this.failedLargeRun = await failedLargeRun(lab, examination);
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = observer.fork();
@@ -456,7 +461,7 @@ export class Explainer {
     // Comparing the digests of a long run would hash millions of states per attempt.
     const isLong = scenario.steps > LIMITS.kept_lines;
     const examination = isLong || digestChecker === undefined ? others : this.input.examination;
-    logProgress("shrinks the smallest failing scenario");
+    logProgress("explain", "shrinks the smallest failing scenario");
     const isInTime = interruption.startTimeLimit(seconds / 4);
     // A run without steps has no first wrong step.
     const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
@@ -527,9 +532,4 @@ function contractScenario(lab: Lab): Scenario {
   const found = all.find(({ steps }) => steps > 0);
   if (found === undefined) throw new UsageError(`${lab.id} has no scenario to run the program on`);
   return found;
-}
-
-/** Prints a progress message to standard error. */
-function logProgress(what: string): void {
-  notice(`assay explain: ${what}`);
 }
