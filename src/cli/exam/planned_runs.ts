@@ -14,6 +14,7 @@ import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { Interruption } from "../interruption.ts";
+import { DeadlineError } from "../oracles/request_deadline.ts";
 
 /** Runs one program by the plan of a suite, alone or for --cross. */
 
@@ -87,11 +88,14 @@ export class PlannedRuns<One, Run extends { readonly outputs: CaseOutputs }> {
     );
   }
 
-  /** An opening case doesn't run again. null once too many cases have timed out. */
+  /** An opening case doesn't run again. null once too many cases have timed out, or if Ctrl-C has cut off its oracle. */
   async run(one: One, plan: CasePlan): Promise<Run | null> {
     if (this.opened.has(one) || this.isStopped) return this.opened.get(one) ?? null;
-    const run = await this.start(one, plan);
-    this.timeouts.add(run.outputs);
+    const run = await this.start(one, plan).catch((error) => {
+      if (error instanceof DeadlineError) return null;
+      throw error;
+    });
+    if (run !== null) this.timeouts.add(run.outputs);
     return run;
   }
 }

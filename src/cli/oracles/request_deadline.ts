@@ -1,4 +1,9 @@
+import { NoResponseError } from "../usage.ts";
+
 /** After Ctrl-C or SIGTERM, a busy or silent oracle must not hold up the reports. */
+
+/** The deadline has ended a request. */
+export class DeadlineError extends NoResponseError {}
 
 let deadline = new AbortController();
 

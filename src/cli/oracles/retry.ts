@@ -42,7 +42,7 @@ export class Retrier {
         this.hasGivenUp = false;
         return response;
       } catch (error) {
-        if (!(error instanceof TransientError) || requestDeadline().aborted) throw error;
+        if (!(error instanceof TransientError)) throw error;
         const seconds = error.retryAfter ?? PAUSE_SECONDS[waits] ?? Number.POSITIVE_INFINITY;
         this.hasGivenUp ||= seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS;
         if (this.hasGivenUp) throw error;

@@ -1,10 +1,13 @@
+import { spawn } from "node:child_process";
+import { on } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
-import { runCli, script, temporaryFolder } from "../support.ts";
+import { BIN, runCli, script, temporaryFolder } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
 /** Tests how many requests an exam of a served lab takes, with the real oracle. */
@@ -43,15 +46,15 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** A proxy that lists the requests for the files of cases. Like an older oracle, it may refuse batches. */
-async function proxy(hasBatches: boolean) {
+/** A proxy that lists the requests for the files of cases. It may refuse batches with a status. */
+async function proxy(refusal?: number) {
   const asked: string[] = [];
   const server = createServer(async (request, response) => {
     const { url = "", method } = request;
     const body = method === "POST" ? Buffer.concat(await request.toArray()) : undefined;
     const name = body ? "batch" : /n\d+\.\w+$/.exec(url)?.[0];
     if (name !== undefined) asked.push(name);
-    if (body && !hasBatches) return void response.writeHead(405).end();
+    if (body && refusal) return void response.writeHead(refusal, { "Retry-After": "60" }).end();
     const real = await fetch(oracle.url + url, { method, body });
     response.writeHead(real.status).end(await real.bytes());
   });
@@ -82,7 +85,7 @@ test.each([
 ] as const)(
   "case %#: a lab of %s gives its folder's results",
   async (id, program, code, wanted) => {
-    const { url, asked } = await proxy(true);
+    const { url, asked } = await proxy();
     const result = await exam(["--endpoint", url, "--lab", id], program);
     expect([result.code, asked.sort()]).toEqual([code, wanted]);
     expect(result).toEqual(await exam(["--lab", FOLDERS[id]], program));
@@ -90,14 +93,24 @@ test.each([
 );
 
 test("an older oracle is asked for one batch, and then for each file", async () => {
-  const { url, asked } = await proxy(false);
+  const { url, asked } = await proxy(405);
   const { code } = await exam(["--endpoint", url, "--lab", "inputs"], "cat");
   expect([code, asked.sort()]).toEqual([0, ["batch", ...NAMES.map((name) => `${name}.in`)]]);
 });
 
 test("a single case needs no batch", async () => {
-  const { url, asked } = await proxy(true);
+  const { url, asked } = await proxy();
   const served = ["--endpoint", url, "--lab", "flags", "--scenario", "n103"];
   const { code } = await exam(served, printing("wrong"));
   expect([code, asked]).toEqual([1, ["n103.bin", "n103.digests"]]);
+});
+
+test("SIGTERM ends the wait for a busy oracle, and the report has the finished case", async () => {
+  const { url } = await proxy(429);
+  const options = ["--jobs=1", "--format=json", "--program=cat"];
+  const child = spawn(process.execPath, [BIN, "exam", `--lab=${url}/v1/labs/inputs`, ...options]);
+  const report = json(child.stdout);
+  for await (const [text] of on(child.stderr, "data")) if (/is busy/.test(text)) break;
+  child.kill("SIGTERM");
+  expect(await report).toMatchObject({ totals: { passed: 1 }, not_run: NAMES.length - 1 });
 });
