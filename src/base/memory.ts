@@ -9,7 +9,7 @@ export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void 
   buffer.transfer(0);
 }
 
-/** One request may allocate hundreds of arrays this large, faster than they are collected. Smaller arrays are collected in time. */
+/** One request may allocate hundreds of arrays this large, faster than they are collected. Smaller arrays are collected in time, unless there are thousands. */
 const LARGE_BYTES = 64 * 1024;
 
 /** Frees each array that is large. The caller must be the only user of its whole buffer. */

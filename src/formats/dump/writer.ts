@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { releaseLarge } from "../../base/memory.ts";
+import { release, releaseLarge } from "../../base/memory.ts";
 
 /** Where in the dump a sequence was written. */
 export interface WrittenSequence {
@@ -73,7 +73,7 @@ export class Writer {
   private resize(written: number, size: number): void {
     const larger = new Uint8Array(size);
     larger.set(this.bytes.subarray(0, written));
-    releaseLarge(this.bytes);
+    release(this.bytes);
     this.bytes = larger;
     this.view = new DataView(larger.buffer);
   }

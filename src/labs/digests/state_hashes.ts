@@ -1,5 +1,5 @@
 import { type Remedy, WorkLimitError } from "../../base/errors.ts";
-import { releaseLarge } from "../../base/memory.ts";
+import { release } from "../../base/memory.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex, textSha256 } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
@@ -92,7 +92,8 @@ export class StateHashes {
     if (bytes !== this.last) {
       spend?.(bytes.length);
       units += unitsOfDump(bytes.length);
-      if (this.last !== null) releaseLarge(this.last);
+      // Small states too: a search hashes thousands of them, faster than they are collected.
+      if (this.last !== null) release(this.last);
     }
     this.last = bytes;
     return runContext?.counter.shouldYieldAfter(units) ?? false;
