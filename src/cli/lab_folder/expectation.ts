@@ -11,7 +11,7 @@ import {
 import { UsageError } from "../usage.ts";
 import type { ExpectedDumpSource, ExpectedOutput } from "./expected_dumps.ts";
 
-/** What a case expects, handed out once the program's output is known. Methods throw a {@link NoExpectationError}. */
+/** The expected outputs of a case. The methods take the program's output, and may throw a {@link NoExpectationError}. */
 export interface Expectation {
   /** Enough to check a printed hash. */
   readonly hash: ExpectedHash;

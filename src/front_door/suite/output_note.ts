@@ -5,7 +5,7 @@ import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { checkedDigests, failedOutput, type Output } from "../verdict/outputs.ts";
 
-/** What an output showed, as one word, which a job sends back. A client can only mislead itself by changing it. */
+/** A note is one word with the result for an output, and a job sends it back. Changing it affects only that job's own answer. */
 
 export function formatNote(output: Output | undefined): string {
   return fieldsOf(output)
