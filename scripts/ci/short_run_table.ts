@@ -18,6 +18,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/wrong_guesses.ts 100", prints: /random bytes \| 0/ },
   { command: "node scripts/pack_try.ts", prints: /to the first verdict/ },
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
+  { command: "npm run planted -- course last-entry-not-committed", prints: /^dump /m },
   { command: "node scripts/several.ts 1 kv", prints: /^\| kv \|/m },
   { command: "node scripts/held_out.ts kv --count 20", prints: /basic catches [1-9]/ },
   { command: "node scripts/mutants.ts scores", prints: /kv/, isWriting: true },

@@ -1,10 +1,13 @@
 /**
  * `npm run planted` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
  * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
- * a bug can't be built. Results are cached in build/planted, and the job's logs saved in its folder logs.
+ * a bug can't be built. Results are cached in build/planted, and the job's logs saved below its folder logs.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
  *   -- jobs: only runs the curl job, for each of the three kinds of program.
  *   -- jobs pairs: the same, for programs with two of the bugs.
+ *   -- jobs published: the same, with the default suite instead of `auto`.
+ *   -- course: runs the job with the default suite on a ZAB that has other rules than Assay, with only its hash and with --dump. It
+ *      fails if a log has a command in which that ZAB gives the same hash without its bug.
  *   -- every N: only each Nth bug.
  *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
  */
@@ -17,9 +20,11 @@ import { inParallel } from "../../src/cli/in_parallel.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { PROGRAM_KINDS } from "../exam/program_kinds.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { type BuiltProgram, buildSequentially } from "./planted_builds.ts";
 import { CachedEngine } from "./planted_claims.ts";
+import { findMisleadingCommands, withOtherRules } from "./planted_course.ts";
 import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
 import { plantedJobsText, runPlantedJobs, savePlantedLogs } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
@@ -37,9 +42,13 @@ function takeNumber(option: string): number {
 }
 
 const [seekCount, stride] = [takeNumber("seek"), takeNumber("every") || 1];
-const patterns = words.filter((word) => word !== "jobs" && word !== "pairs");
+const patterns = words.filter((word) => !["jobs", "pairs", "published", "course"].includes(word));
+const isCourse = words.includes("course");
+const suite = isCourse || words.includes("published") ? "published" : "auto";
+// A program whose digests or events are compared is held to Assay's rules.
+const kinds = PROGRAM_KINDS.filter((kind) => !isCourse || kind !== "everything");
 
-const plants = readPlantedBugs();
+const plants = isCourse ? withOtherRules(readPlantedBugs()) : readPlantedBugs();
 const selected = plants.filter(
   ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
 );
@@ -79,7 +88,7 @@ await inParallel(buildOrder, availableParallelism(), async (plant) => {
   });
   if (built === null) return;
   programs.set(plant, shellWord(built.program));
-  if (words.includes("jobs")) return;
+  if (isCourse || words.includes("jobs")) return;
   examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
   // Save now, in case the script is stopped.
   expectedHashes.save();
@@ -93,13 +102,17 @@ if (seekCount > 0) await seek(seekCount);
 else {
   if (all.length > 0) console.log(plantedText(LABS, all));
   const oracle = await startOracle(deployedSettings());
-  const outcomes = await runPlantedJobs(oracle.url, programs).finally(() => oracle.stop());
-  savePlantedLogs(outcomes);
+  const outcomes = await runPlantedJobs(oracle.url, programs, suite, kinds).finally(() =>
+    oracle.stop(),
+  );
+  savePlantedLogs(outcomes, isCourse ? "course" : suite);
   console.log(plantedJobsText(outcomes));
+  const misleading = isCourse ? await findMisleadingCommands(outcomes, programs) : [];
+  for (const line of misleading) console.log(line);
   const unbuilt = wanted.filter((plant) => !programs.has(plant));
   for (const { id } of unbuilt) console.log(`not built: ${id}`);
   const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
-  process.exitCode = isWrong || unbuilt.length > 0 ? 1 : 0;
+  process.exitCode = isWrong || misleading.length > 0 || unbuilt.length > 0 ? 1 : 0;
 }
 
 /** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */

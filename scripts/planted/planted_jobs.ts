@@ -6,7 +6,7 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { columnLines } from "../../src/report/words/labelled.ts";
 import { runJob } from "../exam/curl_job.ts";
-import { asKind, PROGRAM_KINDS, type ProgramKind } from "../exam/program_kinds.ts";
+import { asKind, type ProgramKind } from "../exam/program_kinds.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
 /** Runs the curl job on planted bugs in each kind of program, and sorts the logs by whether they name what was changed. */
@@ -33,10 +33,11 @@ export interface JobOutcome {
 export function runPlantedJobs(
   origin: string,
   programs: ReadonlyMap<PlantedBug, string>,
-  suiteOf: (kind: ProgramKind) => string = () => "auto",
+  suite: string,
+  kinds: readonly ProgramKind[],
 ): Promise<JobOutcome[]> {
   const jobs = [...programs].flatMap(([plant, program]) =>
-    PROGRAM_KINDS.map((kind) => ({ plant, program, kind })),
+    kinds.map((kind) => ({ plant, program, kind })),
   );
   return inParallel(jobs, availableParallelism(), async ({ plant, program, kind }) => {
     const lab = findLab(plant.lab);
@@ -45,7 +46,7 @@ export function runPlantedJobs(
       lab,
       ROOT,
       asKind(lab, program, kind),
-      suiteOf(kind),
+      suite,
       TIMEOUT_MILLISECONDS,
     );
     if (!/^\d+ passed/m.test(log))
@@ -74,8 +75,8 @@ function classifyLog(
 }
 
 /** Saves each log with its result in the first line, so that two versions can be compared bug by bug. */
-export function savePlantedLogs(outcomes: readonly JobOutcome[]): void {
-  const folder = join(ROOT, "build/planted/logs");
+export function savePlantedLogs(outcomes: readonly JobOutcome[], name: string): void {
+  const folder = join(ROOT, "build/planted/logs", name);
   mkdirSync(folder, { recursive: true });
   for (const { plant, kind, result, log } of outcomes)
     writeFileSync(
@@ -85,13 +86,10 @@ export function savePlantedLogs(outcomes: readonly JobOutcome[]): void {
 }
 
 export function plantedJobsText(outcomes: readonly JobOutcome[]): string {
-  const rows = PROGRAM_KINDS.map((kind) => {
-    const own = outcomes.filter((one) => one.kind === kind);
-    return [
-      kind,
-      ...RESULTS.map((wanted) => String(own.filter(({ result }) => result === wanted).length)),
-    ];
-  });
+  const rows = [...Map.groupBy(outcomes, ({ kind }) => kind)].map(([kind, own]) => [
+    kind,
+    ...RESULTS.map((wanted) => String(own.filter(({ result }) => result === wanted).length)),
+  ]);
   const others = outcomes.filter(({ result }) => result === "names another");
   return [
     ...others.map(({ plant, kind }) => `names another: ${plant.id}, with ${kind}`),
