@@ -155,7 +155,7 @@ describe("the first screen", () => {
     ]);
   });
 
-  test("shows the three uses in order, without scrolling at 1280 by 800, and recommends auto", async () => {
+  test("shows the three uses in order, without scrolling at 1280 by 800, with the default suite and both stronger tests", async () => {
     const page = await open();
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await page.locator(".door h2").allInnerTexts()).toEqual([
@@ -168,7 +168,8 @@ describe("the first screen", () => {
       page.getByText("SUITE=auto"),
       page.locator(".expected-hash"),
       page.getByText("--suite auto --cross"),
-      page.getByText("--suite auto --program"),
+      page.getByText("LAB=zab PROGRAM=./zabctl"),
+      page.getByText("assay exam --lab zab --program ./zabctl"),
       page.locator(".dropzone"),
     ]) {
       const bottom = await part.evaluate((one) => one.getBoundingClientRect().bottom + scrollY);

@@ -1,5 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
+import { IF_SPECIFICATION } from "../../../report/course/course_words.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
@@ -71,17 +72,9 @@ export function Welcome({
         ))}
         {!own && <a href={specificationOf(lab.id)}>Specification</a>}
       </p>
-      {"departs" in lab && lab.departs && (
-        <p class="course">
-          <b>{withCourseLink("Written from the course?")}</b> Use the suite <code>published</code>,
-          and compare your ports: <code>{crossLine(lab.id, AUTO, lab.program)}</code>
-          <br />
-          The commands below are for programs written from Assay's specification, which departs from
-          the course in places.
-        </p>
-      )}
+      {"departs" in lab && <StrongerTests lab={lab} />}
       <div class="doors">
-        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? AUTO} />
+        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? null} />
         <section class="door" aria-labelledby="hashes">
           <h2 id="hashes">Ask for an expected hash</h2>
           {(!own || own.scenarios.some(({ flags }) => flags !== "")) && flagsField(lab)}
@@ -97,7 +90,7 @@ export function Welcome({
           {!own && (
             <div>
               <p>With Assay installed, this runs the exam without a server:</p>
-              {line("the command for an exam", examLine(lab.id, AUTO, lab.program))}
+              {line("the command for an exam", examLine(lab.id, null, lab.program))}
             </div>
           )}
           {!own && <DumpScriptHint {...{ lab, onScript }} />}
@@ -124,6 +117,23 @@ export function Welcome({
   );
 }
 
+/** The commands below it use the default suite, which a correct port from the course passes. */
+function StrongerTests({ lab: { id, program, departs } }: { lab: LabPreview }) {
+  return (
+    <p class="course">
+      The commands below check the published hashes. {IF_SPECIFICATION}, test more with{" "}
+      <code>SUITE={AUTO}</code> or <code>--suite {AUTO}</code>.
+      {departs && (
+        <>
+          <br />
+          {withCourseLink("If you follow the course")}, compare your ports:{" "}
+          <code>{crossLine(id, AUTO, program)}</code>
+        </>
+      )}
+    </p>
+  );
+}
+
 /** The commands that test a program against this oracle. */
 function CiJob({
   lab,
@@ -132,13 +142,14 @@ function CiJob({
   Copy,
 }: {
   lab: Pick<LabPreview, "id" | "name" | "program">;
-  suite: string;
+  /** null for the default suite. */
+  suite: string | null;
   origin: string;
   Copy: CopyButton;
 }) {
   const text = [
     `curl -fsS -O '${origin}/post_dumps.sh'`,
-    `ORACLE='${origin}' LAB=${lab.id} SUITE=${suite} PROGRAM=./${lab.program} bash post_dumps.sh`,
+    `ORACLE='${origin}' LAB=${lab.id}${suite === null ? "" : ` SUITE=${suite}`} PROGRAM=./${lab.program} bash post_dumps.sh`,
   ].join("\n");
   return (
     <section class="door ci" aria-labelledby="ci">
