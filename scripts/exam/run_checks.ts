@@ -47,6 +47,7 @@ export async function reportOn(program: string, scenario: Scenario): Promise<str
     checker: new LocalChecker(),
     effort: FULL_EFFORT,
     timeoutMilliseconds: TIMEOUT_MILLISECONDS,
+    required: [],
     without: [],
   };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "", scenario });
@@ -65,7 +66,7 @@ export async function examineDamage(
   scenario: Scenario,
 ): Promise<string> {
   const checker = new RemoteChecker(origin);
-  const timed = { program, timeoutMilliseconds: TIMEOUT_MILLISECONDS, without: [] };
+  const timed = { program, timeoutMilliseconds: TIMEOUT_MILLISECONDS, required: [], without: [] };
   const output = await runProgram(timed, `${scenario.flags} --dump`);
   const dump = output.kind === "output" ? output.stdout : Buffer.alloc(0);
   const { verdict } = await checker.onDump(scenario, dump, "place");

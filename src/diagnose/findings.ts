@@ -46,6 +46,13 @@ export type FindingEvidence =
       readonly runs: number;
       readonly wrong_runs: number;
     }
+  /** The bug gives the hashes of the published `scenarios`, except those in `missed`. */
+  | {
+      readonly kind: "published";
+      readonly scenarios: number;
+      readonly wrong_scenarios: number;
+      readonly missed: readonly string[];
+    }
   | { readonly kind: "partial"; readonly explanation: PartialMatch }
   /** The differences have a pattern. */
   | { readonly kind: "shape"; readonly shape: DifferenceShape }
@@ -79,6 +86,8 @@ export interface Finding {
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
   readonly support: FindingEvidence;
+  /** Whether it rests on too little for an exam's short log. */
+  readonly isWeak?: true;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
   /** How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the first finding. */

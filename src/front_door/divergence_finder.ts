@@ -31,10 +31,15 @@ import {
   intervalBeforeEvent,
   reportOnField,
 } from "./divergence_context.ts";
-import type { FirstEvent, ProgramProbe, ReproducibleDivergence } from "./program_probe.ts";
+import {
+  type FirstEvent,
+  type ProgramProbe,
+  printsOwnLog,
+  type ReproducibleDivergence,
+} from "./program_probe.ts";
 import { endedInStep, sizeOf } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
-import { lacks, type Offers, withAnswer } from "./verdict/offers.ts";
+import { type FlagSettings, lacks, type Offers, withAnswer } from "./verdict/offers.ts";
 
 /** A run that went wrong, with what is already known about it. */
 export interface WrongRun {
@@ -134,6 +139,8 @@ export class DivergenceFinder {
   private readonly found = new Map<string, DivergenceGroup>();
   /** The timer constants that fit, once for each event log. */
   private readonly fits: string[] = [];
+  /** Whether the program has --events, but not in Assay's form. */
+  private hasOwnLog = false;
   private readonly compared = new Map<string, CaseEvidence>();
 
   constructor(probe: ProgramProbe, offers: Offers) {
@@ -194,13 +201,21 @@ export class DivergenceFinder {
             deadline: describeDeadline(found.scenario.lab, found.deadline),
           }),
         ...(stateOnly && {
-          state_only: describeStateOnly(found.scenario.lab, stateOnly, {
-            path: found.path,
-            others: found.rule.paths,
-            origin: this.probe.origin,
-          }),
+          state_only: {
+            ...describeStateOnly(found.scenario.lab, stateOnly, {
+              path: found.path,
+              others: found.rule.paths,
+              origin: this.probe.origin,
+            }),
+            ...(this.hasOwnLog && { has_own_log: true as const }),
+          },
         }),
       }));
+  }
+
+  /** Whether the program's events were compared with Assay's. */
+  get hasEvents(): boolean {
+    return this.offers["events"] === "offered";
   }
 
   /** The hashes of the runs that the search for a wrong step has made. */
@@ -223,7 +238,7 @@ export class DivergenceFinder {
   }
 
   /** The search of an exam and of a job. It goes stage by stage, so that a job can ask for the starts of all runs at once. */
-  async searchSuite(wrong: readonly WrongRun[]): Promise<void> {
+  async searchSuite(wrong: readonly WrongRun[], { without }: FlagSettings): Promise<void> {
     const { runContext, isPending = () => false, prepare } = this.probe;
     const searched = searchedRuns(wrong, runContext);
     const observed: ObservedRun[] = [];
@@ -231,6 +246,8 @@ export class DivergenceFinder {
       const run = observed.length === 0 || prepare([]) ? await this.observe(one) : null;
       if (run !== null) observed.push(run);
     }
+    if (searched[0] && lacks(this.offers, "events") && !without.includes("events") && prepare([]))
+      this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
     for (const run of isPending() ? [] : observed) this.group(run, await this.divergencesIn(run));
     if (!isPending() && runContext?.diagnosis_work === undefined)
       await this.addLongerTimers(wrong.filter((one) => !searched.includes(one)));

@@ -3,6 +3,8 @@ import type { DivergenceDescription } from "../report/exam/divergence_words.ts";
 import type { EventDifferenceDocument, EventsReport } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
+import { answersAsWithoutFlag, isSameOutput } from "./verdict/answers.ts";
+import type { Start } from "./verdict/outputs.ts";
 
 /** Gets more output of a program, by starting it or from a CI job. */
 export interface ProgramProbe extends HashProbe {
@@ -11,6 +13,8 @@ export interface ProgramProbe extends HashProbe {
   readonly origin?: string;
   /** Whether a job must first send more, so that results would be thrown away. */
   isPending?(): boolean;
+  /** Runs the program with one more flag, or with none. Undefined if a job must first do that. */
+  start(scenario: Scenario, flag: string): Promise<Start | undefined>;
   firstEvent(scenario: Scenario): Promise<FirstEvent>;
   /** The output with --dump or --dump-after; null if there is none. */
   dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
@@ -24,6 +28,15 @@ export type FirstEvent = EventDifferenceDocument | "none" | "empty" | null;
 export function firstEventOf({ listing, first_difference }: EventsReport): FirstEvent {
   if (listing.lines > 0) return first_difference;
   return first_difference === null ? "empty" : "none";
+}
+
+/** Whether a program without Assay's events prints something else for --events, and so has that flag. */
+export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Promise<boolean> {
+  const run = (flag: string) => probe.start(scenario, flag);
+  const start = await run("--events");
+  // Most programs that skip the flag print their hash, and that start is already known.
+  if (start?.kind !== "output" || isSameOutput(start, await run(""))) return false;
+  return !(await answersAsWithoutFlag(run, "--events", start));
 }
 
 export interface ReproducibleDivergence {

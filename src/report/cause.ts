@@ -32,11 +32,17 @@ export interface Cause {
 }
 
 /** How sure a cause is, in the words of docs/diagnosis.md. A mutation is never `found`: a similar mistake may do the same. */
-export function certaintyLabel({ certainty, isOnly, bug, kind }: Cause): string {
+export function certaintyLabel(cause: Cause): string {
+  const { certainty, isOnly, bug, kind } = cause;
   if (certainty === "proven") return "proven";
-  if (certainty === "consistent") return "in part";
+  if (isPartial(cause)) return "in part";
   const isMutation = bug === null && kind !== null;
   return certainty === "reproduces" && isOnly && !isMutation ? "found" : "likely";
+}
+
+/** Whether a cause leaves something unexplained that counts. Next to all published hashes, other runs don't. */
+function isPartial({ certainty, findings }: Cause): boolean {
+  return certainty === "consistent" && findings[0]?.gives_published !== "all";
 }
 
 export function isSure(cause: Cause): boolean {
@@ -61,9 +67,9 @@ export function fromOneScenario(
 
 /** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */
 export function isEncodingOrTransport({ causes }: { readonly causes: readonly Cause[] }): boolean {
-  const isWriting = ({ kind, certainty, findings }: Cause): boolean =>
-    (kind === "encoding" || kind === "transport") &&
-    certainty !== "consistent" &&
-    findings.every((one) => one.kind !== "protocol");
+  const isWriting = (cause: Cause): boolean =>
+    (cause.kind === "encoding" || cause.kind === "transport") &&
+    !isPartial(cause) &&
+    cause.findings.every((one) => one.kind !== "protocol");
   return causes.length > 0 && causes.every(isWriting);
 }

@@ -3,6 +3,7 @@ import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "./cause.ts";
 import { IF_SPECIFICATION } from "./course/course_words.ts";
+import { describeNeededFlags } from "./course/needed_flags.ts";
 import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
 import { stepNameOf } from "./exam/verdict_text.ts";
@@ -82,12 +83,12 @@ export function suggestFoundation({ mayFollowCourse }: ReportSummary): Suggested
 
 /** The step after a wrong state whose events are unknown; null after any other finding. */
 export function suggestEvents({ wrong }: ReportSummary): SuggestedStep | null {
-  const link = wrong?.state_only?.events_link;
+  const { events_link: link, has_own_log } = wrong?.state_only ?? {};
   if (!link) return null;
-  return {
-    text: "Add --events to your program, about 40 lines, and Assay names the first wrong event and its rule. Read how:",
-    command: link,
-  };
+  const text = has_own_log
+    ? "Your event log isn't in Assay's form, so only --cross reads it. In this form, it would show the first wrong event and its rule:"
+    : "Add --events to your program, about 40 lines, and Assay names the first wrong event and its rule. Read how:";
+  return { text, command: link };
 }
 
 function fixOf({ causes: [first], mayFollowCourse }: ReportSummary): string {
@@ -139,13 +140,14 @@ export function nextStepAfterMatch({
   const { bugs, sees } = unseen.forbidden ?? { bugs: unseen.bugs.length, sees: next.sees };
   if (sees === 0) return null;
   const verb = next.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
-  const text = `${verb} scenario ${next.scenario} too: it catches ${sees} of the ${plural(bugs, "known bug")} that ${scenario} lets pass.`;
+  const text = `${verb} scenario ${next.scenario} too: it catches ${sees} of the ${plural(bugs, "known bug")} that ${scenario} lets pass.${describeNeededFlags(next)}`;
   return { ...textStep(text), scenario: next.scenario };
 }
 
 function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): SuggestedStep | null {
   const scenario = decidingScenario(diagnosis);
-  return scenario === null ? null : { ...textStep(describeDecidingScenario(scenario)), scenario };
+  if (diagnosis === null || scenario === null) return null;
+  return { ...textStep(describeDecidingScenario(scenario, diagnosis)), scenario };
 }
 
 /** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */

@@ -83,27 +83,39 @@ function brokenRuleId({ breaks_id, breaks }: FindingDocument): string | null {
   return breaks_id ?? breaks ?? null;
 }
 
-/** The causes that each reproduce the program's whole output. Mutations that break one rule are one cause, with the known bug that breaks it. */
+/** The causes that each reproduce the program's whole output. */
 export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
+  return causesAmong(diagnosis, (one) => isReproducing(one) && !one.is_weak);
+}
+
+/** Like {@link causesOf}, but falls back to causes that explain part of the output. */
+export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
+  const causes = causesOf(diagnosis);
+  if (causes.length > 0) return causes;
+  return causesAmong(diagnosis, (one) => one.certainty === "consistent" && !one.is_weak);
+}
+
+/** The causes that only an exam's details name. */
+export function weakCauses(diagnosis: DiagnosisDocument | null): Cause[] {
+  return causesAmong(diagnosis, ({ is_weak }) => is_weak === true);
+}
+
+/** Mutations that break one rule are one cause, with the known bug that breaks it. */
+function causesAmong(
+  diagnosis: DiagnosisDocument | null,
+  isWanted: (finding: FindingDocument) => boolean,
+): Cause[] {
   if (diagnosis === null) return [];
-  const findings = diagnosis.findings.filter(isReproducing);
+  const findings = diagnosis.findings.filter(isWanted);
   const groups = Map.groupBy(findings, (one) => {
     const broken = one.bug === null ? brokenRuleId(one) : null;
     return idOf(findings.find((other) => broken !== null && brokenRuleId(other) === broken) ?? one);
   });
-  const isOnly = groups.size === 1 && isOnlyCause(diagnosis);
+  const isOnly = groups.size === 1 && findings.every(isReproducing) && isOnlyCause(diagnosis);
   return [...groups.values()].map((all) => ({
     ...causeOf(all[0] as FindingDocument, isOnly),
     findings: all,
   }));
-}
-
-/** Like {@link causesOf}, but falls back to known bugs that explain part of the output. */
-export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
-  const causes = causesOf(diagnosis);
-  if (diagnosis === null || causes.length > 0) return causes;
-  const partial = diagnosis.findings.filter(({ certainty }) => certainty === "consistent");
-  return partial.map((one) => causeOf(one));
 }
 
 /** Whether the likeliest cause reproduces the program's whole output. */

@@ -112,7 +112,7 @@ const NEWER_FINDING_MEMBERS = [
 ];
 
 function downgradeDiagnosis(diagnosis: Members): Members {
-  const later = ["shared", "next", "foretold", "decided_by", "unreadable"];
+  const later = ["shared", "next", "foretold", "decided_by", "needs_flags", "unreadable"];
   const { tried, ...rest } = without(diagnosis, ...later);
   // 0.2.0 doesn't support mutations that aren't known bugs.
   const known = findingsOf(diagnosis).filter(

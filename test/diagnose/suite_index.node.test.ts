@@ -1,10 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";
-import { copyCauseIndex } from "../../src/build/build_cause_index.ts";
 import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
 import { lookUpSuite } from "../../src/diagnose/cause_index/look_up_suite.ts";
 import { checkProgram, diagnoseSuite } from "../../src/diagnose/check/check_program.ts";
@@ -17,14 +13,12 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
+import { servedCauseIndex } from "../support/cause_index.ts";
 import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
-const assets = mkdtempSync(join(tmpdir(), "assay-index-"));
-afterAll(() => rmSync(assets, { recursive: true }));
-beforeAll(() => copyCauseIndex(assets));
+const readIndex = servedCauseIndex();
 
 function served(diagnosis_work?: number) {
-  const readIndex = async (path: string) => readFileSync(join(assets, path), "utf8");
   return { counter: new YieldCounter(), pause: async () => undefined, readIndex, diagnosis_work };
 }
 

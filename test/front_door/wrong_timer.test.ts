@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { DivergenceFinder } from "../../src/front_door/divergence_finder.ts";
 import { firstEventOf } from "../../src/front_door/program_probe.ts";
+import { NO_SETTINGS } from "../../src/front_door/verdict/offers.ts";
 import { verifyEvents } from "../../src/front_door/verify_events.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -37,6 +38,7 @@ async function divergenceIn(runs: readonly string[]): Promise<RunDivergence | un
   const scenarios = runs.map((flags) => scenarioOfFlags(lab, flags));
   await finder.searchSuite(
     scenarios.map((scenario) => ({ scenario, report: null, firstWrongStep: nothing })),
+    NO_SETTINGS,
   );
   return finder.divergences[0];
 }

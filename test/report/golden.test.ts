@@ -37,7 +37,7 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
  * `notes`) or the web UI. shift.test.ts covers `shift`, entry.test.ts `entry`, and with_answer.test.ts `answer`.
  */
 const ELSEWHERE =
-  /^diagnosis\.(foretold|left_out)\b|^first_divergence\.(shift|entry)\b|^reproduce\.assay$|^(answer|files|guess|notes)\b/;
+  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry)\b|^reproduce\.assay$|^(answer|files|guess|notes)\b/;
 
 test("the golden reports have a value for every member of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

@@ -83,9 +83,12 @@ export async function simulatedCrossLab(
         settings.required,
         new Map(seen),
         probes.map(({ scenario }) => scenario),
-        async (scenario) => {
-          const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
-          return stateHashOf(outputs);
+        {
+          prepare: () => true,
+          async hash(scenario) {
+            const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
+            return stateHashOf(outputs);
+          },
         },
       );
       const all = new Set([...ignored_flags, ...unmet.map((name) => `--${name}`)]);

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { firstDifferentLine } from "../../front_door/first_different_line.ts";
+import { answersAsWithoutFlag } from "../../front_door/verdict/answers.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LogDifference } from "../../report/exam/exam.ts";
 import { longText } from "../long_files.ts";
-import { answersAsWithoutFlag } from "../program/collect_scenario.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 

@@ -1,5 +1,6 @@
 import { endedInStep } from "../../front_door/shorter_runs/choose_runs.ts";
 import { findSplit, type Peer } from "../../front_door/shorter_runs/split.ts";
+import { lacks } from "../../front_door/verdict/offers.ts";
 import type { Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";
@@ -38,9 +39,9 @@ export async function searchSplits(
       runner.comparePair({ name: "", scenario: shorter }, from, name),
     );
     const { step_name } = cases[0].one.scenario.lab;
-    const advice = runner.lab.settings.without.includes("digests")
-      ? ""
-      : "; --digests in both would";
+    const mayAddDigests =
+      lacks(offers, "digests") && !runner.lab.settings.without.includes("digests");
+    const advice = mayAddDigests ? "; --digests in both would" : "";
     if (split !== null) splits.push(split);
     else if (differing.length > 0 && !cases.some(({ digests }) => digests))
       notes.push(

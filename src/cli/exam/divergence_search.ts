@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { DivergenceFinder, type WrongRun } from "../../front_door/divergence_finder.ts";
 import type { ProgramProbe } from "../../front_door/program_probe.ts";
 import { isBinary } from "../../front_door/verdict/answers.ts";
-import type { Offers } from "../../front_door/verdict/offers.ts";
+import type { FlagSettings, Offers } from "../../front_door/verdict/offers.ts";
 import { inParallel } from "../in_parallel.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";
@@ -34,9 +34,13 @@ export class DivergenceSearch extends DivergenceFinder {
   }
 
   /** Searches as a job does. */
-  searchExam(wrong: readonly WrongRun[], shouldContinue: () => boolean): Promise<void> {
+  searchExam(
+    wrong: readonly WrongRun[],
+    settings: FlagSettings,
+    shouldContinue: () => boolean,
+  ): Promise<void> {
     this.limit.shouldContinue = shouldContinue;
-    return this.searchSuite(wrong);
+    return this.searchSuite(wrong, settings);
   }
 
   /** Searches all these failing scenarios, the shortest first. */
@@ -57,6 +61,7 @@ function probeOf(examination: Examination, shouldContinue: () => boolean): Progr
   return {
     ...hashProbeOf(examination, shouldContinue),
     program: examination.program,
+    start: ({ flags }, flag) => runProgram(examination, `${flags} ${flag}`.trim()),
     firstEvent: (scenario) => firstEventIn(examination, scenario),
     async dump({ flags }, flag) {
       const printed = await runProgram(examination, `${flags} ${flag}`);

@@ -3,17 +3,17 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
-import { chooseCause, type Inquiry } from "../../front_door/choose_cause.ts";
+import { chooseCause, type Inquiry, membersOfCause } from "../../front_door/choose_cause.ts";
 import { type WrongRun, wrongRunOfCase } from "../../front_door/divergence_finder.ts";
 import type { Offers } from "../../front_door/verdict/offers.ts";
 import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
+import { isFailure } from "../../report/exam/conclusion.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
-import { DIVERGENCE_SEARCH_SECONDS } from "../program/hash_probe.ts";
+import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { SuiteCase } from "./cases.ts";
@@ -47,14 +47,12 @@ export async function findCause(
   const seen = results
     .filter(({ one, result }) => !one.is_large || result.outcome !== "passed")
     .map(({ one: { scenario, part }, result }) => ({ scenario, result, part }));
-  const { diagnosis, divergence, ...found } = await chooseCause(
+  const cause = await chooseCause(lab, seen, inquiryOf(context, results));
+  return membersOfCause(
     lab,
-    seen,
-    inquiryOf(context, results),
+    results.map(({ result }) => result),
+    cause,
   );
-  if (diagnosis === undefined) return found;
-  const cases = results.map(({ result }) => result);
-  return { ...found, conclusion: conclusionOf(lab, cases, diagnosis, divergence) };
 }
 
 function inquiryOf(context: ExamContext, results: Results): Inquiry {
@@ -81,6 +79,8 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
   const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };
   return {
     program: examination.program,
+    required: examination.required,
+    hashProbe: async () => hashProbeOf(examination, () => !interruption.isOver),
     isOver: () => interruption.isOver,
     findDifferingRuns: () => differingRunsIn(context, results),
     // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
@@ -94,7 +94,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
     async findDivergences() {
       resetDeadline(DIVERGENCE_SEARCH_SECONDS);
       const finder = new DivergenceSearch(examination, observer.offers);
-      await finder.searchExam(wrongRunsIn(results), () => !isOver());
+      await finder.searchExam(wrongRunsIn(results), examination, () => !isOver());
       return finder;
     },
   };

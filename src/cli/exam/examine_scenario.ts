@@ -1,6 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import { commandForVerdict, decideCase } from "../../front_door/verdict/decide_case.ts";
+import type { FlagSettings } from "../../front_door/verdict/offers.ts";
 import type { GivenOutput } from "../../front_door/verdict/outputs.ts";
 import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
@@ -21,7 +22,7 @@ import type { SuiteCase } from "./cases.ts";
 import { caseOfRun, type Examiner, withDiagnosis } from "./examine.ts";
 
 /** How a program is run and checked in a simulated lab. */
-export interface Examination extends TimedProgram {
+export interface Examination extends TimedProgram, FlagSettings {
   readonly checker: Checker;
   readonly effort: Effort;
   /** Compares the digests of a case; missing if only final states are checked. */
@@ -31,7 +32,7 @@ export interface Examination extends TimedProgram {
 /** Applies --endpoint. */
 export function examinationOf(
   line: CommandLine,
-  timed: TimedProgram,
+  timed: TimedProgram & FlagSettings,
   checker: Checker,
 ): Examination {
   return {

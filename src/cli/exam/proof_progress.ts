@@ -25,7 +25,11 @@ export class ProofProgress implements ProofListener {
 
   onCause(diagnosis: Diagnosis): void {
     this.isProving = true;
-    const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
+    const summary = summarizeDiagnosis(
+      diagnosisDocument(this.lab, diagnosis, this.course),
+      "the suite",
+      true,
+    );
     // Only the log knows enough for the line on the course.
     const lines = linesOf(findingBlocks(withWhoseRule(summary, this.course)));
     const heading = "this fits so far. More runs test it; press Ctrl-C to skip them";

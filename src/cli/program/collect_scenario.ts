@@ -1,10 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import {
-  isPlainRefusal,
-  isSameAnswer,
-  isSameOutput,
-  UNKNOWN_FLAG,
-} from "../../front_door/verdict/answers.ts";
+import { answersAsWithoutFlag } from "../../front_door/verdict/answers.ts";
 import type { PlannedCase, StartResult } from "../../front_door/verdict/case_starts.ts";
 import {
   type CaseOutputs,
@@ -90,19 +85,6 @@ export function lacksFlag(
   start: Start,
 ): Promise<boolean> {
   return answersAsWithoutFlag((more) => runProgram(timed, `${flags} ${more}`.trim()), flag, start);
-}
-
-/** {@link lacksFlag} in any lab. `run` starts the same case with more flags, or none. */
-export async function answersAsWithoutFlag(
-  run: (more: string) => Promise<Start>,
-  flag: string,
-  start: Start,
-): Promise<boolean> {
-  if (isPlainRefusal(start)) return true;
-  const [name = "", ...value] = flag.split(" ");
-  const unknown = await run([UNKNOWN_FLAG, ...value].join(" "));
-  if (isSameAnswer(start, name, unknown)) return true;
-  return start.kind === "output" && isSameOutput(start, await run(""));
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */

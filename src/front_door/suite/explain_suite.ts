@@ -9,12 +9,11 @@ import { isRuledOut } from "../../labs/parts/suite.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { rankFailures } from "../../report/answer/rank_failures.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import { conclusionOf } from "../../report/exam/conclusion.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
+import { type Cause, chooseCause, type Inquiry, membersOfCause } from "../choose_cause.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -55,15 +54,13 @@ export async function explainSuite(
   const first = failed.find(({ result }) => !isDigestsFailure(result)) ?? failed[0];
   if (first === undefined) return diagnoses ? repeatSuspect(sorted, context) : {};
   const others = results.filter((one) => one !== first);
-  const { diagnosis, divergence, ...found }: Cause = diagnoses
+  const found: Cause = diagnoses
     ? await chooseCause(lab, [first, ...others], inquiryOf(sorted, offers, context))
     : {};
-  const explanation = (): Explanation => {
-    if (diagnosis === undefined) return found;
-    // The further observations that it suggests are those of a proof, which only `assay exam` makes.
-    const unproven = diagnosis && { ...diagnosis, next: null };
-    return { ...found, conclusion: conclusionOf(lab, exam.cases, unproven, divergence) };
-  };
+  const { diagnosis, divergence } = found;
+  // The further observations that it suggests are those of a proof, which only `assay exam` makes.
+  const unproven = { ...found, diagnosis: diagnosis && { ...diagnosis, next: null } };
+  const explanation = () => membersOfCause(lab, exam.cases, unproven);
 
   const draft = { ...exam, ...explanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
@@ -82,19 +79,19 @@ export async function explainSuite(
 
   const cause = diagnosis?.findings.find(isReproducing);
   const stage = cause?.bugs[0]?.kind === "protocol" || !diagnoses ? "place" : "alignment";
+  const hasWrongStep = !!divergence?.shorter_runs?.step && !found.isPublishedExam;
   for (const one of new Set([...wrong, ...(broken ? [broken] : [])])) {
     // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
-    const needsOwnCause =
-      diagnoses && cause === undefined && one === shown && !divergence?.shorter_runs?.step;
+    const needsOwnCause = diagnoses && cause === undefined && one === shown && !hasWrongStep;
     await locate(one, needsOwnCause ? "bugs" : stage, results, context);
   }
   return explanation();
 }
 
 /** The failure that the answer will show once its dump is there. */
-function shownFailure({ cases, conclusion }: Exam, failed: readonly ScenarioResult[]) {
+function shownFailure(exam: Exam, failed: readonly ScenarioResult[]) {
   const byCase = new Map(failed.map((one) => [one.result, one]));
-  const [shown] = rankFailures(cases, conclusion, (one) => byCase.get(one)?.shownBy === "dump");
+  const [shown] = rankFailures(exam.cases, exam, (one) => byCase.get(one)?.shownBy === "dump");
   return byCase.get(shown as Case) as ScenarioResult;
 }
 
@@ -129,6 +126,9 @@ function inquiryOf(
   return {
     program: commandOf(posted, { flags: "" }),
     runContext,
+    required: context.required,
+    hashProbe: async () =>
+      (await import("./posted_divergence.ts")).probeOf(sorted, offers, context),
     isUnexplained: posted.note(UNEXPLAINED) !== undefined,
     isOver: () => posted.isPending,
     findDifferingRuns: async () => repeatSuspect(sorted, context).differing_runs,

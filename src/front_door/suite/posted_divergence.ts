@@ -36,7 +36,7 @@ export async function findDivergence(
     if (one.shownBy === "dump") decidingDump(posted, one);
   }
   const finder = new DivergenceFinder(probeOf(results, offers, context), offers);
-  await finder.searchSuite(wrong);
+  await finder.searchSuite(wrong, context);
   return finder;
 }
 
@@ -45,7 +45,7 @@ function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null
   return start && asStart(start).kind === "trouble" ? null : posted.bytes(request);
 }
 
-function probeOf(
+export function probeOf(
   results: readonly ScenarioResult[],
   offers: Offers,
   context: SimulatedContext,
@@ -86,6 +86,13 @@ function probeOf(
       const found = /^\d{1,4}$/.test(note) ? Number(note) : await find();
       if (found !== null) posted.keepNote(name, String(found));
       return found;
+    },
+    async start(scenario, flag) {
+      const output = flag.replaceAll("-", "");
+      const request =
+        flag === "" ? requestOf(scenario, "hash") : requestFor(numbered(scenario), output, flag);
+      const given = posted.start(request);
+      return given && asStart(given);
     },
     async firstEvent(scenario) {
       const request = requestFor(numbered(scenario), "events");

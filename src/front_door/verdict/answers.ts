@@ -77,6 +77,22 @@ export function isSameAnswer(start: Start, flag: string, unknown: Start): boolea
   );
 }
 
+/**
+ * Whether a start with `flag`, which gave nothing usable, shows that the program doesn't have it. `run` starts the same case with more
+ * flags, or none; it gives undefined if a job must first do that.
+ */
+export async function answersAsWithoutFlag(
+  run: (more: string) => Promise<Start | undefined>,
+  flag: string,
+  start: Start,
+): Promise<boolean> {
+  if (isPlainRefusal(start)) return true;
+  const [name = "", ...value] = flag.split(" ");
+  const unknown = await run([UNKNOWN_FLAG, ...value].join(" "));
+  if (unknown !== undefined && isSameAnswer(start, name, unknown)) return true;
+  return start.kind === "output" && isSameOutput(start, await run(""));
+}
+
 /** Ids of threads and processes, and addresses. */
 const VARYING = /\(\d+\)|==\d+==|0x[0-9a-f]+/g;
 

@@ -2,6 +2,7 @@ import type { CaseEvidence } from "../../diagnose/program/evidence.ts";
 import { tryScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { expectedHash } from "../expected.ts";
+import type { HashProbe } from "../shorter_runs/wrong_length.ts";
 
 /** A scenario with the final hash that a program gave for it. */
 export type HashedScenario = Pick<CaseEvidence, "scenario" | "final">;
@@ -60,14 +61,14 @@ const MAX_TRIED_SCENARIOS = 8;
 
 /**
  * The required flags of scenarios that a program ignores, whatever its rules: it gives the same hash without the flag, in scenarios
- * where Assay doesn't. `seen` are the hashes of the exam, and `hashOf` runs the program for one more.
+ * where Assay doesn't. `seen` are the hashes of the exam, and `program` is run for more.
  */
 export async function findIgnoredRequirements(
   lab: Lab,
   required: readonly string[],
   seen: ReadonlyMap<Scenario, string>,
   probes: readonly Scenario[],
-  hashOf: (scenario: Scenario) => Promise<string | null>,
+  program: Pick<HashProbe, "hash" | "prepare">,
 ): Promise<string[]> {
   const ignored: string[] = [];
   for (const [name, { flag }] of Object.entries(lab.parameters)) {
@@ -79,10 +80,12 @@ export async function findIgnoredRequirements(
     // Assay's own hash shows the flag's effect without another run.
     let hasEffect =
       telling.length === 0 || telling.some(({ scenario, sha256 }) => seen.get(scenario) === sha256);
+    if (!hasEffect && !program.prepare(telling.flatMap(({ scenario, plain }) => [scenario, plain])))
+      continue;
     for (const { scenario, plain } of telling) {
       if (hasEffect) break;
-      const given = seen.get(scenario) ?? (await hashOf(scenario));
-      hasEffect = given === null || given !== (await hashOf(plain));
+      const given = seen.get(scenario) ?? (await program.hash(scenario));
+      hasEffect = given === null || given !== (await program.hash(plain));
     }
     if (!hasEffect) ignored.push(flag.slice(2));
   }

@@ -139,18 +139,24 @@ function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
   const hidesBytes = !isPublished && !look.isDetailed && lines(...divergence).length > 0;
   const failed = failure ? titledCaseLines(failure, answer, { ...look, hidesBytes }) : [];
   const runs = shorterRunLines(answer, look);
-  const rest = [
-    lines(block("broken", broken?.sentence, broken?.command)),
-    trouble ? titledCaseLines(trouble, answer, look) : [],
-  ];
+  const invariant = block("broken", broken?.sentence, broken?.command);
   const [first] = lead.causes;
   // Without a cause, the blocks only say what was and wasn't tried.
   const [causes, unfound] = first === undefined ? [[], listed] : [listed, []];
-  if (!isPublished)
-    return [lines(...observation, ...causes, ...divergence, ...unfound), runs, failed, ...rest];
+  const isInvariantFirst = first === undefined && lead.wrong?.section === null;
+  const rest = [
+    isInvariantFirst ? [] : lines(invariant),
+    ...(look.isDetailed ? doubtfulParagraphs(answer, look) : []),
+    trouble ? titledCaseLines(trouble, answer, look) : [],
+  ];
+  if (!isPublished) {
+    const certain = [...observation, ...(isInvariantFirst ? [invariant] : [])];
+    return [lines(...certain, ...causes, ...divergence, ...unfound), runs, failed, ...rest];
+  }
 
-  // A cause of all output may come first. One of a part was found in other runs, like the divergence.
-  const place = isExplained(lead) ? "before" : first?.certainty === "consistent" ? "also" : "after";
+  // A cause of the published hashes may come first. Any other of a part was found in other runs, like the divergence.
+  const isFirst = isExplained(lead) || first?.findings[0]?.gives_published !== undefined;
+  const place = isFirst ? "before" : first?.certainty === "consistent" ? "also" : "after";
   const causesAt = (here: typeof place) => (place === here ? causes : []);
   const assuming = lines(...causesAt("also"), ...divergence);
   return [
@@ -161,6 +167,16 @@ function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
     runs,
     lines(...unfound),
     ...rest,
+  ];
+}
+
+function doubtfulParagraphs(answer: Answer, look: RenderOptions): string[][] {
+  const doubted = { ...answer, lead: { ...answer.doubtful, causes: [] } };
+  const divergence = linesOf(divergenceBlocks(doubted), look);
+  return [
+    linesOf(causeListBlocks(answer.doubtful), look),
+    divergence.length === 0 ? [] : [...linesOf([assumptionBlock(doubted)]), ...divergence],
+    shorterRunLines(doubted, look),
   ];
 }
 

@@ -11,7 +11,12 @@ import {
   summarizeCase,
   summaryOf,
 } from "../exam/summary.ts";
-import { isExplained, type ReportSummary, withoutCourseLine } from "../report_summary.ts";
+import {
+  EMPTY_SUMMARY,
+  isExplained,
+  type ReportSummary,
+  withoutCourseLine,
+} from "../report_summary.ts";
 import type { Block } from "../words/block.ts";
 import { type BrokenInvariant, judgeByCourse } from "./course_verdict.ts";
 import { chooseLead } from "./lead.ts";
@@ -36,6 +41,8 @@ export interface Answer {
   readonly observation: readonly Block[];
   /** The cause, what goes wrong first, and whose rule it is. */
   readonly lead: ReportSummary;
+  /** What only the details say, because it rests on too little. */
+  readonly doubtful: ReportSummary;
   /** Whether the failure gives its own cause, because the exam as a whole has none. */
   readonly hasOwnCause: boolean;
   /** The broken invariant, if it is why the course is no excuse. */
@@ -59,9 +66,14 @@ export function chooseAnswer(exam: Exam, name = ""): Answer {
   const odd = chooseOddAnswers(exam);
   // An odd program's answer has a case of its own.
   const uncovered = exam.cases.filter((one) => odd.length === 0 && !isCoveredBySplits(one, exam));
-  const [failure] = rankFailures(uncovered, exam.conclusion);
+  const [failure] = rankFailures(uncovered, exam);
   const ownCauses = failure ? summaryOf(failure).causes : [];
-  const { observation, summary, mayHaveOwnCause } = chooseLead(exam, failure);
+  const {
+    observation,
+    summary,
+    doubtful = EMPTY_SUMMARY,
+    mayHaveOwnCause,
+  } = chooseLead(exam, failure);
   const hasOwnCause = mayHaveOwnCause && summary.causes.length === 0;
   const { marks, broken } = judgeByCourse(exam, hasOwnCause ? ownCauses : summary.causes);
   const judged = withWhoseRule(summary, marks);
@@ -77,6 +89,7 @@ export function chooseAnswer(exam: Exam, name = ""): Answer {
     isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
     observation,
     lead,
+    doubtful,
     hasOwnCause,
     broken,
     odd,

@@ -6,13 +6,21 @@ import { groupBlocks } from "../exam/cross_conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
 import { summaryOf } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
-import { EMPTY_SUMMARY, isExplained, plainCause, type ReportSummary } from "../report_summary.ts";
+import {
+  EMPTY_SUMMARY,
+  isExplained,
+  plainCause,
+  type ReportSummary,
+  weakCauses,
+} from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
 
 /** Where to look for a program's mistake, by all cases of its exam. */
 export interface Lead {
   readonly observation: readonly Block[];
   readonly summary: ReportSummary;
+  /** What only the details say, because it rests on too little. */
+  readonly doubtful?: ReportSummary;
   /** False if the observation rules out whatever fits a single dump. */
   readonly mayHaveOwnCause: boolean;
 }
@@ -38,7 +46,17 @@ export function chooseLead(exam: Exam, failure: Case | undefined): Lead {
     return { observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
   }
   if (conclusion === null) return NO_LEAD;
-  return { ...NO_LEAD, summary: withDumpCause(summarizeConclusion(conclusion, exam), ofDump) };
+  const { is_published_exam, first_fault, diagnosis } = conclusion;
+  // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
+  const other = is_published_exam && first_fault?.shorter_runs ? first_fault : null;
+  const trusted = other ? { ...conclusion, first_fault: undefined } : conclusion;
+  const found = withDumpCause(summarizeConclusion(trusted, exam), ofDump);
+  const causes = weakCauses(diagnosis);
+  return {
+    ...NO_LEAD,
+    summary: causes.length > 0 ? { ...found, seen: null } : found,
+    doubtful: { ...EMPTY_SUMMARY, causes, wrong: other },
+  };
 }
 
 /** The cause that a dump itself shows; null if there is none, or the exam has found a better one. */

@@ -1,4 +1,5 @@
 import { nextBlocks } from "../blocks.ts";
+import { waysOn } from "../course/ways_on.ts";
 import {
   ADD_DUMP,
   lacksDump,
@@ -17,7 +18,7 @@ import {
   suggestRandomRuns,
 } from "../next_step.ts";
 import type { ReportSummary, SuggestedStep } from "../report_summary.ts";
-import type { Block } from "../words/block.ts";
+import { type Block, block } from "../words/block.ts";
 import {
   BISECTION,
   folderCommand,
@@ -25,6 +26,7 @@ import {
   referenceToBisect,
 } from "../words/local_commands.ts";
 import { findDumpCause } from "./lead.ts";
+import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The one next step after an exam. `failure` is the case that its answer shows. */
 export function nextAfterExam(exam: Exam, lead: ReportSummary, failure: Case | undefined): Block[] {
@@ -37,27 +39,35 @@ export function nextAfterExam(exam: Exam, lead: ReportSummary, failure: Case | u
   }
   if (folder !== undefined && program !== "") return nextBlocks(nextForRecordedLab(exam, folder));
   if (totals.failed === 0 && conclusion === null) return nextAfterPass(exam);
-  const step = nextAfterFailure(exam, lead, failure);
-  return step === null ? largerSuiteBlocks([exam]) : nextBlocks(step);
+  return nextAfterFailure(exam, lead, failure) ?? largerSuiteBlocks([exam]);
 }
 
-/** Suggests more evidence for the cause, or a way to find one. */
+/** Suggests more evidence for the cause, or a way to find one; null if there is nothing to suggest. */
 function nextAfterFailure(
   exam: Exam,
   lead: ReportSummary,
   failure: Case | undefined,
-): SuggestedStep | null {
+): Block[] | null {
   const { conclusion, program, without } = exam;
-  if (conclusion?.first_fault?.is_foundation) return suggestFoundation(lead);
-  if (hasOneCause(conclusion)) return suggestMoreEvidence(exam, lead.next);
+  const blocksOf = (step: SuggestedStep | null) => step && nextBlocks(step);
+  // Every further run of this program alone is compared by Assay's rules.
+  const ways = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
+  if (conclusion?.first_fault?.is_foundation) return nextBlocks(suggestFoundation(lead));
+  if (hasOneCause(conclusion)) {
+    const step = suggestMoreEvidence(exam, lead.next);
+    return step && (ways ?? nextBlocks(step));
+  }
   if (exam.ignored_flags || conclusion?.in_common.length || findDumpCause(exam)) return null;
+  if (lead.causes[0]?.findings[0]?.gives_published) return null;
+  const dump = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
+  if (dump && failure && hasWrongPublishedHash(failure)) return nextBlocks(dump);
+  if (ways !== null) return ways;
   const events = without?.includes("--events") ? null : suggestEvents(lead);
-  if (events !== null || failure === undefined) return events;
-  if (lacksDump(exam)) return { text: ADD_DUMP, command: null };
-  if (program === "") return null;
+  if (events !== null || failure === undefined) return blocksOf(events);
+  if (dump !== null || program === "") return blocksOf(dump);
   // A scenario that no suite has is named by its parameters.
   const { report } = failure;
-  return suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []);
+  return nextBlocks(suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []));
 }
 
 /** Adapts the step that the diagnosis suggests, since that doesn't know which flags the program has. */

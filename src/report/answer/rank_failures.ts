@@ -16,13 +16,14 @@ export function hasWrongPublishedHash(one: Case): boolean {
  */
 export function rankFailures(
   cases: readonly Case[],
-  conclusion: Exam["conclusion"],
+  { conclusion, ignored_flags = [] }: Pick<Exam, "conclusion" | "ignored_flags">,
   hasDump = ({ report }: Case): boolean => report?.first_divergence != null,
 ): Case[] {
   const affected = conclusion?.diagnosis?.findings[0]?.departure?.scenario;
   // In order of weight.
   const merits: ((one: Case) => boolean)[] = [
     hasWrongPublishedHash,
+    ({ command }) => ignored_flags.some((flag) => command.includes(` ${flag} `)),
     ({ report }) => summarizeDumpCause(report) !== null,
     ({ name }) => name === conclusion?.first_fault?.case,
     hasDump,

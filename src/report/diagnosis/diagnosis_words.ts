@@ -14,25 +14,34 @@ import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.t
 import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
+import { type CourseMarks, courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
+import { describeNeededFlags, type NeededFlags, neededFlagsOf } from "../course/needed_flags.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_words.ts";
 
-/** Converts a diagnosis to a report's JSON. `program` is the command line that wrote the submission, if known. */
+/** What a report knows about the program that a diagnosis is of. */
+export interface DiagnosedProgram extends CourseMarks {
+  /** The command line that wrote the submission. */
+  readonly program?: string;
+}
+
+/** Converts a diagnosis to a report's JSON. */
 export function diagnosisDocument(
   lab: Lab,
   diagnosis: Diagnosis,
-  program?: string,
+  diagnosed: DiagnosedProgram = {},
 ): DiagnosisDocument {
   const { findings, shared, told_apart_by, foretold, next, tried, left_out } = diagnosis;
   return {
-    findings: findings.map((finding) => findingDocument(lab, finding, program)),
+    findings: findings.map((finding) => findingDocument(lab, finding, diagnosed)),
     shared: { ...shared },
     told_apart_by: [...told_apart_by],
     decided_by: diagnosis.decided_by ?? null,
+    ...neededFlagsOf(lab, diagnosis.decided_by ?? told_apart_by[0]),
     ...(foretold !== null && foretold.runs > 0 && { foretold: { ...foretold } }),
     next: next && {
       ask: next.kind,
@@ -49,7 +58,11 @@ export function diagnosisDocument(
 export const SIMILAR_BUG_EVIDENCE =
   "reproduces your states, but not your messages. The real cause is similar, not the same";
 
-export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
+export function findingDocument(
+  lab: Lab,
+  finding: Finding,
+  { program, ...marks }: DiagnosedProgram = {},
+): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
   const broken = bugs.length < 2 ? brokenId(lab, changes) : null;
   const isSimilar = certainty === "consistent" && support.kind === "evidence";
@@ -61,6 +74,10 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     ...describeFinding(lab, finding, program),
     evidence: isSimilar ? SIMILAR_BUG_EVIDENCE : describeSupport(lab, support),
     gives: reproducedExtent(support),
+    ...(support.kind === "published" && {
+      gives_published: support.missed.length === 0 ? "all" : "most",
+    }),
+    ...(finding.isWeak && { is_weak: true }),
     runbook: support.kind === "runbook" ? support.row.id : null,
     ...(bugs.length === 1 && { runbook_row: bugs[0]?.runbook }),
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
@@ -68,7 +85,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     changes: changes.map(changeDocument),
     changes_total,
     confirm: [...confirm],
-    ...(finding.effects && effectsDocument(lab, finding.effects, bugs)),
+    ...(finding.effects && effectsDocument(lab, finding.effects, bugs, marks)),
   };
 }
 
@@ -76,9 +93,11 @@ export function effectsDocument(
   lab: Lab,
   { scenario, departure, harm }: NonNullable<Finding["effects"]>,
   bugs: readonly Bug[],
+  { beyond_course }: CourseMarks,
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
-  const noun = bugs.length === 0 || differenceOf(lab, ...bugs) ? "change" : "bug";
+  // Beyond the course, the report may go on to say that the program is correct.
+  const noun = bugs.length === 0 || beyond_course || differenceOf(lab, ...bugs) ? "change" : "bug";
   const sentences = describeBugDivergence(lab, departure, scenario, noun);
   return {
     departure: {
@@ -122,6 +141,7 @@ function reproducedExtent(support: FindingEvidence): FindingDocument["gives"] {
     case "listing":
       return support.until === null ? "output" : "part";
     case "short-runs":
+    case "published":
     case "partial":
       return "part";
     default:
@@ -246,20 +266,20 @@ function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Part
   }
 }
 
-export function describeDecidingScenario(scenario: string): string {
-  return `Run scenario ${scenario}: it tells the possible causes apart.`;
+export function describeDecidingScenario(scenario: string, needed: NeededFlags): string {
+  return `Run scenario ${scenario}: it tells the possible causes apart.${describeNeededFlags(needed)}`;
 }
 
-function describeNext({ step_name }: Lab, next: NextObservation): string {
+function describeNext(lab: Lab, next: NextObservation): string {
   switch (next.kind) {
     case "listing":
-      return `Run assay bisect to find the first wrong ${step_name}.`;
+      return `Run assay bisect to find the first wrong ${lab.step_name}.`;
     case "scenario":
-      return describeDecidingScenario(next.id);
+      return describeDecidingScenario(next.id, neededFlagsOf(lab, next.id));
     case "suite":
       return `Run the suite ${next.id} with --digests and --events: it proves the cause or refutes it.`;
     case "events":
-      return "Give your program --events: another cause may reproduce the same states with other messages.";
+      return "Assay saw no events in its own form, so another cause may reproduce the same states with other messages. Print them with --events to rule that out.";
     case "fresh":
       return next.runs < REQUIRED_PREDICTIONS.runs
         ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} correct predictions in new scenarios prove the cause; so far there are ${next.runs}.`
@@ -308,6 +328,10 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
         : `reproduces your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "short-runs":
       return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${support.wrong_runs} of them failing. Longer runs differ in something else too`;
+    case "published":
+      return support.missed.length === 0
+        ? `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${support.wrong_scenarios} of them failing`
+        : `reproduces your hashes in the published scenarios, except in ${joinList(support.missed)}`;
     case "partial":
       return describeExplanation(support.explanation);
     case "shape":

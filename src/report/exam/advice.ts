@@ -12,7 +12,8 @@ import { examFailures, isBad } from "./summary.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
 
-export const ADD_DUMP = "Add --dump to your program, and Assay names the first wrong field.";
+export const ADD_DUMP =
+  "Add --dump to your program, about five lines, and Assay names the first wrong field and its row in the runbook.";
 
 /** Whether a dump would have located a failure. It wouldn't in a lab that has only hashes. */
 export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): boolean {

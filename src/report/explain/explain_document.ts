@@ -131,7 +131,8 @@ function explanationsOf(found: ProgramExplanation): ExplanationDocument[] {
             certainty: finding.certainty as ExplanationDocument["certainty"],
             foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
             changes: [explainedChange(found, finding)],
-            ...(finding.effects && effectsDocument(found.lab, finding.effects, finding.bugs)),
+            ...(finding.effects &&
+              effectsDocument(found.lab, finding.effects, finding.bugs, found.course)),
           },
         ]
       : [],

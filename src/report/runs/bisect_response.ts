@@ -130,7 +130,8 @@ export function bisectResponse(
         is_first: found.is_first,
       },
     account: divergent && stepSummaryDocument(divergent.account),
-    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
+    diagnosis:
+      diagnosis && diagnosisDocument(scenario.lab, diagnosis, courseMarkOfSteps(scenario.lab)),
     versions,
     reproduce: {
       program: found && stateCommand(scenario, found.step, of),

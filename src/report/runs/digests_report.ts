@@ -134,7 +134,8 @@ export function digestsReport(
       shift: divergence.shift && { ...divergence.shift, from: divergence.step },
     },
     account: account && stepSummaryDocument(account),
-    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
+    diagnosis:
+      diagnosis && diagnosisDocument(scenario.lab, diagnosis, courseMarkOfSteps(scenario.lab)),
     versions,
     reproduce: {
       program: `${scenario.command} --digests${partFilter(scenario, part)} > digests.txt`,

@@ -115,7 +115,8 @@ test("programs that agree fail if they ignore a required flag of the case", asyn
 test("a required flag is ignored if it changes no hash of a program, whatever its rules", async () => {
   const flags = "--seed 1 --nodes 3 --rounds 900 --proposals 9 --outage 0,900,0,2,0,900,1,2";
   const probes = [scenarioOfFlags(zab, flags)];
-  const ignoredBy = (hashOf) => findIgnoredRequirements(zab, ["outage"], new Map(), probes, hashOf);
+  const ignoredBy = (hash) =>
+    findIgnoredRequirements(zab, ["outage"], new Map(), probes, { hash, prepare: () => true });
   expect(await ignoredBy(async ({ flags }) => flags.split(" --outage")[0])).toEqual(["outage"]);
   expect(await ignoredBy(async ({ flags }) => flags)).toEqual([]);
 });

@@ -11,6 +11,8 @@ import { NO_SETTINGS } from "../../../src/front_door/verdict/offers.ts";
 import { basicScenarios, scenarioOfFlags, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { runOf } from "../../../src/labs/expected.ts";
+import { variantsOf } from "../../../src/labs/parts/bug.ts";
+import { firstSuiteDetecting } from "../../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { playJob } from "../../front_door/verdict/played_job.ts";
@@ -18,7 +20,7 @@ import { playJob } from "../../front_door/verdict/played_job.ts";
 /** Ports of ZAB as data: whose rules they have, their one mistake, and their outputs. The job examines them without a process. */
 
 /** Readings of the course. Each list has the published hashes. */
-const RULES = {
+export const RULES = {
   assay: [],
   "one of the course": ["links-not-fifo"],
   "several of the course": ["delay-by-tick", "links-not-fifo"],
@@ -35,18 +37,28 @@ const LAST = others.toSorted((a, b) => a.steps - b.steps).at(-1).listed.id;
 
 const CURRENT_EPOCH = 0x11;
 
-/** A mistake is a known `bug`, an `encoding`, or something that no bug of Assay explains in one scenario: `only`. */
+/** A mistake is a known `bug`, an `encoding`, or something that no bug of Assay explains in the scenarios of `only`. */
 export const MISTAKES = {
   none: {},
   "a known bug": { bug: "epoch-plus-two" },
   "a known encoding": { encoding: "role-from-one" },
-  "a wrong published dump": { only: "F", change: (dump) => dump.fill(77, dump.length - 1) },
+  "a wrong published dump": { only: ["F"], change: (dump) => dump.fill(77, dump.length - 1) },
   "an impossible state": {
-    only: LAST,
+    only: [LAST],
     change: (dump) => dump.fill(99, CURRENT_EPOCH, CURRENT_EPOCH + 1),
   },
-  "a crash": { only: LAST, crashes: true },
+  "a crash": { only: [LAST], crashes: true },
 };
+
+/** Every variant of each known bug that a published scenario shows, as a mistake. */
+export const PUBLISHED_BUGS = zab.bugs
+  .filter((bug) => firstSuiteDetecting(zab.suites, bug)?.is_published)
+  .flatMap((bug) =>
+    variantsOf(bug).map(({ variant }) => ({
+      [bug.kind === "encoding" ? "encoding" : "bug"]: bug.id,
+      variant,
+    })),
+  );
 
 export const ports = fc.record({
   rules: fc.constantFrom(...Object.keys(RULES)),
@@ -54,24 +66,37 @@ export const ports = fc.record({
   outputs: fc.subarray(["dump", "digests", "events"]),
 });
 
-/** The port's answer to a command line. */
+/** The port's answer to a command line. Its mistake is one of MISTAKES, or has their form. */
 export async function runPort({ rules, mistake, outputs }, line: string) {
-  const [, flags, output] = /^(.*?)(?: --(dump|digests|events|dump-after \d+))?$/.exec(line);
+  const {
+    bug,
+    encoding: layout,
+    variant = 0,
+    only,
+    change,
+    crashes,
+    skips,
+  } = typeof mistake === "string" ? MISTAKES[mistake] : mistake;
+  const read = skips ? line.replaceAll(new RegExp(` ${skips} \\S+`, "g"), "") : line;
+  const [, flags, output] = /^(.*?)(?: --(dump|digests|events|dump-after \d+))?$/.exec(read);
+  if (output === "events" && outputs.includes("own events")) return { stdout: "0 send 0->1\n" };
   if (/--request|--outage|--no-such-flag/.test(flags) || (output && !outputs.includes(output)))
     return { code: 2, stderr: "unknown flag" };
   const scenario = scenarioOfFlags(zab, flags);
-  const { bug, encoding: layout, only, change, crashes } = MISTAKES[mistake];
-  const isHit = only !== undefined && scenario.listed?.id === only;
+  const isHit = only?.includes(scenario.listed?.id);
   if (isHit && crashes) return { code: 139 };
-  const bugs = [...RULES[rules], ...(bug ? [bug] : [])].map((bug) => ({ bug, variant: 0 }));
-  const [options, encoding] = [{ bugs }, layout && { bug: layout, variant: 0 }];
+  const bugs = [
+    ...RULES[rules].map((bug) => ({ bug, variant: 0 })),
+    ...(bug ? [{ bug, variant }] : []),
+  ];
+  const [options, encoding] = [{ bugs }, layout && { bug: layout, variant }];
   const whole = { from: 0, until: scenario.steps, stride: 1 };
   if (output === "events") {
     const chunks = [...streamEventLog(scenario, whole, { options })];
     return { stdout: Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))) };
   }
   if (output === "digests") {
-    const key = `${bugs.map(({ bug }) => bug)} ${layout} ${flags}`;
+    const key = `${bugs.map(({ bug }) => bug)} ${layout} ${variant} ${flags}`;
     if (!digests.has(key)) {
       const all = await Array.fromAsync(digestsOf(scenario, whole, { options, encoding }));
       digests.set(key, all.map(({ step, sha256 }) => `${step} ${sha256}\n`).join(""));
@@ -86,17 +111,21 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
 const digests = new Map<string, string>();
 
 /** The report that the job's short log is printed from. */
-export async function examByJob(port) {
-  return (await jobOf(port)).result;
+export async function examByJob(port, job = {}) {
+  return (await jobOf(port, job)).result;
 }
 
-export async function jobOf(port) {
-  const request = await requestSuite(zab, null, casesOf(zab, SUITE), NO_SETTINGS);
+/** Enough for the known bugs, but not for the mutations. */
+const QUICK = { diagnosis_work: 50 * SMALL_BUDGET.bindings.DIAGNOSIS_WORK };
+
+export async function jobOf(port, { suite = SUITE, budget = QUICK, required = [] } = {}) {
+  const settings = { ...NO_SETTINGS, required };
+  const request = await requestSuite(zab, null, casesOf(zab, suite), settings);
   return playJob(
     (line) => runPort(port, line),
     (posted) =>
-      verifySimulatedSuite(zab, SUITE, request, {
-        ...NO_SETTINGS,
+      verifySimulatedSuite(zab, suite, request, {
+        ...settings,
         posted,
         located: 1,
         isBrief: true,
@@ -104,12 +133,7 @@ export async function jobOf(port) {
         origin: "http://127.0.0.1:8787",
         registry: REGISTRY,
         expectedOf: expected,
-        runContext: {
-          counter: new YieldCounter(),
-          pause: async () => undefined,
-          // Enough for the known bugs, but not for the mutations.
-          diagnosis_work: 50 * SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
-        },
+        runContext: { counter: new YieldCounter(), pause: async () => undefined, ...budget },
       }),
   );
 }

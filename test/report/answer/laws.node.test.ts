@@ -75,7 +75,9 @@ const LAWS = {
       expect(below).toMatch(/\w/);
     const texts = formatsOf(exam).filter(([name]) => name.startsWith("text"));
     for (const [, text] of texts)
-      expect(text.split("\n").slice(1, 3).join("\n")).toMatch(/^(cause|wrong|MISMATCH|crashed)/m);
+      expect(text.split("\n").slice(1, 3).join("\n")).toMatch(
+        /^(cause|wrong|broken|MISMATCH|crashed)/m,
+      );
   },
 
   "the course gets one line, after the answer"({ mistake, outputs }, exam, log: string) {

@@ -1,0 +1,24 @@
+import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { joinList } from "../../labs/parts/narration.ts";
+
+/** A program from the course lacks Assay's own flags, so a report names those of a scenario that it suggests. */
+
+export interface NeededFlags {
+  readonly needs_flags?: string[] | undefined;
+}
+
+/** The member of a report for the scenario with this id; none if the published flags suffice. */
+export function neededFlagsOf(lab: Lab, id: string | undefined): NeededFlags {
+  const listed = id === undefined ? id : offeredScenarios(lab).find((one) => one.id === id);
+  const needs_flags = (listed ? scenarioOfSuite(lab, listed).query : []).flatMap(([name]) => {
+    const parameter = lab.parameters[name];
+    return parameter?.extension ? parameter.flag : [];
+  });
+  return needs_flags.length === 0 ? {} : { needs_flags };
+}
+
+/** A sentence to append; empty without such flags. */
+export function describeNeededFlags({ needs_flags: flags }: NeededFlags): string {
+  return flags === undefined ? "" : ` It needs Assay's own ${joinList(flags)}.`;
+}

@@ -1,0 +1,171 @@
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { renderExamText } from "../../../src/report/exam/exam_text.ts";
+import { servedCauseIndex } from "../../support/cause_index.ts";
+import { DEEP_SEED } from "../../support/deep.ts";
+import { examByJob, MISTAKES, PUBLISHED_BUGS, RULES, runPort } from "./drawn_ports.ts";
+
+/** The suite says whose rules count, for ports whose digests and events aren't compared. The job has the budget of a deployment. */
+
+const budget = { readIndex: servedCauseIndex() };
+const PUBLISHED = { suite: zab.suites.find(({ is_published }) => is_published), budget };
+const MIXED = { budget };
+
+const COURSE = { rules: "several of the course", mistake: "none", outputs: [] };
+const change = MISTAKES["a wrong published dump"].change;
+
+const ports = fc.record({
+  rules: fc.constantFrom(...Object.keys(RULES)),
+  mistake: fc.oneof(
+    fc.constantFrom(...PUBLISHED_BUGS),
+    // Nothing explains this one.
+    fc.record({
+      only: fc.subarray(["A", "B", "C", "E", "F"], { minLength: 1 }),
+      change: fc.constant(change),
+      bug: fc.constantFrom(undefined, "heartbeat-no-reset"),
+    }),
+  ),
+  outputs: fc.subarray(["dump", "own events"]),
+});
+
+const hashOf = async (port, flags: string) => (await runPort(port, flags)).stdout;
+
+async function expectLaws(port, job) {
+  const exam = await examByJob(port, job);
+  const log = renderExamText(exam);
+  if (job === PUBLISHED) {
+    for (const flags of log.match(/--seed \d+( --[a-z]+ [\d,]+)+/g) ?? []) {
+      const correct = await hashOf({ ...port, mistake: "none" }, flags);
+      expect(await hashOf(port, flags), `the bug shows with ${flags}\n${log}`).not.toBe(correct);
+    }
+  }
+  const published = exam.cases.filter(({ report }) => report.provenance === "published");
+  const { bug, encoding, only } = port.mistake;
+  if (only || published.filter(({ outcome }) => outcome === "failed").length < 2) return;
+  for (const { command, report } of published) {
+    const flags = /--seed .*?(?= --dump|$)/.exec(command)[0];
+    // Other rules can change what a bug does.
+    if ((await hashOf({ ...port, rules: "assay" }, flags)) !== report.actual.sha256) return;
+  }
+  expect(log).toMatch(/^cause +(found|likely): /m);
+  if (!exam.conclusion.diagnosis.findings.some(({ gives }) => gives === "output"))
+    expect(exam.conclusion.diagnosis.findings.map((one) => one.bug)).toContain(bug ?? encoding);
+}
+
+describe("every command of a published exam shows the bug, and a cause of the published hashes is named", () => {
+  const property = fc.asyncProperty(
+    ports,
+    fc.constantFrom(PUBLISHED, PUBLISHED, MIXED),
+    expectLaws,
+  );
+
+  test("for drawn ports", () => fc.assert(property, { numRuns: 16, seed: 1, endOnFailure: true }));
+
+  test("for many more", { tags: "deep" }, () =>
+    fc.assert(property, { numRuns: 150, seed: DEEP_SEED }),
+  );
+});
+
+describe("a port from the course", () => {
+  const EPOCH = { ...COURSE, mistake: "a known bug" };
+
+  test("keeps its cause although shorter runs refute it", async () => {
+    const { conclusion } = await examByJob(EPOCH, PUBLISHED);
+    expect(conclusion).toMatchObject({
+      is_published_exam: true,
+      first_fault: { shorter_runs: {} },
+    });
+    expect(conclusion.diagnosis.findings[0]).toMatchObject({
+      bug: "epoch-plus-two",
+      certainty: "reproduces",
+    });
+  });
+
+  test("gets that cause as likely from more scenarios", async () => {
+    const exam = await examByJob(EPOCH, MIXED);
+    const [finding] = exam.conclusion.diagnosis.findings;
+    expect(finding).toMatchObject({
+      bug: "epoch-plus-two",
+      certainty: "consistent",
+      gives_published: "all",
+    });
+    expect(renderExamText(exam)).toMatch(
+      /^cause +likely: .*\nevidence +This reproduces your hashes in the 6 published scenarios, 6 of them failing\.$/m,
+    );
+  });
+
+  test.each([
+    [["F"], "in part: .*epoch-plus-two.*\n.*your hashes in the published scenarios, except in F"],
+    [["D", "E", "F"], "not found"],
+  ])(
+    "with another mistake in %j gets a known bug only if it gives most hashes",
+    async (only, cause) => {
+      const port = { ...COURSE, mistake: { bug: "epoch-plus-two", only, change } };
+      expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(
+        new RegExp(`^cause +${cause}`, "m"),
+      );
+    },
+  );
+
+  test("has the finding of other runs only in the details", async () => {
+    const exam = await examByJob({ ...COURSE, mistake: { only: ["A", "B"], change } }, PUBLISHED);
+    const { sentence } = exam.conclusion.first_fault;
+    expect(renderExamText(exam)).not.toContain(sentence);
+    expect(renderExamText(exam, { isDetailed: true })).toContain(
+      `it may not explain this failure.\nwrong     ${sentence}`,
+    );
+  });
+
+  test.each([
+    [[], /^next +Add --dump to your program, about five lines, .*\n\n/m],
+    [
+      ["dump"],
+      /^next +If you follow the course, .*--cross\n +If you follow Assay's specification, .*SUITE=auto$/m,
+    ],
+  ])("with %j and no cause gets a next step that it can take", async (outputs, step) => {
+    const port = { ...COURSE, mistake: "a wrong published dump", outputs };
+    expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(step);
+  });
+
+  test("is told that its event log has another form, and not to add one", async () => {
+    const exam = await examByJob({ ...COURSE, outputs: ["own events"] }, MIXED);
+    expect(renderExamText(exam)).toMatch(
+      /^next +Your event log isn't in Assay's form, so only --cross reads it/m,
+    );
+    const { conclusion } = await examByJob(COURSE, MIXED);
+    expect(conclusion.first_fault.state_only.has_own_log).toBeUndefined();
+  });
+
+  test("gets no excuse for ignoring a required flag", async () => {
+    const port = { ...COURSE, mistake: { skips: "--outage" } };
+    const exam = await examByJob(port, { ...MIXED, required: ["outage"] });
+    expect(exam.ignored_flags).toEqual(["--outage"]);
+    expect(renderExamText(exam)).toMatch(
+      /^flags .*--outage(?!.*course).*^ +rerun [^\n]*--outage/ms,
+    );
+  });
+
+  test("has a broken invariant before a wrong state", async () => {
+    const exam = await examByJob(
+      { ...COURSE, mistake: "an impossible state", outputs: ["dump"] },
+      MIXED,
+    );
+    expect(renderExamText(exam).split("\n")[1]).toMatch(/^broken .*current-within-accepted/);
+  });
+});
+
+test("a mutation of the protocol that fits the one failure of a published exam is only in the details", async () => {
+  const port = { rules: "assay", mistake: { only: ["C"], change: electOther }, outputs: ["dump"] };
+  const exam = await examByJob(port, PUBLISHED);
+  const [{ title, ...finding }] = exam.conclusion.diagnosis.findings;
+  expect(finding).toMatchObject({ bug: null, certainty: "reproduces", is_weak: true });
+  expect(renderExamText(exam)).not.toMatch(/^cause/m);
+  expect(renderExamText(exam, { isDetailed: true })).toContain(`likely: ${title}`);
+});
+
+/** Lets node 1 of scenario C lead instead of node 2. */
+function electOther(dump: Buffer) {
+  const [first, size] = [0x10, 33];
+  [dump[first + size], dump[first + 2 * size]] = [dump[first + 2 * size], dump[first + size]];
+}
