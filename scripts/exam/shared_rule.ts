@@ -1,8 +1,7 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { logBlocks } from "../../src/report/exam/cross_conclusion.ts";
+import { describeLogs } from "../../src/report/exam/cross_words.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
-import { linesOf } from "../../src/report/words/block.ts";
 import { buildEdited } from "../planted/edited_port.ts";
 import { asKind } from "./program_kinds.ts";
 import { runAssay } from "./run_assay.ts";
@@ -44,7 +43,7 @@ export async function examineSharedRule(tally: Tally): Promise<void> {
       "go zabctl, with a heartbeat every 45 ticks",
       isFound ? `it parts from the others in tick ${split.step}` : null,
     );
-    for (const line of linesOf(logBlocks(odd))) console.log(`  ${line}`);
+    for (const line of logs ? describeLogs(logs) : []) console.log(`  ${line}`);
   } catch (error) {
     tally.check(false, `ports that share a rule: ${(error as Error).message}`);
   }

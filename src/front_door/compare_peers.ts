@@ -1,9 +1,12 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import { sha256Hex } from "../base/sha256.ts";
+import { violationsOf } from "../diagnose/check/violations.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { readDump } from "../formats/kaitai/read_dump.ts";
 import { listedScenarios } from "../labs/define.ts";
+import type { Lab } from "../labs/lab.ts";
+import { courseMarkOfInvariant } from "../labs/parts/course.ts";
 import type { Cross } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
 import type { Comparer, NamedFile } from "./compare.ts";
@@ -21,6 +24,22 @@ export async function comparePeers(
   const found = await (isSwapped ? comparer.compare(b, a) : comparer.compare(a, b));
   const isSwappedByLab = found.lab !== null && found.findings.swapped !== null;
   return { report: found.report, is_swapped: isSwapped || isSwappedByLab };
+}
+
+/** Neither program is known to be correct, but a dump that breaks an invariant is wrong by any rules. */
+export function findBrokenInOne(
+  lab: Lab,
+  pair: readonly { readonly name: string; readonly dump: Uint8Array | null }[],
+): Pick<PairDifference, "broken"> {
+  const all = pair.flatMap(({ name, dump }) =>
+    violationsOf(lab, dump)
+      .filter(({ invariant }) => !courseMarkOfInvariant(lab, invariant).course_may_break)
+      .map(({ invariant, details: [detail = ""] }) => ({ name, invariant, detail })),
+  );
+  const broken = all.find((one) =>
+    all.every((other) => other === one || other.invariant !== one.invariant),
+  );
+  return broken ? { broken } : {};
 }
 
 export function differenceIn(compared: ComparedPeers): PairDifference | null {

@@ -79,8 +79,7 @@ export function findStateContext(
   const hasHiddenFlags =
     scenario.lab.scope.message_types.length === 0 && ownFlagsOf(scenario).length > 0;
   const seen = { hasEvents, areInputsSeen: hasEvents && !hasHiddenFlags };
-  if (after === null)
-    return { causes: [], timer: null, silentProcedure: null, before: null, ...seen };
+  if (after === null) return { causes: [], timer: null, procedures: [], before: null, ...seen };
   // If the field names no node, node 0 will do: a leader's operation changes every replica.
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
@@ -89,8 +88,7 @@ export function findStateContext(
   const timer = !hasEvents
     ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
     : null;
-  const silentProcedure =
-    scenario.lab.event_rules.silentProcedure?.(scenario.values, after) ?? null;
+  const procedures = scenario.lab.event_rules.silentProcedures?.(scenario.values, after) ?? [];
   const columns = tracedColumns(scenario.lab.scope, "all");
   const own = scenario.parameters[scenario.lab.scope.row_name];
   const row_number = typeof own === "number" ? own : of.node;
@@ -102,7 +100,7 @@ export function findStateContext(
   return {
     causes,
     timer,
-    silentProcedure,
+    procedures,
     before: { step: after, node: row_number, state },
     role,
     ...seen,

@@ -4,7 +4,7 @@ import type { EventDifferenceDocument, EventsReport } from "../report/runs/event
 import type { Report } from "../report/schema.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { answersAsWithoutFlag, isSameOutput } from "./verdict/answers.ts";
-import type { Start } from "./verdict/outputs.ts";
+import { type Start, sizeOfOutput } from "./verdict/outputs.ts";
 
 /** Gets more output of a program, by starting it or from a CI job. */
 export interface ProgramProbe extends HashProbe {
@@ -34,8 +34,9 @@ export function firstEventOf({ listing, first_difference }: EventsReport): First
 export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Promise<boolean> {
   const run = (flag: string) => probe.start(scenario, flag);
   const start = await run("--events");
+  if (start?.kind !== "output" || sizeOfOutput(start) === 0) return false;
   // Most programs that skip the flag print their hash, and that start is already known.
-  if (start?.kind !== "output" || isSameOutput(start, await run(""))) return false;
+  if (isSameOutput(start, await run(""))) return false;
   return !(await answersAsWithoutFlag(run, "--events", start));
 }
 

@@ -38,7 +38,7 @@ describe.each(ALL)("as %s, with a conclusion", (format) => {
     const text = rendered(concluding([]), format);
     expect(text).not.toContain(LEFT);
     expect(text).not.toContain(EXCLUDED);
-    expect(text).toContain("the causes that fit this case don't fit the others");
+    expect(text).toContain("not found: nothing Assay tried explains the failure");
   });
 });
 

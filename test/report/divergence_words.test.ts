@@ -1,14 +1,20 @@
 import { expect, test } from "vitest";
+import { finished } from "../../src/base/work.ts";
 import { checkEvents } from "../../src/diagnose/check/check_events.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
+import { observeStep } from "../../src/diagnose/events/observed_step.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
+import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { eventDivergence, stateDivergence } from "../../src/report/exam/divergence_words.ts";
+import { describeActions, hashDivergence } from "../../src/report/exam/shorter_run_words.ts";
+import { describeStateOnly } from "../../src/report/exam/state_only_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 import { checkedDump, expectedOf } from "../support/diagnoses.ts";
+import { published } from "../support/scenarios.ts";
 
 test("a replica that is wrong after heal() leads to the rule for healing", async () => {
   const lab = findLab("kv");
@@ -18,13 +24,51 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const wrong = expected.dump.slice();
   wrong[wrong.length - 8] = 77;
   const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
-  const untold = (step: number) => lab.event_rules.silentProcedure?.(scenario.values, step) ?? null;
-  expect(untold(2)).toBeNull();
-  const behind = { causes: [], timer: null, silentProcedure: untold(3), before: null };
+  const untold = (step: number) => lab.event_rules.silentProcedures(scenario.values, step);
+  expect(untold(2)).toEqual([]);
+  const behind = { causes: [], timer: null, procedures: untold(3), before: null };
   expect(stateDivergence(lab, report, "replica 1", behind)).toMatchObject({
-    sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
+    sentence: expect.stringMatching(
+      /^After operation 3 \(in a correct run: heal\(\)\) .* of replica 1 is /,
+    ),
     rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },
   });
+});
+
+test("a wrong hash lists all that a correct run does in its step, and suspects that", () => {
+  const lab = findLab("kv");
+  const flags = "--seed 0 --ops 4 --keys 2 --scenario partition --cut-from 3 --cut-until 3";
+  const scenario = scenarioOfFlags(lab, flags);
+  const step = finished(observeStep(scenario, 4));
+  expect(describeActions(lab, step, null)).toEqual([
+    'partition(): kv.md, "Operations"',
+    'heal(): kv.md, "Operations"',
+    expect.stringMatching(/^(Put|Del) .*"Workload"$/),
+  ]);
+  const { stateOnly } = hashDivergence(scenario, step, false);
+  expect(describeStateOnly(lab, stateOnly, { path: null, others: [] }).suspects).toEqual([
+    'partition (kv.md, "Operations")',
+    'heal or truncate_and_replay (kv.md, "Operations")',
+    expect.stringContaining("the draws"),
+  ]);
+});
+
+test("a wrong state says only that a timer seems to have run out, and not where it was set", async () => {
+  const lab = findLab("zab");
+  const expected = await expectedOf(afterStep(published(lab, "C"), "200"));
+  const wrong = expected.dump.slice().fill(0, 0x10, 0x11);
+  const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
+  const event = { kind: "timer", tick: 200, node: 0, timer: "election" };
+  const timer = { event, isMissing: false, cause: { kind: "kept", tick: 11, cause: null } };
+  const { sentence } = stateDivergence(lab, report, "", {
+    causes: [],
+    timer,
+    procedures: [],
+    before: null,
+  });
+  expect(sentence).toMatch(
+    /Following \(1\), as if the election timer of node 0 had run out too early\.$/,
+  );
 });
 
 /** The divergence of a program that prints the expected events after `edit` has changed their lines. */
@@ -53,6 +97,19 @@ test("two messages to one node in the wrong order are told apart, and lead to th
   });
   expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
   expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");
+});
+
+test("a message after one timer leads to that timer's step and its inputs, not to the other's", async () => {
+  const flags = "--seed 99 --nodes 3 --rounds 500 --proposals 0";
+  const { rule } = await findDivergence("zab", flags, (lines) => {
+    const at = lines.findIndex((line) => /"timer".*"node":2.*"election"/.test(line));
+    const sent = lines.find((line) => /"sent".*"from":2.*"LookForLeader"/.test(line));
+    lines.splice(at + 1, 0, sent.replace(/"tick":\d+/, /"tick":\d+/.exec(lines[at])[0]));
+  });
+  const { lines, unseen } = quoteOf(rule.paths[0]);
+  expect(lines.join(" ")).toContain("|heard| + 1 >= quorum");
+  expect(lines.join(" ")).not.toContain("heartbeat_due");
+  expect(unseen.names).toEqual(["heard"]);
 });
 
 test("an unexpected no-op leads to its own rule, not to that of the next message", async () => {

@@ -107,7 +107,7 @@ test("a timer that isn't reset leads to the message that should have reset it", 
     diagnoses: false,
   });
   expect(divergence?.sentence).toMatch(
-    /did not reset it in tick \d+, when node \d gets AppendEntries/,
+    /that fits a missing reset in tick \d+, when node \d gets AppendEntries/,
   );
   expect(divergence?.rules[0]?.section).toContain("AppendEntries");
 });

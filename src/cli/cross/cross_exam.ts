@@ -88,6 +88,9 @@ export function writeCrossExam<One extends NamedCase>(
   const notes = [
     ...new Set([...runNotes, ...found.notes, ...differingRuns.map(describeDifferingRuns)]),
   ];
+  const ignored_flags = programs.flatMap(({ name, ignored }) =>
+    ignored?.ignored_flags ? { name, flags: ignored.ignored_flags } : [],
+  );
   const program = joinList(programs.map(({ name }) => name));
   const facts = { program, lab: lab.id, suite, versions: lab.versions, ...callMembers(line) };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
@@ -98,6 +101,7 @@ export function writeCrossExam<One extends NamedCase>(
       is_random: isRandom,
       ...cross,
       ...(differingRuns.length > 0 && { differing_runs: differingRuns }),
+      ...(ignored_flags.length > 0 && { ignored_flags }),
     },
     ...(auto && { auto }),
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),

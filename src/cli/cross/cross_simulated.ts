@@ -3,7 +3,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { type AutoSuite, describeChoice, loadProbes } from "../../front_door/auto_suite.ts";
 import { Comparer } from "../../front_door/compare.ts";
-import { comparePeers } from "../../front_door/compare_peers.ts";
+import { comparePeers, findBrokenInOne } from "../../front_door/compare_peers.ts";
 import { expectedHash } from "../../front_door/expected.ts";
 import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
 import { commandForVerdict } from "../../front_door/verdict/decide_case.ts";
@@ -118,7 +118,7 @@ export async function simulatedCrossLab(
       const { reproduce } = found.report;
       const commands = { program: saveDumpsCommand([a, b], caseOf(one)), assay: reproduce.program };
       const report = { ...found.report, reproduce: { ...reproduce, ...commands } };
-      return { ...byHash, ...found, report };
+      return { ...byHash, ...found, report, ...findBrokenInOne(lab, [a, b]) };
     },
 
     async baselineOf({ scenario, listed }, outputs) {

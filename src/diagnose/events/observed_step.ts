@@ -1,6 +1,7 @@
 import type { Work } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { CauseTracker } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
@@ -14,6 +15,8 @@ export interface StepAction {
 
 /** A step of a correct run, and the dumps around it. */
 export interface ObservedStep {
+  /** The procedures that run before the actions, and have no event. */
+  readonly procedures: readonly SilentProcedure[];
   readonly actions: readonly StepAction[];
   readonly before: Uint8Array;
   readonly after: Uint8Array;
@@ -54,7 +57,8 @@ export function* observeStep(scenario: Scenario, length: number): Work<ObservedS
       run.step();
       later.push(run.dump().slice());
     }
-    return { actions, before, after, later };
+    const procedures = lab.event_rules.silentProcedures?.(scenario.values, length - 1) ?? [];
+    return { procedures, actions, before, after, later };
   } finally {
     run.release?.();
   }

@@ -15,7 +15,7 @@ import {
   upToCondition,
   withSteps,
 } from "./rule_paths.ts";
-import { ruleOf, ruleStepsOf } from "./rule_table.ts";
+import { ruleOf, ruleStepsOf, rulesInSection } from "./rule_table.ts";
 import {
   anyOf,
   pathsToEffect,
@@ -131,7 +131,14 @@ function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): Rule
   const { sends = {} } = ruleStepsOf(lab);
   const sending = anyOf(sends[String(message["type"])]);
   const instead = members[0]?.member === "type" ? (sends[String(actual?.["type"])] ?? []) : [];
-  const paths = pathsToEffect(lab, [cause.section], [sending], roleInTick(lab, first, message));
+  const role = roleInTick(lab, first, message);
+  const paths = pathsToEffect(
+    lab,
+    [cause.section],
+    [sending],
+    role,
+    stepsOfOtherTimers(lab, first),
+  );
   return paths.map((path) => {
     if (kind === "additional") return withInputs(lab, upToCondition(path));
     const own = instead.filter((id) => ruleOfStep(id) === lastRuleOf(path));
@@ -213,6 +220,16 @@ function roleInTick(
 ): string | undefined {
   const role = state[Number(from)]?.[scope.state ?? ""] as string | undefined;
   return cause.by === "timer" ? role : undefined;
+}
+
+/** The steps of a node's tick that wait for another timer than the one that makes it send. */
+function stepsOfOtherTimers(lab: Lab, { cause }: WrongEvent): RuleId[] {
+  if (cause.by !== "timer") return [];
+  const others = (lab.timers ?? []).filter(({ name }) => name !== cause.event?.["timer"]);
+  const steps = rulesInSection(cause.section).flatMap((rule) => rule.steps);
+  return others
+    .flatMap(({ deadline = "" }) => steps.filter(comparesDeadline(deadline)))
+    .map(({ id }) => id);
 }
 
 /** The step before the handler, if the handled message has a newer term than the node. */

@@ -8,7 +8,7 @@ export interface RulePath {
   readonly rules: readonly RuleId[];
   /** The steps to show: the calls, the steps with the effect, and perhaps steps of other rules. Empty means the whole rule. */
   readonly steps: readonly RuleId[];
-  /** The steps that other roles take in their ticks. */
+  /** The steps that didn't run, such as those that other roles take in their ticks. */
   readonly skipped?: readonly RuleId[];
   /** The hidden values that the rule reads. One of them may have gone wrong earlier. */
   readonly inputs?: readonly string[];
@@ -29,10 +29,18 @@ export function pathOf(steps: readonly RuleId[]): RulePath[] {
   return [{ rules, steps: steps.filter((id) => id !== ruleOfStep(id)) }];
 }
 
-/** The shortest path from a running rule to each rule that it may run, the nearest first. `role` is the node's, if it is known. */
-export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] {
+/**
+ * The shortest path from a running rule to each rule that it may run, the nearest first. `role` is the node's, if it is known. No path
+ * leads through the steps in `unrun`.
+ */
+export function pathsFrom(
+  lab: Lab,
+  running: RuleId,
+  role?: string,
+  unrun: readonly RuleId[] = [],
+): RulePath[] {
   const { newer = [] } = ruleStepsOf(lab);
-  const skipped = skippedBy(lab, role);
+  const skipped = [...skippedBy(lab, role), ...unrun];
   const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
   const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
     if (rules.length > MAX_CALL_DEPTH || paths.some((one) => lastRuleOf(one) === next)) return;

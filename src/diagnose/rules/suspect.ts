@@ -33,7 +33,7 @@ export function anyOf(steps: readonly RuleId[] = []): StepPredicate {
 
 /**
  * The path from each running section to the nearest step with an effect, the shortest first. `effects` are tried in order until one
- * is reachable. If none is, the whole section is suspected. No path leads through the procedures in `unrun`.
+ * is reachable. If none is, the whole section is suspected. No path leads through the procedures or steps in `unrun`.
  */
 export function pathsToEffect(
   lab: Lab,
@@ -44,7 +44,7 @@ export function pathsToEffect(
 ): RulePath[] {
   const running = [...new Set(sections)].flatMap((section) => ruleOfSection(section) ?? []);
   const found = running.map((rule) => {
-    const all = pathsFrom(lab, rule, role).filter(
+    const all = pathsFrom(lab, rule, role, unrun).filter(
       ({ rules }) => !rules.slice(1).some((id) => unrun.includes(id)),
     );
     const reached = [...effects.map((effect) => pathsTo(all, effect)), all.slice(0, 1)];

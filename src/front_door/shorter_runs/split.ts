@@ -51,11 +51,11 @@ async function findSpecifiedSide(
   node: number | null,
 ): Promise<Split["specified"]> {
   const { lab, steps } = scenario;
-  const { actions, after } = await runInSlices(observeStep(scenario, steps), undefined);
-  const expected = await sha256Hex(after);
+  const step = await runInSlices(observeStep(scenario, steps), undefined);
+  const expected = await sha256Hex(step.after);
   for (const peer of peers) {
     if ((await peer.hash(scenario)) === expected && (await hasEveryState(peer, scenario)))
-      return { name: peer.name, events: steps === 0 ? [] : describeActions(lab, actions, node) };
+      return { name: peer.name, events: steps === 0 ? [] : describeActions(lab, step, node) };
   }
   return null;
 }

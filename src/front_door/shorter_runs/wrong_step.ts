@@ -64,7 +64,7 @@ async function describeStep(
     right: right && commandOf(right),
     wrong: commandOf(wrong),
     expected_sha256: await sha256Hex(step.after),
-    events: steps === 0 ? [] : describeActions(lab, step.actions, node),
+    events: steps === 0 ? [] : describeActions(lab, step, node),
     ...(ofField && report && { report: { ...report, diagnosis: null } }),
   };
   const divergence = {

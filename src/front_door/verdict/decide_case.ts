@@ -2,6 +2,7 @@ import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
 import type { Case, OutputName, RunFailure } from "../../report/exam/exam.ts";
 import { outcomeOf } from "../../report/exam/outcome.ts";
+import { UNKNOWN_FIELD } from "../../report/words/phrases.ts";
 import { type FlagSettings, lacks, NO_SETTINGS, type Offers, offersAfter } from "./offers.ts";
 import {
   badOutput,
@@ -164,11 +165,7 @@ function decideState(
   if (dump?.isExpected === false) return mismatch("dump", dump, noteOnWrongDump(outputs));
   if (hash?.isExpected !== false) return null;
   const failure = failureIn(outputs, "dump");
-  const verdict = mismatch(
-    "hash",
-    hash,
-    failure && `the wrong field is unknown: ${failure.message}`,
-  );
+  const verdict = mismatch("hash", hash, failure && `${UNKNOWN_FIELD}: ${failure.message}`);
   if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported" };
   const reason = errorSummary(failure?.stderr ?? "");
   return reason === "" ? verdict : { ...verdict, note: `${verdict.note} (${reason})` };
@@ -188,8 +185,7 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
     return { ...mismatch("dump", dump, note), dump_fault: "other-hash" };
   }
   if (hash.varies) {
-    const note =
-      "the wrong field is unknown: with --dump, the program was correct, but its hash changes between runs";
+    const note = `${UNKNOWN_FIELD}: with --dump, the program was correct, but its hash changes between runs`;
     return { ...mismatch("hash", hash, note), dump_fault: "other-hash" };
   }
   // The state is correct. As with a newline after the hash, only the way of printing it is wrong.

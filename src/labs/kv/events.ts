@@ -114,11 +114,16 @@ export const eventRules: EventRules = {
   foundation: (values) => new WorkloadFoundation(values),
   arrival: 'kv.md, "Operations"',
   tick: 'kv.md, "Workload"',
-  silentProcedure(values, step) {
-    const { workload, cut, cut_until, replica } = resolve(values as Parameters<typeof resolve>[0]);
-    const isHealed = workload === "partition" && step === cut_until;
+  silentProcedures(values, step) {
+    const { workload, cut, cut_from, cut_until, replica } = resolve(
+      values as Parameters<typeof resolve>[0],
+    );
+    if (workload !== "partition") return [];
     // The leader is never replayed.
-    if (!isHealed || replica === 0 || cut?.some(({ id }) => id === replica) !== true) return null;
-    return "heal()";
+    const isReplayed = replica !== 0 && cut?.some(({ id }) => id === replica) === true;
+    return [
+      ...(step === cut_from ? [{ name: "partition()", changesDump: false }] : []),
+      ...(step === cut_until ? [{ name: "heal()", changesDump: isReplayed }] : []),
+    ];
   },
 };

@@ -21,6 +21,7 @@ export const ruleSteps: RuleSteps = {
     "proposed key": steps("Workload.4"),
     "proposed value": steps("Workload.5"),
     "proposed committed": steps("propose.5"),
+    "partition()": steps("partition.a"),
     "heal()": steps("heal.3", "truncate_and_replay.1", "truncate_and_replay.2"),
   },
   places: {

@@ -94,8 +94,15 @@ export interface EventRules {
   readonly tick: string;
   /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */
   foundation?(values: object): FoundationWatcher;
-  /** Names the procedure that changes the dumped node in `step` without an event. `values` are the scenario's parameters. */
-  silentProcedure?(values: object, step: number): string | null;
+  /** The procedures that run at the beginning of `step` without an event. `values` are the scenario's parameters. */
+  silentProcedures?(values: object, step: number): SilentProcedure[];
+}
+
+export interface SilentProcedure {
+  /** Its key in the `events` of the lab's rule steps. */
+  readonly name: string;
+  /** Whether it changes the dumped node in a correct run. */
+  readonly changesDump: boolean;
 }
 
 /** A timer of a node. Events refer to it by its name. */

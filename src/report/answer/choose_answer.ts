@@ -1,6 +1,6 @@
+import { isEncodingOrTransport } from "../cause.ts";
 import { withWhoseRule } from "../course/whose_rule.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
-import { isCoveredBySplits } from "../exam/cross_conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
 import { mergedExam, nameInProgram } from "../exam/programs_exam.ts";
@@ -17,102 +17,95 @@ import {
   type ReportSummary,
   withoutCourseLine,
 } from "../report_summary.ts";
-import type { Block } from "../words/block.ts";
-import { type BrokenInvariant, judgeByCourse } from "./course_verdict.ts";
-import { chooseLead } from "./lead.ts";
+import type { Answer } from "./answer.ts";
+import { findBrokenDump } from "./broken_invariant.ts";
+import { chooseCrossAnswer } from "./choose_cross.ts";
+import { chooseLead } from "./choose_lead.ts";
+import { judgeByCourse } from "./course_verdict.ts";
+import { collectFindings } from "./exam_findings.ts";
 import { nextAfterExam } from "./next_after_exam.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
-/** What Assay says about one program. Every format prints this, and chooses nothing itself. */
-export interface Answer {
-  /** The program's name; empty if it was examined alone. */
-  readonly name: string;
-  /** The exam. What its cases say about their cause agrees with this answer. */
-  readonly exam: SummarizedExam;
-  /** The failed case to show. */
-  readonly failure: SummarizedCase | undefined;
-  /** The case in trouble to show. */
-  readonly trouble: SummarizedCase | undefined;
-  /** Whether the failure is a wrong published hash. Then only a cause of all output may precede it. */
-  readonly isPublished: boolean;
-  /** Whether every failed case has the correct final state. */
-  readonly isOnlyDigests: boolean;
-  /** A finding that is no diagnosis: ports that differ, an ignored flag, or a nondeterministic program. */
-  readonly observation: readonly Block[];
-  /** The cause, what goes wrong first, and whose rule it is. */
-  readonly lead: ReportSummary;
-  /** What only the details say, because it rests on too little. */
-  readonly doubtful: ReportSummary;
-  /** Whether the failure gives its own cause, because the exam as a whole has none. */
-  readonly hasOwnCause: boolean;
-  /** The broken invariant, if it is why the course is no excuse. */
-  readonly broken: BrokenInvariant | null;
-  /** In a cross exam: the plain exam's answers for programs that differ from one that follows Assay's specification. */
-  readonly odd: readonly OddAnswer[];
-  readonly next: readonly Block[];
-}
-
-export interface OddAnswer extends Answer {
-  /** The program that follows the specification. */
-  readonly like: string;
-}
-
-export interface SummarizedExam extends Exam {
-  readonly cases: SummarizedCase[];
-}
-
 /** Chooses a program's answer from its report alone, so a saved report gets the same one. */
 export function chooseAnswer(exam: Exam, name = ""): Answer {
-  const odd = chooseOddAnswers(exam);
-  // An odd program's answer has a case of its own.
-  const uncovered = exam.cases.filter((one) => odd.length === 0 && !isCoveredBySplits(one, exam));
-  const [failure] = rankFailures(uncovered, exam);
-  const ownCauses = failure ? summaryOf(failure).causes : [];
-  const {
-    observation,
-    summary,
-    doubtful = EMPTY_SUMMARY,
-    mayHaveOwnCause,
-  } = chooseLead(exam, failure);
+  const answer = choosePlainAnswer(exam, name);
+  return exam.cases[0]?.cross ? chooseCrossAnswer(answer, choosePlainAnswer) : answer;
+}
+
+function choosePlainAnswer(exam: Exam, name: string): Answer {
+  const [first] = rankFailures(exam.cases, exam);
+  const published = first && hasWrongPublishedHash(first) ? first : undefined;
+  const ownCauses = first ? summaryOf(first).causes : [];
+  const { observation, summary, doubtful, mayHaveOwnCause } = collectFindings(exam, first);
   const hasOwnCause = mayHaveOwnCause && summary.causes.length === 0;
-  const { marks, broken } = judgeByCourse(exam, hasOwnCause ? ownCauses : summary.causes);
+  const { marks, harm } = judgeByCourse(exam, hasOwnCause ? ownCauses : summary.causes);
   const judged = withWhoseRule(summary, marks);
-  const lead = hasOwnCause && ownCauses.length > 0 ? { ...judged, seen: null } : judged;
-  const cases = exam.cases.map((one) => summarized(one, exam, lead));
+  const cases = exam.cases.map((one) => summarized(one, exam, judged));
+  const caseNamed = (wanted?: string) =>
+    cases.find((one) => one.name === wanted && one.outcome === "failed");
+
+  const [all, weaker] = withOwnCause(judged, hasOwnCause ? caseNamed(first?.name) : undefined);
+  const broken = findBrokenDump(exam, published) ?? harm;
+  const hasObservation = observation.length > 0;
+  const { kind, hasCauses, hasDivergence } = chooseLead({
+    hasObservation,
+    summary: all,
+    broken,
+    published,
+  });
+  const lead = { ...all, ...(!hasCauses && { causes: [] }), ...(!hasDivergence && NO_DIVERGENCE) };
+  const details = {
+    ...EMPTY_SUMMARY,
+    causes: [...(hasCauses ? [] : all.causes), ...weaker.causes, ...doubtful.causes],
+    wrong: (hasDivergence ? null : judged.wrong) ?? doubtful.wrong,
+    rule: judged.rule,
+  };
+
+  const ofInvariant = kind === "invariant" && !published ? broken : null;
+  const failure = caseNamed(ofInvariant?.case) ?? caseNamed(first?.name);
+  const shorter = published ? undefined : lead.wrong?.shorter_runs;
   const bad = cases.filter(({ outcome }) => isBad(outcome));
   return {
     name,
     exam: { ...exam, cases },
-    failure: failure && cases[exam.cases.indexOf(failure)],
+    failure,
+    isFailureShown: shorter === undefined,
+    shownCase: shorter ? cases.find((one) => isRunOf(one, shorter.wrong))?.name : failure?.name,
     trouble: cases.find(({ outcome }) => outcome === "trouble"),
-    isPublished: failure !== undefined && hasWrongPublishedHash(failure),
+    isPublished: published !== undefined,
     isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
+    leadKind: kind,
     observation,
     lead,
-    doubtful,
+    details,
     hasOwnCause,
     broken,
-    odd,
-    // The plain exam would ask for --events, though the program has a log of its own form.
-    next: odd[0] && !exam.cross?.logs ? odd[0].next : nextAfterExam(exam, lead, failure),
+    cross: null,
+    next: nextAfterExam(exam, judged, failure),
   };
 }
 
-function chooseOddAnswers({ cross, ...exam }: Exam): OddAnswer[] {
-  // Any port from the course has the published hashes, so they alone don't show that a port has Assay's rules.
-  const hasAssaysRules = exam.cases.some(
-    ({ cross }) =>
-      cross?.baseline?.provenance === "computed" ||
-      cross?.outputs?.every(({ digests_command }) => digests_command !== null),
-  );
-  return (cross?.odd ?? []).flatMap(({ name, like, conclusion, ...found }) => {
-    const program = cross?.programs.find((one) => one.name === name)?.command ?? "";
-    // The course is no excuse for differing from the other port.
-    const unmarked = conclusion && { ...conclusion, beyond_course: undefined };
-    const answer = chooseAnswer({ ...exam, ...found, program, conclusion: unmarked }, name);
-    const isUseful = answer.failure !== undefined && (hasAssaysRules || isExplained(answer.lead));
-    return isUseful && !found.differing_runs ? { ...answer, like } : [];
-  });
+const NO_DIVERGENCE = { wrong: null, rule: null };
+
+/**
+ * Adds the cause that the dump of `failure` shows by itself. Returns the findings that may lead, and those that may not: a mere
+ * pattern in the bytes says less than the exam's divergence. In a user's own lab, the cause stays a part of the case's report.
+ */
+function withOwnCause(
+  summary: ReportSummary,
+  failure: SummarizedCase | undefined,
+): [ReportSummary, ReportSummary] {
+  const own = failure ? summaryOf(failure) : EMPTY_SUMMARY;
+  if (own.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
+  if (failure?.report?.files) return [{ ...summary, seen: null }, EMPTY_SUMMARY];
+  const isLead = summary.wrong === null || isExplained(own) || isEncodingOrTransport(own);
+  return isLead
+    ? [{ ...summary, ...NO_DIVERGENCE, causes: own.causes }, EMPTY_SUMMARY]
+    : [summary, own];
+}
+
+function isRunOf({ command }: Case, run: string): boolean {
+  return command === run || command === `${run} --dump`;
 }
 
 export function chooseAnswers({ programs }: ProgramsExam): Answer[] {

@@ -1,32 +1,25 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
-import { mayFollowCourse, unexcusedViolation } from "../course/whose_rule.ts";
+import { mayFollowCourse } from "../course/whose_rule.ts";
 import type { Exam } from "../exam/exam.ts";
-import { shownName } from "../exam/summary.ts";
 import { isExplained, isMalformed } from "../report_summary.ts";
+import { type BrokenInvariant, findBrokenDump } from "./broken_invariant.ts";
 
 /** Decides whether a program that fails an exam may still be correct by the course. */
-
-/** An invariant that the course's rules keep too, and that the program breaks. */
-export interface BrokenInvariant {
-  readonly sentence: string;
-  /** The run that ends in that state; null if Assay only simulated it. */
-  readonly command: string | null;
-}
 
 export interface CourseVerdict {
   /** The marks of a program that may be correct by the course; else none. */
   readonly marks: CourseMarks;
-  /** Given if nothing else shows that the program is wrong by the course. */
-  readonly broken: BrokenInvariant | null;
+  /** Given if only the harm of its cause shows that the program is wrong by the course. */
+  readonly harm: BrokenInvariant | null;
 }
 
 export function judgeByCourse(exam: Exam, causes: readonly Cause[]): CourseVerdict {
   const marks = exam.conclusion ?? marksOfCases(exam);
-  if (!mayFollowCourse(marks, causes) || isWrongByAnyRules(exam))
-    return { marks: {}, broken: null };
-  const broken = findBrokenDump(exam) ?? findHarm(exam, causes);
-  return { marks: broken === null ? marks : {}, broken };
+  if (!mayFollowCourse(marks, causes) || isWrongByAnyRules(exam) || findBrokenDump(exam) !== null)
+    return { marks: {}, harm: null };
+  const harm = findHarm(exam, causes);
+  return { marks: harm === null ? marks : {}, harm };
 }
 
 /** The marks of an exam that has no conclusion, because nothing was diagnosed. */
@@ -45,27 +38,11 @@ function isWrongByAnyRules({ cases, ignored_flags, differing_runs }: Exam): bool
   );
 }
 
-function findBrokenDump({ lab, cases, conclusion }: Exam): BrokenInvariant | null {
-  const shorter = conclusion?.first_fault?.shorter_runs;
-  const runs = [
-    ...cases.map((one) => ({ ...one, name: shownName(one.name.slice(lab.length + 1)) })),
-    ...(shorter ? [{ name: "a shorter run", command: shorter.wrong, report: shorter.report }] : []),
-  ];
-  for (const { name, command, report } of runs) {
-    const violation = report && unexcusedViolation(report);
-    if (!violation) continue;
-    const { invariant, details } = violation;
-    const sentence = `The dump of ${name} breaks the invariant ${invariant}, which no correct run does: ${details[0]}.`;
-    return { sentence, command };
-  }
-  return null;
-}
-
 /** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
 function findHarm({ conclusion }: Exam, causes: readonly Cause[]): BrokenInvariant | null {
   const { harm, difference } = causes[0] ?? {};
   if (!harm || harm.course_may_break || difference) return null;
   if (!isExplained({ causes }) || (conclusion?.failures ?? 0) < 2) return null;
   const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;
-  return { sentence, command: null };
+  return { invariant: harm.invariant, sentence, command: null };
 }

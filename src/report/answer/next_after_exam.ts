@@ -25,7 +25,7 @@ import {
   givenParameters,
   referenceToBisect,
 } from "../words/local_commands.ts";
-import { findDumpCause } from "./lead.ts";
+import { findDumpCause } from "./exam_findings.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The one next step after an exam. `failure` is the case that its answer shows. */

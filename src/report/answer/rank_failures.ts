@@ -26,6 +26,7 @@ export function rankFailures(
     ({ command }) => ignored_flags.some((flag) => command.includes(` ${flag} `)),
     ({ report }) => summarizeDumpCause(report) !== null,
     ({ name }) => name === conclusion?.first_fault?.case,
+    ({ dump_fault }) => dump_fault === "other-hash",
     hasDump,
     (one) => !isDigestsFailure(one),
     ({ report }) => affected !== undefined && report?.scenario === affected,

@@ -4,7 +4,7 @@ import { WRONG_STEP } from "../diagnosis/findings.ts";
 import type { Report } from "../schema.ts";
 
 /** Another rule can end in the correct state of another run by chance. */
-const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
+export const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
 
 /**
  * Whether a program with this mismatch may be correct by the course, so that no report may say that it has a bug. It can't be if the

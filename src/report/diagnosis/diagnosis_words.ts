@@ -348,18 +348,18 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
 
 type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
-/** `reproduces everything your program printed in 6 scenarios, 5 of them failing` */
+/** `reproduces your final dumps in 6 scenarios, 5 of them failing`. A program may print more than was compared, such as another hash. */
 function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
-  const { scenarios, wrong_scenarios, states, wrong_states } = extent;
-  const statesNote =
-    states > 1 ? ` (the states after ${states} ${stepName}s, ${wrong_states} wrong)` : "";
-  if (scenarios < seen) {
-    return `reproduces everything your program printed in the ${scenarios} of ${seen} scenarios it was tried in, ${wrong_scenarios} of them failing`;
-  }
-  if (scenarios > 1) {
-    return `reproduces everything your program printed in ${scenarios} scenarios, ${wrong_scenarios} of them failing`;
-  }
-  return `reproduces everything your program printed${statesNote}`;
+  const { scenarios, wrong_scenarios, whole, states, wrong_states } = extent;
+  const dumps = scenarios === 1 ? "final dump" : "final dumps";
+  const what = `reproduces your ${whole + states > 0 ? "states" : dumps}`;
+  const failing = `${wrong_scenarios} of them failing`;
+  if (scenarios < seen)
+    return `${what} in the ${scenarios} of ${seen} scenarios it was tried in, ${failing}`;
+  if (scenarios > 1) return `${what} in ${scenarios} scenarios, ${failing}`;
+  return states > 1
+    ? `${what} after each of ${states} ${stepName}s, ${wrong_states} of them wrong`
+    : what;
 }
 
 /** How far a bug explains a dump. */

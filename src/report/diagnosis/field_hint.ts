@@ -28,6 +28,8 @@ type Row = NonNullable<Culprit>;
 interface RunbookOptions {
   /** The likeliest cause, if one was looked for. */
   readonly cause?: Cause | undefined;
+  /** Whether a log has a lead. Then only the row that its cause belongs to gives advice. */
+  readonly isBesideLead?: boolean | undefined;
   /** Whether to name the rows without their advice. */
   readonly isBrief?: boolean;
   /** Whether to give even the advice that Assay has ruled out. */
@@ -40,7 +42,7 @@ interface RunbookOptions {
  */
 export function describeRunbook(
   report: HintSource,
-  { cause, isBrief = false, isDetailed = false }: RunbookOptions = {},
+  { cause, isBesideLead, isBrief = false, isDetailed = false }: RunbookOptions = {},
 ): string[] {
   const first = report.first_divergence;
   if (first === null || comparesUserFiles(report)) return [];
@@ -53,7 +55,10 @@ export function describeRunbook(
   const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
   if (hasMoved(report) && !isOfMagic)
     return [visible(`${nameOf(rows[0])} has this offset, but the fields have moved`)];
-  const advising = isDetailed ? rows : rows.filter((row) => !isRuledOut(row, culprit, cause));
+  // The advice depends only on the offset, so it may contradict a lead.
+  const mayAdvise = (row: Row) =>
+    isBesideLead ? row.id === cause?.findings[0]?.runbook_row : !isRuledOut(row, culprit, cause);
+  const advising = isDetailed ? rows : rows.filter(mayAdvise);
   if (isBrief || !isOnlyHint(culprit) || advising.length === 0)
     return [visible(rows.map(nameOf).join("; "))];
   return rows.map((row) =>

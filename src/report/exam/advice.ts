@@ -67,11 +67,15 @@ export function remarkBlocks(exam: Exam): Block[] {
   const parts = isPass(exam)
     ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
     : null;
-  const inAnswer = exam.cross?.differing_runs?.map(describeDifferingRuns) ?? [];
+  const inAnswer = [
+    ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
+    ...describeIgnoringPorts(exam),
+  ];
   return [
     block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
     block("ran", parts && joinList(parts)),
-    leftOutBlock(exam),
+    // It qualifies a pass.
+    { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
   ];
 }
@@ -170,6 +174,13 @@ export function describeMissingFlags(
     ...lines,
     `Run an exam with ${option}${AUTO}, which adapts to your program, or ${option}basic, which needs only the published flags.`,
   ];
+}
+
+/** A sentence for each program of a cross exam that ignores a flag. */
+export function describeIgnoringPorts({ cross }: Exam): string[] {
+  return (cross?.ignored_flags ?? []).flatMap(({ name, flags }) =>
+    describeMissingFlags({ ignored_flags: flags }, name),
+  );
 }
 
 /**

@@ -1,68 +1,61 @@
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import type { SuggestedStep } from "../report_summary.ts";
-import { asDetails, type Block, block } from "../words/block.ts";
-import { columnLines } from "../words/labelled.ts";
-import {
-  describeBaseline,
-  describeChange,
-  describeDifference,
-  describeDifferingRuns,
-  describeGroups,
-} from "./cross_words.ts";
-import type { Case, Cross, Exam, LogDifference, Split } from "./exam.ts";
+import { type Block, block } from "../words/block.ts";
+import { describeBaseline, describeChange, describeGroups } from "./cross_words.ts";
+import type { Case, Cross, Exam } from "./exam.ts";
 
-/** What a whole cross exam shows: who agrees, where the others part, and who has the published hashes. */
+/** What a whole cross exam shows: who agrees, and who has the published hashes. */
 
-/** Which programs agree, with the differing groups first, and which of them are nondeterministic. */
-export function groupBlocks(exam: Exam): Block[] {
-  const isBuiltIn = isOfBuiltInLab(exam);
-  const rows = exam.cases.flatMap(({ cross, outcome }) => {
-    if (cross === undefined) return [];
-    const words = [describeGroups(cross), ...(isBuiltIn ? [] : describeBaseline(cross))];
-    return { sentence: words.join("; "), isPassed: outcome === "passed" };
-  });
-  const passes = (group: typeof rows) => Number(group.every(({ isPassed }) => isPassed));
-  const groups = [...Map.groupBy(rows, ({ sentence }) => sentence)]
+/** Which programs agree, with the differing groups first. */
+export function groupBlock(exam: Exam): Block {
+  const passes = (cases: readonly Case[]) =>
+    Number(cases.every(({ outcome }) => outcome === "passed"));
+  const groups = [...Map.groupBy(exam.cases, (one) => describeCase(exam, one))]
     .sort(([, a], [, b]) => passes(a) - passes(b) || b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
+  return block("groups", ...groups);
+}
+
+function describeCase(exam: Exam, { cross }: Case): string {
+  if (cross === undefined) return "";
+  return [describeGroups(cross), ...(isOfBuiltInLab(exam) ? [] : describeBaseline(cross))].join(
+    "; ",
+  );
+}
+
+/** The clauses for the count of a failing exam: which programs differ, and which miss a published hash. None without --cross. */
+export function describeDisagreement(exam: Exam): string[] {
+  const failed = exam.cases.filter(({ cross, outcome }) => cross && outcome === "failed");
+  const sentences = new Set(failed.map((one) => describeCase(exam, one)));
+  const names = exam.cross?.programs.map(({ name }) => name) ?? [];
+  const counts = names.flatMap((name) => {
+    const { length } = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
+    return length === 0 ? [] : `${name} differs in ${plural(length, "case")}`;
+  });
+  const missing = [...Map.groupBy(names, (name) => joinList(missedPublishedHashes(exam, name)))]
+    .filter(([ids]) => ids !== "")
+    .map(
+      ([ids, who]) =>
+        `${joinList(who)} ${who.length > 1 ? "miss" : "misses"} the published hash of ${ids}`,
+    );
+  return [...(sentences.size > 1 ? counts : sentences), ...missing];
+}
+
+/** The ids of the published scenarios in which a program answered with another hash. */
+function missedPublishedHashes({ lab, cases }: Exam, program: string): string[] {
+  return cases.flatMap(({ name, cross }) => {
+    const output = cross?.outputs?.find((one) => one.name === program);
+    const isMissed =
+      cross && output && isPublished(cross) && output.sha256 !== cross.baseline?.sha256;
+    return isMissed ? name.slice(lab.length + 1) : [];
+  });
+}
+
+/** How often each program of a built-in lab has the published hashes and Assay's, and whose digests weren't compared. */
+export function baselineBlocks(exam: Exam): Block[] {
   return [
-    block("groups", ...groups),
-    ...(exam.cross?.differing_runs ?? []).flatMap((one) => [
-      block("cause", describeDifferingRuns(one)),
-      block("run twice", one.command),
-    ]),
-  ];
-}
-
-/** The first line in which the event logs of each pair differ. */
-export function logBlocks({ cross }: Exam): Block[] {
-  return (cross?.logs ?? []).flatMap((log) => [
-    block("logs", ...describeLogs(log)),
-    block("shown by", ...log.commands),
-  ]);
-}
-
-function describeLogs({ from, name, line, before, lines, is_whole }: LogDifference): string[] {
-  const logs = `The event logs of ${from} and ${name}`;
-  if (line === null) {
-    const why = "so the mistake lies in something that they don't show";
-    return [`${logs} are equal ${is_whole ? `in this run, ${why}` : "as far as Assay read them"}.`];
-  }
-  const rows = [
-    ...before.map((text) => ["both", `| ${text}`]),
-    ...[from, name].map((side, i) => [side, lines[i] === null ? "(ends here)" : `| ${lines[i]}`]),
-  ];
-  const forms = line === 1 ? ["These are their first lines, so the logs may differ in form."] : [];
-  return [`${logs} first differ in line ${line}:`, ...columnLines(rows), ...forms];
-}
-
-/** The step in which each pair parts, and who has the published hashes. `hasLead` moves Assay's own events to the details. */
-export function splitAndHashBlocks(exam: Exam, hasLead: boolean): Block[] {
-  return [
-    ...(exam.cross?.splits ?? []).flatMap((split) => splitBlocks(split, hasLead)),
-    ...(isOfBuiltInLab(exam) ? baselineBlocks(exam) : []),
+    ...(isOfBuiltInLab(exam) ? [hashBlock(exam)] : []),
     // Most cases of `auto` ask no program for digests.
     block("note", exam.auto ? null : describeUndigested(exam.cases)),
   ];
@@ -96,18 +89,6 @@ export function notableCases(exam: Exam): readonly Case[] {
   return cases.filter(({ cross }) => cross && isPublished(cross) && describeChange(cross) !== null);
 }
 
-/** Whether the exam has a step for each pair that differs in this case. That says more than their final states, unless one is published. */
-export function isCoveredBySplits(one: Case, exam: Exam): boolean {
-  const { cross, note } = one;
-  const pairs = (exam.cross?.splits ?? [])
-    .filter(({ step }) => step !== null)
-    .map(({ difference }) => [difference.from, difference.name]);
-  if (note !== null || !cross?.differences.length || differInPublished(one)) return false;
-  return cross.differences.every(({ from, name }) =>
-    pairs.some((pair) => pair.includes(from) && pair.includes(name)),
-  );
-}
-
 function isOfBuiltInLab({ cross, cases }: Exam): boolean {
   return (
     cross !== undefined &&
@@ -119,32 +100,9 @@ function isPublished({ baseline }: Cross): boolean {
   return baseline?.provenance === "published";
 }
 
-function splitBlocks(split: Split, hasLead: boolean): Block[] {
-  const { difference, step, step_name, is_first, equal_flags, commands, specified } = split;
-  const { name, from, report } = difference;
-  const when = step === null ? `Even without any ${step_name}` : `After ${step_name} ${step}`;
-  const healed = `They may also have differed for a while before that ${step_name}.`;
-  const lead = `Up to there, ${specified?.name} has the states of Assay's run, which does this in ${step_name} ${step}:`;
-  return [
-    block(
-      "split",
-      `${when}, ${name} differs from ${from}${describeDifference(difference)}.`,
-      is_first ? null : healed,
-    ),
-    ...(report ? runbookBlocks(report) : []),
-    block("differ", ...commands),
-    block("agree", equal_flags && `with ${equal_flags}`),
-    ...asDetails(
-      [block("events", ...(specified?.events.length ? [lead, ...specified.events] : []))],
-      hasLead,
-    ),
-  ];
-}
-
-function baselineBlocks({ lab, cases, cross: settings }: Exam): Block[] {
-  const all = cases.flatMap(({ name, cross }) =>
-    cross?.baseline ? { id: name.slice(lab.length + 1), ...cross } : [],
-  );
+function hashBlock(exam: Exam): Block {
+  const { cases, cross: settings } = exam;
+  const all = cases.flatMap(({ cross }) => (cross?.baseline ? cross : []));
   const published = all.filter(isPublished);
   /** A line for each group of programs that get the same words. */
   const linesBy = (describe: (name: string) => string): string[] =>
@@ -153,10 +111,7 @@ function baselineBlocks({ lab, cases, cross: settings }: Exam): Block[] {
     );
   /** Only a case in which the program answered shows whether it has that hash. */
   const answeredBy = (name: string, some: typeof all) =>
-    some.flatMap((one) => {
-      const output = one.outputs?.find((other) => other.name === name);
-      return output ? { ...one, sha256: output.sha256 } : [];
-    });
+    some.filter(({ outputs }) => outputs?.some((one) => one.name === name));
   const withRest = (count: string, answered: number, total: number): string => {
     if (answered === total) return count;
     const rest = `no answer in ${plural(total - answered, answered === 0 ? "case" : "more case")}`;
@@ -164,9 +119,9 @@ function baselineBlocks({ lab, cases, cross: settings }: Exam): Block[] {
   };
   const describePublished = (name: string): string => {
     const answered = answeredBy(name, published);
-    const missed = answered.filter(({ sha256, baseline }) => sha256 !== baseline?.sha256);
+    const missed = missedPublishedHashes(exam, name);
     const count = `the published hash in ${answered.length - missed.length} of ${plural(answered.length, "scenario")}`;
-    const which = missed.length === 0 ? "" : `, not in ${joinList(missed.map(({ id }) => id))}`;
+    const which = missed.length === 0 ? "" : `, not in ${joinList(missed)}`;
     return withRest(count + which, answered.length, published.length);
   };
   const describeSpecified = (name: string): string => {
@@ -179,7 +134,7 @@ function baselineBlocks({ lab, cases, cross: settings }: Exam): Block[] {
     ...(published.length > 0 ? linesBy(describePublished) : ["No published scenario ran."]),
     ...(all.length > published.length ? linesBy(describeSpecified) : []),
   ];
-  return [block("hashes", ...lines, "Only their agreement decides this exam.")];
+  return block("hashes", ...lines, "Only their agreement decides this exam.");
 }
 
 /** Names the programs that were compared without digests. */

@@ -4,9 +4,10 @@ import { joinList } from "../../labs/parts/narration.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import { type Block, block } from "../words/block.ts";
+import { columnLines } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
-import type { Case, Cross, GroupDifference } from "./exam.ts";
+import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
@@ -126,6 +127,38 @@ export function differenceBlocks(difference: GroupDifference): Block[] {
         `Below, - and "expected" mean ${expected}, and + means ${actual}. Either may be wrong.`,
     ),
   ];
+}
+
+/** The commands of two programs whose hashes or digests differ. */
+export function differingCommands(
+  { outputs = [] }: Cross,
+  { name, from, digests }: GroupDifference,
+): string[] {
+  return outputs
+    .filter((output) => [name, from].includes(output.name))
+    .map((output) => (digests && output.digests_command) ?? output.command);
+}
+
+/** The first line in which the event logs of a pair differ. */
+export function describeLogs({
+  from,
+  name,
+  line,
+  before,
+  lines,
+  is_whole,
+}: LogDifference): string[] {
+  const logs = `The event logs of ${from} and ${name}`;
+  if (line === null) {
+    const why = "so the mistake lies in something that they don't show";
+    return [`${logs} are equal ${is_whole ? `in this run, ${why}` : "as far as Assay read them"}.`];
+  }
+  const rows = [
+    ...before.map((text) => ["both", `| ${text}`]),
+    ...[from, name].map((side, i) => [side, lines[i] === null ? "(ends here)" : `| ${lines[i]}`]),
+  ];
+  const forms = line === 1 ? ["These are their first lines, so the logs may differ in form."] : [];
+  return [`${logs} first differ in line ${line}:`, ...columnLines(rows), ...forms];
 }
 
 /** The table of an exam, with its heading: the hashes if all programs agree, else the groups. */

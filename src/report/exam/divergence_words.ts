@@ -14,6 +14,7 @@ import {
 import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/rules/field_rule.ts";
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
+import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
@@ -228,6 +229,11 @@ function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): str
   return `${timerOf(lab, event)} ${symptom}: ${describeTimer(lab, cause)}${or}`;
 }
 
+/** A state shows neither a timer nor where it was set. */
+function describeTimerOfState(lab: Lab, { event, isMissing }: StateTimer): string {
+  return `as if ${timerOf(lab, event)} had ${isMissing ? "not run out" : "run out too early"}`;
+}
+
 function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
   return `the ${timer} timer of ${scope.row_name} ${node}`;
 }
@@ -236,8 +242,7 @@ function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
 export interface StateContext {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
-  /** The procedure that changed the node without an event. */
-  readonly silentProcedure: string | null;
+  readonly procedures: readonly SilentProcedure[];
   /** The node and its state before the step; null if that is unknown. */
   readonly before: Omit<RuleInputs, "message"> | null;
   /** The node's role after the step in a correct run. */
@@ -251,7 +256,7 @@ export interface StateContext {
   readonly isKept?: boolean;
 }
 
-const NO_CONTEXT: StateContext = { causes: [], timer: null, silentProcedure: null, before: null };
+const NO_CONTEXT: StateContext = { causes: [], timer: null, procedures: [], before: null };
 
 /** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
 export function stateDivergence(
@@ -261,7 +266,7 @@ export function stateDivergence(
   {
     causes,
     timer,
-    silentProcedure,
+    procedures,
     before,
     role,
     hasEvents = false,
@@ -291,16 +296,17 @@ export function stateDivergence(
           isWellFormed: report.violations.length === 0,
         })
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
-  const ofValue =
-    silentProcedure === null ? rival : ruleOfSilentChange(lab, silentProcedure, rival);
+  const silent = procedures.find(({ changesDump }) => changesDump);
+  const ofValue = silent ? ruleOfSilentChange(lab, silent.name, rival) : rival;
   // A dump that ends early has no wrong value.
   const isTruncated = report.verdict === "truncated";
-  const isIdle = !hasEvents && after !== null && causes.length === 0 && silentProcedure === null;
+  const isIdle = !hasEvents && after !== null && causes.length === 0 && !silent;
   // Nothing shows which rule has changed a node that a correct run leaves alone.
   const isUnplaced = after === null || (isIdle && timer === null);
   const rule = isTruncated ? ruleOfLayout(lab, field) : isUnplaced ? { paths: [] } : ofValue;
   const stateOnly = {
     causes: after === null ? null : causes.map(({ cause }) => cause),
+    procedures: procedures.filter((one) => one !== silent),
     deadline,
     isGuessed: timer !== null,
     hasEvents,
@@ -308,15 +314,15 @@ export function stateDivergence(
   const likely = changing.length > 0 ? changing : causes;
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
-  const why = timer === null ? "" : `: ${timerDivergence(lab, timer)}`;
+  const why = timer === null ? "" : `, ${describeTimerOfState(lab, timer)}`;
   const reported =
     timer !== null
       ? null
       : event === null
         ? describeArrivals(likely)
         : describeEventBriefly(lab, event);
-  const acts = [silentProcedure, reported].filter((text) => typeof text === "string");
-  const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
+  const acts = [...procedures.map(({ name }) => name), ...(reported === null ? [] : [reported])];
+  const during = acts.length === 0 ? "" : ` (in a correct run: ${acts.join(", then ")})`;
   return {
     isFinal: after === null && !isTruncated,
     stateOnly: areInputsSeen || isMalformed(report) ? undefined : stateOnly,

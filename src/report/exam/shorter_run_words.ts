@@ -5,6 +5,7 @@ import { pathsToEffect } from "../../diagnose/rules/suspect.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { describeEventBriefly } from "../runs/event_words.ts";
 import type { DivergenceDescription } from "./divergence_words.ts";
+import { sectionOfProcedure } from "./state_only_words.ts";
 
 /** Describes the step in which shorter runs turn wrong. */
 
@@ -13,13 +14,13 @@ const LISTED_ACTIONS = 4;
 /** For a hash whose dump is unknown. The rules of the step's events are only rivals: nothing shows which of them is broken, if any. */
 export function hashDivergence(
   { lab, steps }: Scenario,
-  { actions, before, after }: ObservedStep,
+  { procedures, actions, before, after }: ObservedStep,
   hasEvents: boolean,
 ): DivergenceDescription {
   const sections = [...new Set(actions.map(({ section }) => section))];
   const unchanged = areEqual(before, after) ? ", in which the correct dump doesn't change" : "";
   return {
-    kind: `hash ${sections.toSorted()}`,
+    kind: `hash ${[...procedures.map(({ name }) => name), ...sections.toSorted()]}`,
     sentence:
       steps === 0
         ? `The hash is wrong even without any ${lab.step_name}, so check the initial state, the dump's encoding and its SHA-256.`
@@ -30,14 +31,14 @@ export function hashDivergence(
     lines: [],
     around: [],
     inputs: null,
-    stateOnly: steps === 0 || hasEvents ? undefined : { causes: null },
+    stateOnly: steps === 0 || hasEvents ? undefined : { causes: null, procedures },
   };
 }
 
 /** A line for each rule that runs in a step, with its first event. Those of the wrong node come first. */
 export function describeActions(
   lab: Lab,
-  actions: readonly StepAction[],
+  { procedures, actions }: ObservedStep,
   node: number | null,
 ): string[] {
   const isOwn = (action: StepAction) => Number(action.node === node);
@@ -45,14 +46,16 @@ export function describeActions(
     actions.toSorted((a, b) => isOwn(b) - isOwn(a)),
     ({ section }) => section,
   );
+  const silent = procedures.map((one) => `${one.name}: ${sectionOfProcedure(lab, one)}`);
   const lines = [...groups].map(([section, [first, ...others]]) => {
     const more = others.length === 0 ? "" : `, and ${others.length} more`;
     return `${describeEventBriefly(lab, (first as StepAction).event)}${more}: ${section}`;
   });
-  if (lines.length === 0) return ["no message arrives, and no timer runs out"];
-  if (lines.length <= LISTED_ACTIONS) return lines;
+  if (lines.length === 0) return [...silent, "no message arrives, and no timer runs out"];
+  if (lines.length <= LISTED_ACTIONS) return [...silent, ...lines];
   const rest = [...groups.keys()].slice(LISTED_ACTIONS - 1);
   return [
+    ...silent,
     ...lines.slice(0, LISTED_ACTIONS - 1),
     `and ${plural(rest.length, "more rule")}: ${rest.join("; ")}`,
   ];

@@ -3,6 +3,7 @@ import type { Deadline } from "../../diagnose/events/timer_cause.ts";
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
+import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { describeHidden } from "../blocks.ts";
 import { namesOfRules, quoteOf } from "../diagnosis/rule_quote.ts";
@@ -16,6 +17,8 @@ import { describeDeadline, messageTypes } from "../runs/event_cause_words.ts";
 export interface StateOnly {
   /** What the wrong node does in that step of a correct run; null if the node or the step is unknown. */
   readonly causes: readonly EventCause[] | null;
+  /** The procedures without an event that run in that step, apart from one in which the mistake shows. */
+  readonly procedures?: readonly SilentProcedure[];
   readonly deadline?: Deadline | null | undefined;
   /** Whether the suspected rule is only a guess at where a timer was set. */
   readonly isGuessed?: boolean;
@@ -34,7 +37,7 @@ interface Suspected {
 
 export function describeStateOnly(
   lab: Lab,
-  { causes, deadline, isGuessed, hasEvents, isOfTimer }: StateOnly,
+  { causes, procedures = [], deadline, isGuessed, hasEvents, isOfTimer }: StateOnly,
   { path, others, origin }: Suspected,
 ): NonNullable<RunDivergence["state_only"]> {
   const quoted = isGuessed ? null : quoteOf(path);
@@ -48,6 +51,7 @@ export function describeStateOnly(
     : describeInputs(lab, causes);
   const suspects = [
     rule && rivals.length > 0 ? `${joinList(rivals, "or")}, in the same ${lab.step_name}` : null,
+    ...procedures.map((one) => describeProcedure(lab, one)),
     deadline && describeDeadline(lab, deadline),
     hidden && describeHidden(hidden),
     ...(isOfTimer ? [] : inputs),
@@ -58,6 +62,17 @@ export function describeStateOnly(
     suspects,
     events_link: hasEvents ? null : eventsLink(origin),
   };
+}
+
+export function sectionOfProcedure(lab: Lab, { name }: SilentProcedure): string | undefined {
+  const [step] = ruleStepsOf(lab).events?.[name] ?? [];
+  return step && ruleOf(step)?.section;
+}
+
+/** `heal or truncate_and_replay (kv.md, "Operations")` */
+function describeProcedure(lab: Lab, procedure: SilentProcedure): string {
+  const names = namesOfRules(ruleStepsOf(lab).events?.[procedure.name] ?? []);
+  return `${joinList(names, "or")} (${sectionOfProcedure(lab, procedure)})`;
 }
 
 /** The procedures that the suspected steps call. */

@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
+import type { Answer } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import type { Answer } from "../answer/choose_answer.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
   caseLines,

@@ -1,8 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import type { Answer } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import { type Answer, badCases, leadingCases } from "../answer/choose_answer.ts";
+import { badCases, leadingCases } from "../answer/choose_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
 import { crossTable } from "../exam/cross_words.ts";
 import type { Case, Exam } from "../exam/exam.ts";

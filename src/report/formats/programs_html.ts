@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import type { Answer } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import type { Answer } from "../answer/choose_answer.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";

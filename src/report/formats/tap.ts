@@ -1,5 +1,5 @@
+import type { Answer } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import type { Answer } from "../answer/choose_answer.ts";
 import type { Case } from "../exam/exam.ts";
 import { mergedExam } from "../exam/programs_exam.ts";
 import {

@@ -24,23 +24,22 @@ export function describeEventCause(
     : `${node} acts by itself in its ${lab.step_name}`;
 }
 
-/** Why a timer runs out in a wrong tick. */
+/** Why a timer may run out in a wrong tick. Events show only when it does, and not where a program sets it. */
 export function describeTimer(
   lab: LabVocabulary,
   { kind, tick, cause, is_certain, constants }: TimerCause,
 ): string {
   const { step_name } = lab;
   const doing = cause?.event ? `, when ${describeEventBriefly(lab, cause.event)}` : "";
-  const who = is_certain ? "your program" : "perhaps your program";
   const or = is_certain ? "" : ". Or a timer constant is wrong";
   switch (kind) {
     case "kept":
-      return `${who} did not reset it in ${step_name} ${tick}${doing}${or}`;
+      return `that fits a missing reset in ${step_name} ${tick}${doing}${or}`;
     case "set":
-      return `${who} reset it in ${step_name} ${tick}${doing}; a correct run doesn't${or}`;
+      return `that fits an extra reset in ${step_name} ${tick}${doing}${or}`;
     case "reckoned":
       if (constants) return describeConstants(constants);
-      return `${who} sets it to another ${step_name} than a correct run`;
+      return "that fits a wrongly calculated deadline";
     case "compared":
       return `it is one ${step_name} off, as with > instead of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }

@@ -16,8 +16,8 @@ export interface Block {
 export interface RenderOptions {
   readonly paint?: Paint;
   readonly isDetailed?: boolean | undefined;
-  /** Whether a case leaves out the bytes around its first difference. */
-  readonly hidesBytes?: boolean;
+  /** Whether a case stands beside a lead. Its bytes and most advice of the runbook then need `--details`. */
+  readonly isBesideLead?: boolean;
   /** Whether a case leaves out its cause, because the log has that elsewhere. */
   readonly hidesCause?: boolean;
 }

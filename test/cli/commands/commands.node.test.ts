@@ -694,8 +694,9 @@ describe("formats", () => {
       ...pairs,
     ]);
     expect([all.code, all.stdout, withoutProgress(all.stderr)]).toEqual([1, "", ""]);
-    // One run each for the hash, the dump and --digests (which may be unsupported). The rest find the first divergence.
-    expect(readFileSync(runs, "utf8").length).toBeLessThanOrEqual(7);
+    // One run each for the hash, the dump and --digests (which may be unsupported). The rest find the first divergence, and
+    // whether the program has an event log of its own.
+    expect(readFileSync(runs, "utf8").length).toBeLessThanOrEqual(8);
     for (const [format, start] of Object.entries(STARTS)) {
       const { code, stdout, stderr } = await exam(counting, `--scenario D --format ${format}`);
       expect([code, withoutProgress(stderr)]).toEqual([1, ""]);

@@ -120,7 +120,7 @@ describe("assay explain", () => {
     const { code, stdout } = await explaining(command, ...OWN.split(" "));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /\n {2}wrong +After operation \d+ \(Put .+\) commit_index of replica 0 is /,
+      /\n {2}wrong +After operation \d+ \(in a correct run: Put .+\) commit_index of replica 0 is /,
     );
     expect(stdout).toContain(`\n  rerun     ${command} --seed 77 `);
   });

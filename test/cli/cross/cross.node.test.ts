@@ -43,7 +43,7 @@ describe("in a built-in lab", () => {
       expect(text).toContain(
         "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
       );
-      expect(text).toContain("cpp agrees with the built-in specification");
+      expect(text).toContain("rust and go miss the published hash of A");
       expect(text).not.toMatch(/MISMATCH.*inserted/);
     }
   });
@@ -78,8 +78,10 @@ describe("in a built-in lab", () => {
 
   test("a case in trouble is no wrong published hash", async () => {
     const { stdout } = await exam(OLD, "false");
-    expect(stdout).toContain("rust: the published hash in 1 of 1 scenario\n");
-    expect(stdout).toContain("go: no answer in 1 case\n");
+    expect(stdout).not.toContain("misses the published hash");
+    const details = await runCli(["exam", ...A, ...crossing(OLD, "false"), "--details"]);
+    expect(details.stdout).toContain("rust: the published hash in 1 of 1 scenario\n");
+    expect(details.stdout).toContain("go: no answer in 1 case\n");
   });
 
   test("programs that ignore a required flag fail, though they agree", async () => {
@@ -88,6 +90,7 @@ describe("in a built-in lab", () => {
     const { code, stdout } = await reported("exam", ...args, ...crossing(constant, constant));
     expect(code).toBe(1);
     expect(stdout).toContain("--outage is required, but the program ignores it");
+    expect(stdout.split("\n")[1]).toMatch(/^flags +rust ignores --outage/);
   });
 
   test("a program without --dump differs by its hash", async () => {

@@ -6,21 +6,22 @@ import { PORTS } from "../../../scripts/exam/ports.ts";
 import { asKind } from "../../../scripts/exam/program_kinds.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { examSchema } from "../../../src/report/exam/exam.ts";
+import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { BRIEF } from "../efforts.ts";
 import { run, runCli, script, temporaryFolder } from "../support.ts";
 
 /** Ports that are compared with each other, and needn't follow Assay's specification. */
 
+const GO = PORTS.find(({ name }) => name === "go");
 const ports: Record<number, string> = {};
 beforeAll(async () => {
-  const go = PORTS.find(({ name }) => name === "go");
   for (const ticks of [150, 100, 60]) {
     const edit = {
       file: "internal/zab/node.go",
       from: "minElectionTimeout = 150",
       to: `minElectionTimeout = ${ticks}`,
     };
-    ports[ticks] = await buildBroken(go, zab, temporaryFolder(), edit);
+    ports[ticks] = await buildBroken(GO, zab, temporaryFolder(), edit);
   }
 });
 
@@ -79,7 +80,7 @@ test.each([
   );
 });
 
-test("Assay's events are quoted only for a port that has had its states", async () => {
+test("the JSON has Assay's events only for a port that has had its states", async () => {
   const sideOf = async (programs) => (await cross(programs)).exam.cross.splits[0].specified;
   const programs = withTimeouts("hash", 100, 100, 150);
   expect(await sideOf(programs)).toMatchObject({
@@ -95,17 +96,50 @@ test("Assay's events are quoted only for a port that has had its states", async 
   expect(await sideOf(programs.map((program) => `${detour} ${program}`))).toBeNull();
 });
 
-test("beside a port with Assay's rules, the odd one gets the plain exam's answer, then the line", async () => {
+test("beside a port with Assay's rules, the odd one gets the plain exam's answer, and the details have the line", async () => {
   const leadOf = async (...programs: string[]) => {
     const { stdout, exam } = await cross(programs);
     expect(exam.cross.odd).toMatchObject([{ name: "rust", like: "go" }]);
-    expect(stdout).toMatch(/^groups .*^odd .*^(wrong|cause) .*^logs .*^split /ms);
+    expect(stdout).toMatch(/^.*rust.*\nodd .*\n(wrong|cause) /);
+    expect(stdout).not.toMatch(/^(logs|split|groups) /m);
+    expect(renderExamText(exam, { isDetailed: true })).toMatch(
+      /^odd .*^logs .*^split .*^groups /ms,
+    );
     // Two programs are shown in their own order, and three with the majority first.
     const [{ line, lines }] = exam.cross.logs;
     return [exam.cross.odd[0].conclusion.first_fault.sentence, line, lines.toSorted()];
   };
   const [odd, correct] = withTimeouts("everything", 60, 150);
   expect(await leadOf(odd, correct, correct)).toEqual(await leadOf(odd, correct));
+});
+
+test("two event logs lead, with one run and no advice of the runbook", async () => {
+  const { stdout } = await cross(withTimeouts("everything", 60, 100));
+  expect(stdout).toMatch(
+    /^.*; go differs from rust\nlogs +The event logs of rust and go first differ /,
+  );
+  expect(new Set(stdout.match(/--seed \d+/g)).size).toBe(1);
+  expect(stdout).not.toMatch(/suggests|Assay's (run|specification)|^differ /m);
+});
+
+test("swapped fields are named, and so is an invariant that only one port breaks", async () => {
+  const [current, accepted] = ["current", "accepted"].map(
+    (one) => `\tb = le.AppendUint32(b, n.${one}Epoch)\n`,
+  );
+  const edit = { file: "internal/zab/dump.go", from: current + accepted, to: accepted + current };
+  const swapped = await buildBroken(GO, zab, temporaryFolder(), edit);
+  // With one round less, neither has Assay's hash.
+  const longer = script(
+    temporaryFolder(),
+    "longer.sh",
+    `exec $(echo "$*" | sed 's/--rounds 7 /--rounds 6 /')`,
+  );
+  const programs = [ports[150], swapped].map((one) => `${longer} ${asKind(zab, one, "dump")}`);
+  const { stdout } = await cross(programs, "exam", "--suite=basic", "--scenario=B05");
+  expect(stdout).toMatch(/^bytes +current_epoch and accepted_epoch are swapped/m);
+  expect(stdout).toMatch(
+    /^broken +In B05, the dump of go breaks the invariant current-within-accepted,/m,
+  );
 });
 
 test("a majority with another rule isn't checked against Assay's", async () => {

@@ -52,7 +52,7 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
       expect.stringMatching(/^MISMATCH {2}zab scenario F: first divergence at /),
     ]);
     expect(linesAt("runbook", stdout)[0]).toContain("last_zxid");
-    expect(stdout).not.toContain("course");
+    expect(linesAt("course", stdout)).toEqual([]);
   });
 
   test("other rules in the digests alone get the option that leaves those out", async () => {

@@ -117,5 +117,5 @@ test("a program that prints nothing for --events has no events", { tags: "deep" 
     `case "$*" in *--events) exit ;; esac; exec ${program} "$@"`,
   );
   for (const route of Object.values(ROUTES))
-    expect(linesAt("next", (await route(silent, "auto")).stdout)[0]).toMatch(/^Add --events/);
+    expect(linesAt("next", (await route(silent, "basic")).stdout)[0]).toMatch(/^Add --events/);
 });

@@ -336,7 +336,7 @@ test("names only the known bug that reproduces every line", async () => {
   );
   expect(stdout).toContain(
     "\n  cause     found: Settled nodes do not answer LookForLeader (no-vote-reply)" +
-      "\n  evidence  This reproduces everything your program printed (the states after 1000 ticks, 996 wrong).\n",
+      "\n  evidence  This reproduces your states after each of 1000 ticks, 996 of them wrong.\n",
   );
   expect(stdout).toContain("\n  nodes[2].role: Looking (0) -> Leading (2)\n");
 });

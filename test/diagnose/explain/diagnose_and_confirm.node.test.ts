@@ -106,7 +106,7 @@ describe("a bug that explains all suites", () => {
     expect(diagnosis.foretold?.runs).toBeLessThan(REQUIRED_PREDICTIONS.runs);
     const [finding] = diagnosisDocument(kv, diagnosis).findings;
     expect(finding?.evidence).toMatch(
-      /^reproduces everything your program printed in the \d+ of \d+ scenarios it was tried in, /,
+      /^reproduces your states in the \d+ of \d+ scenarios it was tried in, /,
     );
   });
 

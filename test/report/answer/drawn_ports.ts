@@ -35,7 +35,7 @@ const SUITE = { ...zab.suites.find(({ id }) => id === "basic"), scenarios };
 /** The longest one, which is never the case that a log would show anyway. */
 const LAST = others.toSorted((a, b) => a.steps - b.steps).at(-1).listed.id;
 
-const CURRENT_EPOCH = 0x11;
+const [ROLE, CURRENT_EPOCH] = [0x10, 0x11];
 
 /** A mistake is a known `bug`, an `encoding`, or something that no bug of Assay explains in the scenarios of `only`. */
 export const MISTAKES = {
@@ -46,6 +46,11 @@ export const MISTAKES = {
   "an impossible state": {
     only: [LAST],
     change: (dump) => dump.fill(99, CURRENT_EPOCH, CURRENT_EPOCH + 1),
+  },
+  "a hash that isn't its dump's": {
+    only: [LAST],
+    changesOnlyDump: true,
+    change: (dump) => dump.fill(2, ROLE, ROLE + 1),
   },
   "a crash": { only: [LAST], crashes: true },
 };
@@ -74,6 +79,7 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     variant = 0,
     only,
     change,
+    changesOnlyDump,
     crashes,
     skips,
   } = typeof mistake === "string" ? MISTAKES[mistake] : mistake;
@@ -104,7 +110,7 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     return { stdout: digests.get(key) };
   }
   const dump = Buffer.from(runOf(scenario, options).dump(encoding));
-  if (isHit) change(dump);
+  if (isHit && (output === "dump" || !changesOnlyDump)) change(dump);
   return { stdout: output === "dump" ? dump : hash("sha256", dump) };
 }
 

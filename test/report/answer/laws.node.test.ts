@@ -1,12 +1,15 @@
+import { hash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { expectedHash } from "../../../src/front_door/expected.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { judgeByCourse } from "../../../src/report/answer/course_verdict.ts";
+import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
+import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED } from "../../support/deep.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
 
@@ -39,61 +42,138 @@ function expectInEveryFormat(exam, ...texts: string[]) {
 }
 
 const labelled = (log: string, label: string) =>
-  log.split("\n").filter((line) => new RegExp(`^ {0,2}${label} {2,}\\S`).test(line));
+  log.split("\n").filter((line) => new RegExp(`^ {0,2}(${label}) {2,}\\S`).test(line));
 
 const wrongPublished = ({ cases }) =>
   cases.filter(({ report }) => report?.provenance === "published" && report.verdict !== "match");
 
 const reproducing = ({ conclusion }) =>
-  conclusion?.diagnosis?.findings.find(({ certainty }) => certainty === "reproduces");
+  conclusion?.diagnosis?.findings.find(
+    ({ certainty, is_weak }) => certainty === "reproduces" && !is_weak,
+  );
+
+const brokenInvariants = ({ cases }) =>
+  cases.flatMap(({ report }) => report?.violations.filter((one) => !one.course_may_break) ?? []);
+
+/** The log without the case in trouble, which has a run of its own. */
+const withoutTrouble = (log: string) => log.replace(/^TROUBLE {2}.*?(\n\n|$(?![\s\S]))/ms, "");
+
+/** The runs in a text. A run and its shorter runs have the same seed and nodes. */
+const runsIn = (text: string) => new Set(text.match(/--seed \d+ --nodes \d+/g));
+
+const LEAD = /^(cause|wrong|broken|flags|also) {2,}(?! |not found)/;
 
 const LAWS = {
-  "what was asked comes first"(port, exam, log: string) {
-    const wrong = wrongPublished(exam);
-    if (wrong.length === 0) return;
-    const [, before, name, after] = /^(.*?)^FAILED {2}(\S+)\n(.*)$/ms.exec(log);
-    const { command, report } = wrong.find((one) => one.name === name);
-    expect(after).toContain(command);
-    expect(labelled(before, "(wrong|rule|shows in|passes)")).toEqual([]);
-    expect(labelled(before, "cause").length).toBe(reproducing(exam) ? 1 : 0);
-    if (port.outputs.includes("dump")) {
-      const { offset_hex, field, culprit } = report.first_divergence;
-      expectInEveryFormat(exam, `${offset_hex} (byte`, field, culprit.where);
-    }
-    const isOfThisDump = exam.conclusion.first_fault?.command === `${command} --dump`;
-    if (labelled(log, "wrong").length > 0 && !isOfThisDump)
-      expect(after).toMatch(/assumes Assay's rules.*^wrong/ms);
+  "the count comes first, and the totals last"(_, exam, log: string) {
+    const lines = log.trimEnd().split("\n");
+    const { passed, failed, trouble } = exam.totals;
+    if (failed > 0)
+      expect(lines[0]).toMatch(new RegExp(`^${failed} of ${exam.cases.length} cases failed: `));
+    expect(lines.at(-1)).toBe(`${passed} passed, ${failed} failed, ${trouble} in trouble`);
   },
 
-  "nothing known is lost"(_, exam, log: string) {
-    const { conclusion } = exam;
-    const [cause] = conclusion?.diagnosis?.findings ?? [];
-    if (reproducing(exam)) expectInEveryFormat(exam, cause.title);
-    if (conclusion?.first_fault && cause?.kind !== "encoding")
-      expectInEveryFormat(exam, conclusion.first_fault.sentence);
-    for (const [, below] of log.matchAll(/^(?:FAILED|TROUBLE) {2}.*\n(.*)/gm))
-      expect(below).toMatch(/\w/);
-    const texts = formatsOf(exam).filter(([name]) => name.startsWith("text"));
-    for (const [, text] of texts)
-      expect(text.split("\n").slice(1, 3).join("\n")).toMatch(
-        /^(cause|wrong|broken|MISMATCH|crashed)/m,
+  "there is one lead, the best that Assay has"(_, exam, log: string) {
+    const { first_fault: wrong, diagnosis } = exam.conclusion ?? {};
+    const causes = labelled(log, "cause").filter((line) => !line.includes("not found"));
+    expect(causes.length).toBeLessThanOrEqual(1);
+    expect(labelled(log, "wrong").length).toBeLessThanOrEqual(1);
+    if (reproducing(exam)) expectInEveryFormat(exam, reproducing(exam).title);
+    if (wrong?.section && !diagnosis?.findings.length) expectInEveryFormat(exam, wrong.sentence);
+    // Only a state may follow a cause, and only one that is in doubt.
+    if (causes.length > 0 && labelled(log, "wrong").length > 0) {
+      expect(wrong.section).toBeNull();
+      expect(causes[0]).toMatch(/^cause +(likely|in part):/);
+    }
+    if (labelled(log, "wrong|broken").length > 0) expect(log).not.toContain("not found");
+  },
+
+  "the lead begins in line 2, or directly after a wrong published case"(_, exam, log: string) {
+    const lines = log.split("\n");
+    const at = lines.findIndex((line) => LEAD.test(line));
+    if (at <= 1) return;
+    expect(wrongPublished(exam).map(({ name }) => `FAILED  ${name}`)).toContain(lines[1]);
+    expect(lines.slice(3, at).filter((line) => /^\S/.test(line))).toEqual([]);
+    expect(reproducing(exam)).toBeUndefined();
+  },
+
+  "a broken invariant has one line, and precedes a wrong state"(_, exam, log: string) {
+    const broken = brokenInvariants(exam);
+    if (broken.length === 0) return;
+    const lines = labelled(log, "broken|harm").filter((line) =>
+      broken.some(({ invariant }) => line.includes(invariant)),
+    );
+    expect(lines).toHaveLength(1);
+    if (exam.conclusion.first_fault?.section === null && labelled(log, "cause").length === 0)
+      expect(log).not.toMatch(/^wrong .*^broken /ms);
+  },
+
+  "there is one run: a wrong published case, or else the lead's"({ outputs }, exam, log: string) {
+    if (exam.totals.failed === 0) return;
+    const [own, other = ""] = withoutTrouble(log).split(/^also {2,}/m);
+    const [shown, ...more] = runsIn(own.replace(/^broken .*\n {10}.*/m, ""));
+    expect(more).toEqual([]);
+    expect(runsIn(other).size).toBeLessThanOrEqual(1);
+    expect(other).not.toMatch(/^MISMATCH|^ *runbook/m);
+    expect(log.match(/^MISMATCH/gm)?.length ?? 0).toBeLessThanOrEqual(1);
+    expect(labelled(log, "runbook").length).toBe(log.match(/first divergence at/g)?.length ?? 0);
+    const wrong = wrongPublished(exam);
+    if (wrong.length === 0) {
+      if (labelled(log, "wrong").length > 0)
+        expect(exam.conclusion.first_fault.command).toContain(shown);
+      return expect(other).toBe("");
+    }
+    const { command, report } = wrong.find(({ name }) => log.includes(`FAILED  ${name}\n`));
+    expect(command).toContain(shown);
+    if (!outputs.includes("dump")) return;
+    const { offset_hex, field, culprit } = report.first_divergence;
+    expectInEveryFormat(exam, `${offset_hex} (byte`, field, culprit.where);
+  },
+
+  "beside a lead, only the row of its cause gives advice"(_, exam, log: string) {
+    if (!log.split("\n").some((line) => LEAD.test(line))) return;
+    const row = zab.runbook.find(
+      ({ id }) => id === exam.conclusion?.diagnosis?.findings[0]?.runbook_row,
+    );
+    for (const [, where] of log.matchAll(/row "([^"]+)" suggests/g)) expect(where).toBe(row?.where);
+  },
+
+  "there is at most one next step"(_, __, log: string) {
+    expect(labelled(log, "next").length).toBeLessThanOrEqual(1);
+  },
+
+  "a crash is shown, also beside a failure"({ mistake }, exam) {
+    if (mistake !== "a crash") return;
+    const { name, trouble } = exam.cases.find(({ outcome }) => outcome === "trouble");
+    for (const [format, output] of formatsOf(exam).filter(([format]) => format.startsWith("text")))
+      expect(output, format).toMatch(
+        new RegExp(`^TROUBLE {2}(bad:)?${name}\\n${trouble.kind}: `, "m"),
       );
   },
 
+  "the details have every finding"(_, exam) {
+    const { first_fault, diagnosis } = exam.conclusion ?? {};
+    const details = renderExamText(exam, { isDetailed: true });
+    const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
+    if (diagnosis?.findings[0]) expect(details).toContain(diagnosis.findings[0].title);
+    if (first_fault && !hasOtherHash) expect(details).toContain(first_fault.sentence);
+  },
+
   "the course gets one line, after the answer"({ mistake, outputs }, exam, log: string) {
-    // A hash alone shows no impossible state.
-    const looksCorrect =
-      mistake === "none" || (mistake === "an impossible state" && !outputs.includes("dump"));
+    // A hash alone shows neither an impossible state nor another dump.
+    const needsDump = ["an impossible state", "a hash that isn't its dump's"].includes(mistake);
+    const looksCorrect = mistake === "none" || (needsDump && !outputs.includes("dump"));
     for (const [format, output] of formatsOf(exam))
       expect(output.match(/correct by the course|course may differ/g)?.length, format).toBe(
         looksCorrect ? 1 : undefined,
       );
+    if (mistake === "a hash that isn't its dump's" && !looksCorrect)
+      expect(log).toMatch(/^ +note +the printed hash /m);
     if (mistake === "an impossible state" && !looksCorrect)
       expectInEveryFormat(exam, "current-within-accepted");
     if (!looksCorrect) return;
     expect(log.split("\n")[0]).toContain("the published hashes match");
     expect(log.match(/^.*course.*$/gim)).toHaveLength(1);
-    expect(log).toMatch(/^FAILED.*^course .*--cross$/ms);
+    expect(log).toMatch(/^ *(rerun|fails) .*^course .*--cross$/ms);
     expect(log).not.toMatch(/\b(this|the|your|another) bug\b|\bfix\b/i);
     const isOnlyDigests = exam.cases.every(({ report }) => report.verdict === "match");
     expect(log.includes("WITHOUT=digests")).toBe(isOnlyDigests);
@@ -101,26 +181,29 @@ const LAWS = {
 
   async "a printed command does what the log says"(port, _, log: string) {
     const commands = /^ {0,2}(passes|fails|rerun) +program (.*?)( --dump > dump\.bin)?$/gm;
-    for (const [, label, flags] of log.matchAll(commands)) {
+    for (const [, label, flags, dump] of log.matchAll(commands)) {
       if (flags.includes("--digests")) continue;
-      const { stdout } = await runPort(port, flags);
-      const isCorrect = stdout === (await expectedHash(scenarioOfFlags(zab, flags)));
+      const { stdout } = await runPort(port, dump ? `${flags} --dump` : flags);
+      const actual = dump ? hash("sha256", stdout) : stdout;
+      const isCorrect = actual === (await expectedHash(scenarioOfFlags(zab, flags)));
       expect(isCorrect, `${label} ${flags}`).toBe(label === "passes");
     }
   },
 
-  "no line contradicts another"(_, __, log: string) {
-    expect(labelled(log, "cause").length).toBeLessThanOrEqual(1);
-    if (labelled(log, "wrong").length > 0) expect(log).not.toContain("not found");
-    if (log.includes("look correct")) expect(log).not.toContain("enum mapping");
-    expect(labelled(log, "runbook").length).toBe(log.match(/first divergence at/g)?.length ?? 0);
+  "no line says what the program's code does"(_, __, log: string) {
+    expect(log).not.toMatch(/your program (did|does|reset|sets)|everything your program printed/i);
   },
 };
 
-async function expectLaws(port) {
-  const exam = await examByJob(port);
+/** A deployed oracle tries the mutations too. */
+const DEPLOYED = { budget: { readIndex: servedCauseIndex() } };
+
+async function expectLaws(port, job = {}) {
+  const exam = await examByJob(port, job);
   const log = FORMATS.text.render(exam);
-  const isCorrect = port.rules === "assay" && port.mistake === "none";
+  const isUnseen =
+    port.mistake === "a hash that isn't its dump's" && !port.outputs.includes("dump");
+  const isCorrect = port.rules === "assay" && (port.mistake === "none" || isUnseen);
   expect(exam.totals.passed === exam.cases.length).toBe(isCorrect);
   if (isCorrect) return;
   for (const [law, check] of Object.entries(LAWS)) {
@@ -137,9 +220,12 @@ describe("the answer keeps its laws", () => {
     ["several of the course", "a wrong published dump", ["dump"]],
     ["several of the course", "an impossible state", ["dump"]],
     ["several of the course", "a crash", []],
+    ["several of the course", "a hash that isn't its dump's", ["dump"]],
+    ["several of the course", "a known bug", ["dump"]],
+    ["several of the course", "a wrong published dump", ["dump", "events"]],
     ["assay", "a known bug", ["dump"]],
   ])("with the rules of %s, %s and %j", (rules, mistake, outputs) =>
-    expectLaws({ rules, mistake, outputs }),
+    expectLaws({ rules, mistake, outputs }, DEPLOYED),
   );
 
   test("the course never excuses an ignored flag", async () => {
@@ -149,10 +235,16 @@ describe("the answer keeps its laws", () => {
     expect(marksOf({ ...exam, ignored_flags: ["--outage"] })).toEqual([]);
   });
 
+  const jobs = fc.constantFrom({}, DEPLOYED);
+
   test("for drawn ports", () =>
-    fc.assert(fc.asyncProperty(ports, expectLaws), { numRuns: 12, seed: 1, endOnFailure: true }));
+    fc.assert(fc.asyncProperty(ports, jobs, expectLaws), {
+      numRuns: 12,
+      seed: 1,
+      endOnFailure: true,
+    }));
 
   test("for many more", { tags: "deep" }, () =>
-    fc.assert(fc.asyncProperty(ports, expectLaws), { numRuns: 100, seed: DEEP_SEED }),
+    fc.assert(fc.asyncProperty(ports, jobs, expectLaws), { numRuns: 100, seed: DEEP_SEED }),
   );
 });

@@ -2,11 +2,11 @@ import { fromOneScenario } from "../cause.ts";
 import { bugOf } from "../diagnosis/findings.ts";
 import { describeMissingFlags, summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
-import { groupBlocks } from "../exam/cross_conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
 import { summaryOf } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
 import {
+  closestCauses,
   EMPTY_SUMMARY,
   isExplained,
   plainCause,
@@ -15,24 +15,30 @@ import {
 } from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
 
-/** Where to look for a program's mistake, by all cases of its exam. */
-export interface Lead {
+/** Everything that all cases of an exam say about a program's mistake. */
+export interface ExamFindings {
+  /** An ignored flag, or a nondeterministic program. */
   readonly observation: readonly Block[];
   readonly summary: ReportSummary;
   /** What only the details say, because it rests on too little. */
-  readonly doubtful?: ReportSummary;
+  readonly doubtful: ReportSummary;
   /** False if the observation rules out whatever fits a single dump. */
   readonly mayHaveOwnCause: boolean;
 }
 
-const NO_LEAD: Lead = { observation: [], summary: EMPTY_SUMMARY, mayHaveOwnCause: true };
+const NONE: ExamFindings = {
+  observation: [],
+  summary: EMPTY_SUMMARY,
+  doubtful: EMPTY_SUMMARY,
+  mayHaveOwnCause: true,
+};
 
-export function chooseLead(exam: Exam, failure: Case | undefined): Lead {
-  const { cases, conclusion, differing_runs: differing } = exam;
-  if (cases[0]?.cross) return { ...NO_LEAD, observation: groupBlocks(exam) };
+export function collectFindings(exam: Exam, failure: Case | undefined): ExamFindings {
+  const { conclusion, differing_runs: differing } = exam;
   if (exam.ignored_flags && !hasOneCause(conclusion)) {
     const observation = [block("flags", ...describeMissingFlags(exam))];
-    return { ...NO_LEAD, observation, mayHaveOwnCause: false };
+    const doubtful = { ...EMPTY_SUMMARY, causes: closestCauses(conclusion?.diagnosis ?? null) };
+    return { ...NONE, observation, doubtful, mayHaveOwnCause: false };
   }
   const ofDump = findDumpCause(exam, failure);
   if (differing !== undefined) {
@@ -43,17 +49,22 @@ export function chooseLead(exam: Exam, failure: Case | undefined): Lead {
       ? block("wrong", differing.message)
       : { ...block("cause", differing.message), painted: [0, "cause"] };
     const observation = [message, block("run twice", differing.command)];
-    return { observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
+    return { ...NONE, observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
   }
-  if (conclusion === null) return NO_LEAD;
+  if (conclusion === null) return NONE;
   const { is_published_exam, first_fault, diagnosis } = conclusion;
   // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
   const other = is_published_exam && first_fault?.shorter_runs ? first_fault : null;
-  const trusted = other ? { ...conclusion, first_fault: undefined } : conclusion;
+  // Shorter runs compare hashes. If those aren't of the dump, they show nothing.
+  const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
+  const trusted =
+    other || (hasOtherHash && first_fault?.shorter_runs)
+      ? { ...conclusion, first_fault: undefined }
+      : conclusion;
   const found = withDumpCause(summarizeConclusion(trusted, exam), ofDump);
   const causes = weakCauses(diagnosis);
   return {
-    ...NO_LEAD,
+    ...NONE,
     summary: causes.length > 0 ? { ...found, seen: null } : found,
     doubtful: { ...EMPTY_SUMMARY, causes, wrong: other },
   };

@@ -1,0 +1,59 @@
+import type { Exam, LogDifference, Split } from "../exam/exam.ts";
+import type { SummarizedCase } from "../exam/summary.ts";
+import type { ReportSummary } from "../report_summary.ts";
+import type { Block } from "../words/block.ts";
+import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { LeadKind } from "./choose_lead.ts";
+
+/** What Assay says about one program. Every format prints this, and chooses nothing itself. */
+export interface Answer {
+  /** The program's name; empty if it was examined alone. */
+  readonly name: string;
+  /** The exam. What its cases say about their cause agrees with this answer. */
+  readonly exam: SummarizedExam;
+  /** The failed case that stands for the answer. */
+  readonly failure: SummarizedCase | undefined;
+  /** Whether the log's one run is that case. Otherwise it is the lead's shorter run. */
+  readonly isFailureShown: boolean;
+  /** The name of the case that the log's run is, if it is any. */
+  readonly shownCase: string | undefined;
+  /** The case in trouble to show. */
+  readonly trouble: SummarizedCase | undefined;
+  /** Whether the failure is a wrong published hash. Then only a certain lead or its cause may precede it. */
+  readonly isPublished: boolean;
+  /** Whether every failed case has the correct final state. */
+  readonly isOnlyDigests: boolean;
+  /** What the short log leads with; null if it has only the failure. */
+  readonly leadKind: LeadKind | null;
+  /** A finding that is no diagnosis: an ignored flag, or a nondeterministic program. */
+  readonly observation: readonly Block[];
+  /** The cause and the divergence in the short log, and whose rule it is. */
+  readonly lead: ReportSummary;
+  /** The causes and the divergence that need --details. */
+  readonly details: ReportSummary;
+  /** Whether each failure gives its own cause, because the exam as a whole has none. */
+  readonly hasOwnCause: boolean;
+  readonly broken: BrokenInvariant | null;
+  /** Only in a cross exam. */
+  readonly cross: CrossAnswer | null;
+  readonly next: readonly Block[];
+}
+
+export interface SummarizedExam extends Exam {
+  readonly cases: SummarizedCase[];
+}
+
+/** The findings in a cross exam's short log. Its others need --details. */
+export interface CrossAnswer {
+  /** The plain exam's answers for programs that differ from one that follows Assay's specification. */
+  readonly odd: readonly OddAnswer[];
+  /** The one of them that leads. It has a run of its own, so the short log has nothing else. */
+  readonly leadingOdd: OddAnswer | undefined;
+  readonly log: LogDifference | undefined;
+  readonly split: Split | undefined;
+}
+
+export interface OddAnswer extends Answer {
+  /** The program that follows the specification. */
+  readonly like: string;
+}

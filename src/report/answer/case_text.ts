@@ -1,0 +1,36 @@
+import { plural } from "../../base/text/plural.ts";
+import { describeGroups } from "../exam/cross_words.ts";
+import type { Case } from "../exam/exam.ts";
+import { nameInProgram } from "../exam/programs_exam.ts";
+import { caseLines, type SummarizedCase, shownName } from "../exam/summary.ts";
+import type { RenderOptions } from "../words/block.ts";
+import { UNPAINTED } from "../words/labelled.ts";
+import type { Answer } from "./answer.ts";
+
+/** A case's `lines`, with its outcome above them, and below them the number of cases that fail the same way. */
+export function titledCaseLines(
+  one: SummarizedCase,
+  { name, exam, hasOwnCause }: Answer,
+  look: RenderOptions,
+  lines = caseLines(one, { hidesCause: !hasOwnCause, ...look }),
+): string[] {
+  const { paint = UNPAINTED } = look;
+  const alike = exam.cases.filter((other) => isRepeatOf(other, one)).length - 1;
+  const title = shownName(nameInProgram(name, one));
+  return [
+    `${paint("bad", one.outcome.toUpperCase())}  ${title}`,
+    ...lines,
+    ...(alike > 0 ? [`  the same in ${plural(alike, "more case")}`] : []),
+  ];
+}
+
+/** Whether two cases fail the same way: with the same message and stderr, or with the same cause in a file comparison. */
+export function isRepeatOf(a: Case, b: Case): boolean {
+  if (a === b) return true;
+  if (a.outcome !== b.outcome) return false;
+  if (a.cross && b.cross && describeGroups(a.cross) !== describeGroups(b.cross)) return false;
+  const [cause, other] = [a.report?.files?.cause, b.report?.files?.cause];
+  if (cause) return cause.kind === other?.kind && `${cause.fields}` === `${other.fields}`;
+  if (a.trouble === null || b.trouble === null) return false;
+  return a.trouble.message === b.trouble.message && a.trouble.stderr === b.trouble.stderr;
+}

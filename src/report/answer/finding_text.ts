@@ -1,0 +1,144 @@
+import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
+import { runbookBlocks } from "../diagnosis/field_hint.ts";
+import { EXCLUDED } from "../exam/conclusion.ts";
+import { caseLines, type SummarizedCase } from "../exam/summary.ts";
+import { renderVerdict } from "../exam/verdict_text.ts";
+import { isExplained, type ReportSummary } from "../report_summary.ts";
+import { type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
+import { indented } from "../words/labelled.ts";
+import { UNKNOWN_FIELD } from "../words/phrases.ts";
+import type { Answer } from "./answer.ts";
+import { titledCaseLines } from "./case_text.ts";
+
+/** Prints the lead and the run of a plain exam, and with --details the other findings. */
+
+const ALSO = block(
+  "also",
+  "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
+);
+
+export function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
+  const { leadKind, lead, isPublished } = answer;
+  const run = runLines(answer, look);
+  const details = look.isDetailed ? detailParagraphs(answer, look) : [];
+  // Without a lead, these blocks say what was and wasn't tried.
+  if (leadKind === null) return [run, linesOf(causeListBlocks(lead), look), ...details];
+  const { first, later } = leadParts(answer, look);
+  if (!isPublished) return [linesOf([...first, ...later], look), run, ...details];
+  return [linesOf(first, look), run, linesOf(later, look), ...details];
+}
+
+/** The blocks of the lead: those that may precede a wrong published case, and the others. */
+function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later", Block[]> {
+  const { leadKind, observation, lead, failure, isPublished } = answer;
+  const {
+    wrong,
+    causes: [cause],
+  } = lead;
+  const causes = cause === undefined ? [] : shownCauseBlocks(answer, look);
+  const broken = brokenBlock(answer, causes);
+  const isSameRun = !isPublished || wrong?.case === failure?.name;
+  // Only a lead of its own gets the commands of a second run.
+  const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
+  const divergence = divergenceBlocks(lead, answer, hasCommands);
+  if (leadKind === "certain")
+    return { first: [...observation, ...causes, ...divergence], later: [broken] };
+
+  // Without the published hashes, only shorter runs speak for a partial cause.
+  const isOfOtherRuns =
+    cause?.findings[0]?.gives === "part" &&
+    !cause.findings[0].gives_published &&
+    !answer.hasOwnCause;
+  const assuming = [
+    ...(isPublished && (isOfOtherRuns || (wrong && !isSameRun)) ? [ALSO] : []),
+    ...(isOfOtherRuns ? causes : []),
+    ...divergence,
+    ...(isPublished && hasCommands ? runBlocks(lead) : []),
+  ];
+  return {
+    first: isOfOtherRuns ? [] : causes,
+    later: leadKind === "invariant" ? [broken, ...assuming] : [...assuming, broken],
+  };
+}
+
+/** The effect and the harm of a cause must belong to the run that is shown. */
+function shownCauseBlocks(
+  { lead, failure, isFailureShown }: Answer,
+  { isDetailed }: RenderOptions,
+): Block[] {
+  const causes = lead.causes.map((one) => {
+    const isShown =
+      !failure || (isFailureShown && one.departure?.scenario === failure.report?.scenario);
+    return isShown || isDetailed ? one : { ...one, departure: undefined, harm: undefined };
+  });
+  return causeListBlocks({ ...lead, causes });
+}
+
+/** A broken invariant has one line, which may be the harm of the cause. As the lead, it names a run that isn't shown. */
+function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readonly Block[]): Block {
+  const hasHarm = causes.some(({ label, lines }) => label === "harm" && lines.length > 0);
+  const isShown = broken?.case === failure?.name || broken?.command === lead.wrong?.command;
+  const command = leadKind === "invariant" && !isShown ? broken?.command : null;
+  const isSaid = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
+  return { ...block("broken", broken?.sentence, command), isDetail: isSaid };
+}
+
+/** What goes wrong first, the command that shows it, and where to look. */
+function divergenceBlocks(
+  summary: ReportSummary,
+  { failure }: Answer,
+  hasCommands = true,
+): Block[] {
+  const { wrong } = summary;
+  const isRerun = [failure?.command, `${failure?.command} --dump`].includes(wrong?.command);
+  const isSaid =
+    wrong?.shorter_runs || isRerun || (wrong?.case === failure?.name && isExplained(summary));
+  const shownBy = block("shown by", hasCommands && !isSaid ? wrong?.command : null);
+  return [wrongBlock(summary), shownBy, ...leadBlocks(summary)];
+}
+
+/** The log's one run, with its first divergence, its runbook row and its commands. */
+function runLines(answer: Answer, look: RenderOptions): string[] {
+  const { leadKind, lead, failure, isFailureShown } = answer;
+  if (!isFailureShown) return shorterRunLines(lead, look);
+  if (failure === undefined) return [];
+  // In a user's own lab, the report on a case is all that Assay has.
+  if (failure.report?.files) return titledCaseLines(failure, answer, look);
+  const summary = failure.summary && { ...failure.summary, causes: lead.causes };
+  const note = look.isDetailed ? failure.note : shortNote(failure);
+  const shown = { ...failure, ...(summary && { summary }), note };
+  const beside = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
+  return titledCaseLines(failure, answer, look, caseLines(shown, beside));
+}
+
+/** The next step says that --dump is missing if that matters, and no other line names the causes that were ruled out. */
+function shortNote({ note, dump_fault }: SummarizedCase): string | null {
+  const isRepeated = (part: string) =>
+    part === EXCLUDED || (dump_fault === "unsupported" && part.startsWith(UNKNOWN_FIELD));
+  // Notes are joined by semicolons, and a run failure's message has one before "expected".
+  const parts = note?.split(/; (?!expected )/).filter((part) => !isRepeated(part)) ?? [];
+  return parts.length === 0 ? null : parts.join("; ");
+}
+
+/** The first wrong byte after the wrong step, its runbook row, and the two commands. */
+function shorterRunLines(summary: ReportSummary, look: RenderOptions): string[] {
+  const report = summary.wrong?.shorter_runs?.report;
+  if (report === undefined) return linesOf(runBlocks(summary), look);
+  const runbook = runbookBlocks(report, { cause: summary.causes[0], isBesideLead: true });
+  const lines = linesOf([...runbook, ...runBlocks(summary)], look);
+  return [renderVerdict(report, look.paint).trimEnd(), ...indented(lines)];
+}
+
+function detailParagraphs(answer: Answer, look: RenderOptions): string[][] {
+  const { lead, details, failure, isPublished } = answer;
+  const causes = linesOf(causeListBlocks(details), look);
+  if (details.wrong === null) return [causes];
+  // A cause of all output has its own rule, so the divergence gets none.
+  const summary = { ...details, causes: lead.causes };
+  const also = isPublished && details.wrong.case !== failure?.name ? [ALSO] : [];
+  return [
+    causes,
+    linesOf([...also, ...divergenceBlocks(summary, answer)], look),
+    shorterRunLines(summary, look),
+  ];
+}
