@@ -1,4 +1,3 @@
-import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam, GroupDifference } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { isExplained } from "../report_summary.ts";
@@ -15,15 +14,21 @@ const BEFORE_LOGS: readonly (LeadKind | null)[] = ["certain", "cause", "event"];
 
 /** `plain` has the failed case and the case in trouble. */
 export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answer {
-  const { exam, failure } = plain;
+  const { exam } = plain;
   const { logs = [], splits = [], differing_runs, ignored_flags } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
   const none = { odd, leadingOdd: undefined, log: undefined, split: undefined };
   const broken = findBrokenPort(exam);
   if (differing_runs || ignored_flags)
-    return { ...plain, leadKind: "certain", broken, cross: none, next: [] };
+    return {
+      ...plain,
+      leadKind: "certain",
+      broken,
+      cross: none,
+      next: plain.failure ? [] : plain.next,
+    };
 
-  const published = failure && differInPublished(failure) ? failure : undefined;
+  const published = plain.isPublished ? plain.failure : undefined;
   const pair = published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference;
   const log = logs.find((one) => pair && one.name === pair.name);
   const hasLines = log !== undefined && log.line !== null;
@@ -42,6 +47,9 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answ
     };
   }
 
+  const isLogged = ({ cross, outcome }: Case) =>
+    outcome === "failed" && log?.commands[0]?.endsWith(` ${cross?.flags} --events`);
+  const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
   const found = splits.find(({ difference }) => pair && isOfPair(difference, pair));
   // The logs of a published case say more than the states of another run.
   const split = published && hasLines ? undefined : found;
@@ -51,6 +59,7 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answ
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;
   return {
     ...plain,
+    failure,
     leadKind: hasLines ? "event" : broken ? "invariant" : split ? "state" : null,
     isFailureShown,
     shownCase: isFailureShown ? failure?.name : exam.cases.find(isSplit)?.name,

@@ -75,13 +75,24 @@ function pairParagraphs(
   const certain = certainBlocks(exam);
   const logs = log === undefined ? [] : logBlocks(log);
   const invariant = block("broken", broken?.sentence);
-  const step = split ? splitBlocks(split, { hasLines, isSecondRun: isFailureShown }) : [];
+  const step = split
+    ? splitBlocks(split, {
+        hasLines,
+        isSecondRun: isFailureShown,
+        isBesideLead: hasSuspect(answer),
+      })
+    : [];
   const failed = failure && isFailureShown ? failureLines(failure, answer, look) : [];
   // Equal logs are no lead, but they say where not to look.
   const [lead, equal] = hasLines ? [[...logs, invariant], []] : [[invariant], logs];
   if (isPublished) return [lines(...certain), failed, lines(...lead, ...equal, ...step)];
   if (hasLines) return [lines(...certain, ...lead), lines(...step), failed];
   return [lines(...certain, ...lead, ...step, ...equal), failed];
+}
+
+/** A split only says where two programs part, so beside it the runbook's advice is still the best guess. */
+function hasSuspect({ leadKind }: Answer): boolean {
+  return leadKind !== null && leadKind !== "state";
 }
 
 function logBlocks(log: LogDifference): Block[] {
@@ -96,12 +107,13 @@ interface SplitOptions {
   readonly hasLines?: boolean;
   /** Whether the log has a failed case too, with its first divergence. */
   readonly isSecondRun?: boolean;
+  readonly isBesideLead?: boolean;
 }
 
 /** The step in which a pair parts. */
 function splitBlocks(
   split: Split,
-  { hasLines = false, isSecondRun = false }: SplitOptions,
+  { hasLines = false, isSecondRun = false, isBesideLead = false }: SplitOptions,
 ): Block[] {
   const { difference, step, step_name, is_first, equal_flags, commands } = split;
   const { name, from } = difference;
@@ -114,7 +126,7 @@ function splitBlocks(
       `${when}, ${name} differs from ${from}${describeDifference(difference)}.`,
       is_first || hasLines ? null : healed,
     ),
-    ...(isSecondRun ? [] : dumpBlocks(difference, true)),
+    ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead)),
     ...asDetails(runs, hasLines),
   ];
 }
@@ -144,7 +156,7 @@ function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptio
     : differingCommands(cross, difference);
   const blocks = [
     ...differenceBlocks({ ...difference, report: null, note: undefined }),
-    ...dumpBlocks(difference, answer.leadKind !== null),
+    ...dumpBlocks(difference, hasSuspect(answer)),
     block("rerun", ...commands),
   ];
   const lines = [

@@ -37,7 +37,8 @@ function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later
   } = lead;
   const causes = cause === undefined ? [] : shownCauseBlocks(answer, look);
   const broken = brokenBlock(answer, causes);
-  const isSameRun = !isPublished || wrong?.case === failure?.name;
+  // Without a wrong published hash, the log shows the run of the divergence.
+  const isSameRun = wrong?.case === failure?.name || (!isPublished && leadKind !== "certain");
   // Only a lead of its own gets the commands of a second run.
   const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
   const divergence = divergenceBlocks(lead, answer, hasCommands);
