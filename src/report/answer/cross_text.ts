@@ -131,7 +131,7 @@ function splitBlocks(
   ];
 }
 
-/** The runbook's row, and what the comparison of the two dumps found in more than one place. */
+/** The runbook's row, and the fields or elements that the two dumps have in another order. */
 function dumpBlocks({ report }: GroupDifference, isBesideLead: boolean): Block[] {
   if (report === null) return [];
   const { reordered = [], swapped = [] } = report.alignment ?? {};
