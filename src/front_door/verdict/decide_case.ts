@@ -2,7 +2,6 @@ import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
 import type { Case, OutputName, RunFailure } from "../../report/exam/exam.ts";
 import { outcomeOf } from "../../report/exam/outcome.ts";
-import { UNKNOWN_FIELD } from "../../report/words/phrases.ts";
 import { type FlagSettings, lacks, NO_SETTINGS, type Offers, offersAfter } from "./offers.ts";
 import {
   badOutput,
@@ -17,7 +16,10 @@ import {
 /** The rule that decides whether a program passes a case, whoever ran it. */
 
 export interface CaseVerdict
-  extends Pick<Case, "outcome" | "report" | "trouble" | "note" | "listing" | "dump_fault"> {
+  extends Pick<
+    Case,
+    "outcome" | "report" | "trouble" | "note" | "listing" | "dump_fault" | "detail_notes"
+  > {
   /** The output that shows what is wrong; null after a pass. */
   readonly shownBy: OutputName | null;
 }
@@ -165,8 +167,14 @@ function decideState(
   if (dump?.isExpected === false) return mismatch("dump", dump, noteOnWrongDump(outputs));
   if (hash?.isExpected !== false) return null;
   const failure = failureIn(outputs, "dump");
-  const verdict = mismatch("hash", hash, failure && `${UNKNOWN_FIELD}: ${failure.message}`);
-  if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported" };
+  const verdict = mismatch(
+    "hash",
+    hash,
+    failure && `the wrong field is unknown: ${failure.message}`,
+  );
+  // The next step asks for --dump if that matters.
+  const detail_notes = verdict.note === null ? [] : [verdict.note];
+  if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
   const reason = errorSummary(failure?.stderr ?? "");
   return reason === "" ? verdict : { ...verdict, note: `${verdict.note} (${reason})` };
 }
@@ -185,7 +193,8 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
     return { ...mismatch("dump", dump, note), dump_fault: "other-hash" };
   }
   if (hash.varies) {
-    const note = `${UNKNOWN_FIELD}: with --dump, the program was correct, but its hash changes between runs`;
+    const note =
+      "the wrong field is unknown: with --dump, the program was correct, but its hash changes between runs";
     return { ...mismatch("hash", hash, note), dump_fault: "other-hash" };
   }
   // The state is correct. As with a newline after the hash, only the way of printing it is wrong.

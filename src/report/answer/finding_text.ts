@@ -1,12 +1,10 @@
 import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
-import { EXCLUDED } from "../exam/conclusion.ts";
-import { caseLines, type SummarizedCase } from "../exam/summary.ts";
+import { caseLines } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
 import { indented } from "../words/labelled.ts";
-import { UNKNOWN_FIELD } from "../words/phrases.ts";
 import type { Answer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
 
@@ -106,19 +104,11 @@ function runLines(answer: Answer, look: RenderOptions): string[] {
   // In a user's own lab, the report on a case is all that Assay has.
   if (failure.report?.files) return titledCaseLines(failure, answer, look);
   const summary = failure.summary && { ...failure.summary, causes: lead.causes };
-  const note = look.isDetailed ? failure.note : shortNote(failure);
+  const isDetail = failure.note === failure.detail_notes?.join("; ");
+  const note = isDetail && !look.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
   const beside = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
   return titledCaseLines(failure, answer, look, caseLines(shown, beside));
-}
-
-/** The next step says that --dump is missing if that matters, and no other line names the causes that were ruled out. */
-function shortNote({ note, dump_fault }: SummarizedCase): string | null {
-  const isRepeated = (part: string) =>
-    part === EXCLUDED || (dump_fault === "unsupported" && part.startsWith(UNKNOWN_FIELD));
-  // Notes are joined by semicolons, and a run failure's message has one before "expected".
-  const parts = note?.split(/; (?!expected )/).filter((part) => !isRepeated(part)) ?? [];
-  return parts.length === 0 ? null : parts.join("; ");
 }
 
 /** The first wrong byte after the wrong step, its runbook row, and the two commands. */

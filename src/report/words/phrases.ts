@@ -2,6 +2,3 @@
 
 export const IN_ANOTHER_ORDER = "in another order";
 export const NOT_EXPECTED = "there, but not expected";
-
-/** Begins the note on a wrong hash without a dump. */
-export const UNKNOWN_FIELD = "the wrong field is unknown";
