@@ -4,10 +4,10 @@ import { readAutoLine } from "../labs/named_scenarios.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
+import { ownFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
 import { lacks, type Offers } from "./verdict/offers.ts";
-import { ownFlagsOf } from "./verdict/scenario_flags.ts";
 
 /** The suite `auto`: the strongest exam that a program can take. plan/plan_suite.ts chooses among its cases. */
 

@@ -11,13 +11,13 @@ import { actionsBefore, type Deadline, deadlineAfter } from "../diagnose/events/
 import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { ownFlagsOf } from "../labs/scenario_flags.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
 import { summariseStep } from "../labs/trace/step_summary.ts";
 import type { StateContext } from "../report/exam/divergence_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { Offers } from "./verdict/offers.ts";
-import { ownFlagsOf } from "./verdict/scenario_flags.ts";
 
 /** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
 

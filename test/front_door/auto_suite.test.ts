@@ -4,10 +4,10 @@ import { describeChoice, loadAutoSuite, suiteOfChoice } from "../../src/front_do
 import { planSuite } from "../../src/front_door/plan/plan_suite.ts";
 import { requestSuite } from "../../src/front_door/plan/suite_request.ts";
 import { NO_SETTINGS } from "../../src/front_door/verdict/offers.ts";
-import { ownFlagsOf } from "../../src/front_door/verdict/scenario_flags.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
+import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
 
 describe.each(LABS)("the suite auto of $id", async (lab) => {
   const auto = await loadAutoSuite(lab);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
-import { ownFlagsOf } from "../../src/front_door/verdict/scenario_flags.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
 
 describe.each(LABS)("a random run of $id", (lab) => {
   const draws = new Draws({ hi: 0, lo: 5 });

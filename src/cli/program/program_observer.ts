@@ -10,10 +10,10 @@ import {
 } from "../../front_door/verdict/decide_case.ts";
 import { lacks, type Offers, offersAfter, withAnswer } from "../../front_door/verdict/offers.ts";
 import { badOutput, givenOutput } from "../../front_door/verdict/outputs.ts";
-import { leftOutFlagOf, ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
 import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
 import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { leftOutFlagOf, ownFlagsOf } from "../../labs/scenario_flags.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../in_parallel.ts";
 import { collectScenario, lacksFlag } from "./collect_scenario.ts";

@@ -1,7 +1,7 @@
 import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
 import type { FlagSettings } from "../../front_door/verdict/offers.ts";
-import { leftOutFlagOf } from "../../front_door/verdict/scenario_flags.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { UsageError } from "../usage.ts";

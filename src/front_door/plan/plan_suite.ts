@@ -1,8 +1,8 @@
 import type { Lab } from "../../labs/lab.ts";
+import { leftOutFlagOf, ownFlagsIn, ownFlagsOf } from "../../labs/scenario_flags.ts";
 import type { PlannedCase } from "../verdict/case_starts.ts";
 import { type FlagSettings, lacks, type Offers } from "../verdict/offers.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
-import { leftOutFlagOf, ownFlagsIn, ownFlagsOf } from "../verdict/scenario_flags.ts";
 import type { LabCase } from "./suite_case.ts";
 
 /** Chooses the cases of an exam and their outputs, for every command and for the job. start_plan.ts then plans each case. */

@@ -1,10 +1,10 @@
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
+import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { type AutoSuite, loadProbes } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
 import { hashWithout } from "../verdict/ignored_flags.ts";
 import type { FlagSettings } from "../verdict/offers.ts";
-import { optionalFlagsOf } from "../verdict/scenario_flags.ts";
 import { comparesEveryOutput, type SuiteRequest, usesAny } from "./plan_suite.ts";
 import { casesOf, type LabCase, type ListedCase } from "./suite_case.ts";
 

@@ -1,8 +1,8 @@
 import type { Scenario } from "../../labs/lab.ts";
+import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 import { loadAutoSuite } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
 import { lacks, type Offers } from "../verdict/offers.ts";
-import { ownFlagsOf } from "../verdict/scenario_flags.ts";
 import type { HashProbe } from "./wrong_length.ts";
 
 /** Chooses failing runs that can be shortened. */

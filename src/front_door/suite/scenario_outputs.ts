@@ -1,4 +1,5 @@
 import { latin1Text } from "../../base/text/byte_characters.ts";
+import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { writesFile } from "../../recorded/case_output.ts";
 import type { Case, OutputName } from "../../report/exam/exam.ts";
 import type { CasePlan, SuitePlan } from "../plan/plan_suite.ts";
@@ -19,7 +20,6 @@ import {
   readHash,
   readOptionalDump,
 } from "../verdict/read_outputs.ts";
-import { optionalFlagsOf } from "../verdict/scenario_flags.ts";
 import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import { TimeoutLimit } from "../verdict/timeouts.ts";
 import {

@@ -1,4 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
+import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { needsDumpFlag, requiredOutput, writesFile } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
@@ -15,7 +16,6 @@ import {
   type Start,
   sizeOfOutput,
 } from "./outputs.ts";
-import { optionalFlagsOf } from "./scenario_flags.ts";
 
 /** The starts of one case, and which outputs they amount to. start_plan.ts chooses them. */
 

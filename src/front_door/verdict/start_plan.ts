@@ -1,3 +1,4 @@
+import { bareFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
 import { UNKNOWN_FLAG } from "./answers.ts";
 import {
@@ -11,7 +12,6 @@ import {
   type StartResult,
 } from "./case_starts.ts";
 import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
-import { bareFlagsOf } from "./scenario_flags.ts";
 
 /** Says which starts a case needs. The command line runs them, and the Worker turns them into a job's instructions. */
 

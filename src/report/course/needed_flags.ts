@@ -1,6 +1,7 @@
 import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 
 /** A program from the course lacks Assay's own flags, so a report names those of a scenario that it suggests. */
 
@@ -11,11 +12,8 @@ export interface NeededFlags {
 /** The member of a report for the scenario with this id; none if the published flags suffice. */
 export function neededFlagsOf(lab: Lab, id: string | undefined): NeededFlags {
   const listed = id === undefined ? id : offeredScenarios(lab).find((one) => one.id === id);
-  const needs_flags = (listed ? scenarioOfSuite(lab, listed).query : []).flatMap(([name]) => {
-    const parameter = lab.parameters[name];
-    return parameter?.extension ? parameter.flag : [];
-  });
-  return needs_flags.length === 0 ? {} : { needs_flags };
+  const names = listed ? ownFlagsOf(scenarioOfSuite(lab, listed)) : [];
+  return names.length === 0 ? {} : { needs_flags: names.map((name) => `--${name}`) };
 }
 
 /** A sentence to append; empty without such flags. */

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import { ownFlagsOf } from "../../front_door/verdict/scenario_flags.ts";
 import { offeredScenarios, scenarioById } from "../../labs/define.ts";
+import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";

@@ -1,4 +1,4 @@
-import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "./lab.ts";
 
 /** The optional flags that a scenario uses, without dashes. */
 export function optionalFlagsOf({ lab, query }: Scenario): string[] {
