@@ -40,7 +40,7 @@ export function certaintyLabel(cause: Cause): string {
   return certainty === "reproduces" && isOnly && !isMutation ? "found" : "likely";
 }
 
-/** Whether a cause leaves something unexplained that counts. Next to all published hashes, other runs don't. */
+/** Whether a cause explains only a part. If it gives all published hashes, the other runs may differ by the course's rules. */
 function isPartial({ certainty, findings }: Cause): boolean {
   return certainty === "consistent" && findings[0]?.gives_published !== "all";
 }

@@ -86,7 +86,7 @@ export function suggestEvents({ wrong }: ReportSummary): SuggestedStep | null {
   const { events_link: link, has_own_log } = wrong?.state_only ?? {};
   if (!link) return null;
   const text = has_own_log
-    ? "Your event log isn't in Assay's form, so only --cross reads it. In this form, it would show the first wrong event and its rule:"
+    ? "Your event log isn't in Assay's form, so only --cross reads it. Print that form, and Assay names the first wrong event and its rule. Read how:"
     : "Add --events to your program, about 40 lines, and Assay names the first wrong event and its rule. Read how:";
   return { text, command: link };
 }

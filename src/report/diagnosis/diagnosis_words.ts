@@ -23,7 +23,7 @@ import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../sche
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_words.ts";
 
-/** What a report knows about the program that a diagnosis is of. */
+/** The facts about a program that the wording of its diagnosis depends on. */
 export interface DiagnosedProgram extends CourseMarks {
   /** The command line that wrote the submission. */
   readonly program?: string;

@@ -74,7 +74,7 @@ export function remarkBlocks(exam: Exam): Block[] {
   return [
     block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
     block("ran", parts && joinList(parts)),
-    // It qualifies a pass.
+    // Outputs that were left out weaken only a pass.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
   ];

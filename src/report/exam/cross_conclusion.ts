@@ -5,7 +5,7 @@ import { type Block, block } from "../words/block.ts";
 import { describeBaseline, describeChange, describeGroups } from "./cross_words.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
-/** What a whole cross exam shows: who agrees, and who has the published hashes. */
+/** Sums up a cross exam: which programs agree, and which have the published hashes. */
 
 /** Which programs agree, with the differing groups first. */
 export function groupBlock(exam: Exam): Block {

@@ -117,7 +117,7 @@ export function Welcome({
   );
 }
 
-/** The commands below it use the default suite, which a correct port from the course passes. */
+/** The first screen's commands use the default suite, because a correct port from the course fails `auto`. */
 function StrongerTests({ lab: { id, program, departs } }: { lab: LabPreview }) {
   return (
     <p class="course">
