@@ -51,7 +51,7 @@ inputs:
 
 outputs:
   outcome:
-    description: "match, divergence, or trouble (wrong usage, or the program crashed, timed out or printed no result)"
+    description: "match, divergence, or trouble (wrong usage, a cancelled step, or the program crashed, timed out or printed no result)"
     value: ${{ steps.exam.outputs.outcome }}
   exit-code:
     description: "0 for match, 1 for divergence, 2 for trouble"
@@ -72,7 +72,8 @@ runs:
     - id: exam
       shell: bash
       # Pass inputs only in the environment: in the line below, the shell would run their text.
-      run: bash "$GITHUB_ACTION_PATH/scripts/action.sh"
+      # GitHub signals only the step's first process, so the script must replace that shell.
+      run: exec bash "$GITHUB_ACTION_PATH/scripts/action.sh"
       env:
         ASSAY_LAB: ${{ inputs.lab }}
         ASSAY_PROGRAM: ${{ inputs.program }}

@@ -20,6 +20,7 @@ import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts"
 import {
   BIN_COMMAND,
   COMPILE_CACHE_ENV,
+  expectEnded,
   flip,
   MISSING_PATH,
   program,
@@ -29,6 +30,7 @@ import {
   runCli,
   script,
   temporaryFolder,
+  waitForPid,
   write,
 } from "../support.ts";
 import { STRICT_NPM, serveFile, writePackage } from "./fake_package.ts";
@@ -71,7 +73,7 @@ describe("action.yml", () => {
     expect(action.runs.steps).toHaveLength(1);
     expect(step).toMatchObject({
       shell: "bash",
-      run: 'bash "$GITHUB_ACTION_PATH/scripts/action.sh"',
+      run: 'exec bash "$GITHUB_ACTION_PATH/scripts/action.sh"',
     });
     expect(SCRIPT).not.toContain("${{");
   });
@@ -159,13 +161,13 @@ describe.concurrent("scripts/action.sh", () => {
   const WRONG = program(folder, "wrong", PUBLISHED, flip(0x1d));
 
   /** Runs the script in a folder that has an installed `assay`, and returns everything that it wrote. */
-  async function act(inputs: Readonly<Record<string, string>>) {
+  async function act(inputs: Readonly<Record<string, string>>, launcher?: string) {
     const root = temporaryFolder();
     for (const name of ["bin", "scripts", "temp", "work"]) mkdirSync(join(root, name));
     copyFileSync(join(ROOT, "scripts/action.sh"), join(root, "scripts/action.sh"));
     // The script asks for the version first; skip starting Node for that.
     const assay = `#!/bin/sh\n[ "$*" = --version ] || exec ${BIN_COMMAND} "$@"\n`;
-    chmodSync(write(root, "bin/assay", assay), 0o755);
+    chmodSync(write(root, "bin/assay", launcher ?? assay), 0o755);
     const output = write(root, "output", "");
     const summary = write(root, "summary", "before\n");
     const given = {
@@ -175,6 +177,7 @@ describe.concurrent("scripts/action.sh", () => {
       ...inputs,
     };
     const env = {
+      GITHUB_ACTION_PATH: root,
       GITHUB_OUTPUT: output,
       GITHUB_STEP_SUMMARY: summary,
       RUNNER_TEMP: join(root, "temp"),
@@ -182,7 +185,8 @@ describe.concurrent("scripts/action.sh", () => {
       ...STRICT_NPM,
       ...Object.fromEntries(Object.entries(given).map(([name, value]) => [variable(name), value])),
     };
-    const ended = await run("bash", [join(root, "scripts/action.sh")], { env, cwd: folder });
+    const step = `export STEP_PID=$$\n${action.runs.steps[0]?.run}`;
+    const ended = await run("bash", ["-ec", step], { env, cwd: folder });
     const lines = readFileSync(output, "utf8").trimEnd().split("\n");
     const outputs: Record<string, string> = Object.fromEntries(
       lines.map((line) => line.split(/=(.*)/s)),
@@ -414,6 +418,28 @@ describe.concurrent("scripts/action.sh", () => {
       expect.stringMatching(/^::notice title=Assay%3A the answer::1 of 1 case in trouble/),
       "::notice title=Assay::0 passed, 0 failed, 1 in trouble",
     ]);
+  });
+
+  test.each(["-INT $STEP_PID", "-TERM -$STEP_PID"])(
+    "after kill %s, ends the program and publishes the cases that have finished",
+    async (signal) => {
+      const hangs = `case "$*" in *"--rounds 200 --proposals 5"*) ;; *) exec ${RIGHT} "$@" ;; esac
+        echo $$ >pid; kill ${signal}; exec sleep 600`;
+      const command = script(temporaryFolder(), "hangs.sh", hangs);
+      const acted = await act({ program: command, scenario: "" });
+      expect(acted).toMatchObject({ code: 2, outputs: { outcome: "trouble", "exit-code": "2" } });
+      expect(acted.summary).toContain("not run");
+      expect(acted.commands).toContainEqual(expect.stringContaining("not run"));
+      expect(readFileSync(acted.outputs["junit"] as string, "utf8")).toContain("<testsuite");
+      await expectEnded(await waitForPid(join(acted.root, "work/pid")));
+    },
+  );
+
+  test("a step that is cancelled during the build ends it, and doesn't pass", async () => {
+    const build = "sleep 600 & echo $! >pid; trap 'exit 0' TERM; kill -INT $STEP_PID; wait";
+    const acted = await act({ program: RIGHT }, `#!/bin/sh\n${build}\n`);
+    expect(acted).toMatchObject({ code: 2, outputs: { outcome: "trouble" }, log: "" });
+    await expectEnded(await waitForPid(join(acted.root, "work/pid")));
   });
 
   test("exits with 2 if the folder does not exist", async () => {
