@@ -15,8 +15,9 @@ conformance:
     - >-
       npm install --no-audit --no-fund --ignore-scripts --engine-strict --allow-remote=all
       --prefix "$CI_BUILDS_DIR/assay" "$ASSAY"
+    # GitLab uploads no artifacts after the job's timeout. The build and this limit together must stay below it.
     - >-
-      "$CI_BUILDS_DIR/assay/node_modules/.bin/assay" exam --lab zab --suite auto --program "$PROGRAM"
+      timeout 10m "$CI_BUILDS_DIR/assay/node_modules/.bin/assay" exam --lab zab --suite auto --program "$PROGRAM"
       --format junit --output assay.xml --format json --output assay.json --format text --output -
   artifacts:
     when: always

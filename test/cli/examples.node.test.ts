@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
@@ -7,6 +9,7 @@ import { STRICT_NPM, serveFile, writePackage } from "./packaged/fake_package.ts"
 import {
   COMPILE_CACHE_ENV,
   type Damage,
+  expectEnded,
   flip,
   program,
   published,
@@ -14,6 +17,7 @@ import {
   run,
   runCli,
   temporaryFolder,
+  waitForPid,
   write,
 } from "./support.ts";
 
@@ -120,6 +124,12 @@ test("gitlab.yml has a package path that npm recognises as a file", () => {
   expect(load(textOf("gitlab.yml")).conformance.variables.ASSAY).toBe("./ci/assay.tgz");
 });
 
+test("gitlab.yml ends the exam before the job's timeout", () => {
+  const { script, timeout } = load(textOf("gitlab.yml")).conformance;
+  const [, minutes] = /^timeout (\d+)m .* exam /.exec(script.at(-1));
+  expect(Number(minutes)).toBeLessThan(Number.parseInt(timeout, 10));
+});
+
 describe.concurrent("exam.sh", () => {
   const script = join(EXAMPLES, "exam.sh");
   const [, printed = "", file = "", name = ""] =
@@ -140,6 +150,29 @@ describe.concurrent("exam.sh", () => {
     });
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(/^\d passed, \d failed/m) });
     expect(readFileSync(join(folder, "assay.xml"), "utf8")).toMatch(/^<\?xml /);
+  });
+
+  testRows<[string, NodeJS.Signals, string]>(2, [
+    ["sh", "SIGTERM", "script"],
+    ["bash --posix", "SIGINT", "group"],
+    ["sh", "SIGINT", "script"],
+    ["sh", "SIGTERM", "group"],
+    ["bash --posix", "SIGTERM", "script"],
+    ["bash --posix", "SIGTERM", "group"],
+  ])("under %s, writes its report after %s to the %s", async (shell, signal, target) => {
+    const cwd = repository({ package: file, program: name });
+    write(cwd, "hangs.sh", "echo $$ >pid; exec sleep 600");
+    const TMPDIR = temporaryFolder();
+    const given = { ASSAY: file, LAB: "zab", PROGRAM: "sh hangs.sh", TMPDIR };
+    const env = { ...process.env, ...COMPILE_CACHE_ENV, ...STRICT_NPM, ...given };
+    const [command, ...flags] = shell.split(" ");
+    const job = spawn(command, [...flags, script], { cwd, env, detached: true, stdio: "ignore" });
+    const pid = await waitForPid(join(cwd, "pid"));
+    process.kill(target === "group" ? -job.pid : job.pid, signal);
+    expect(await once(job, "exit")).toEqual([null, signal]);
+    expect(readFileSync(join(cwd, "assay.xml"), "utf8")).toContain("</testsuites>");
+    expect(readdirSync(TMPDIR).filter((one) => one.startsWith("tmp."))).toEqual([]);
+    await expectEnded(pid);
   });
 
   testRows<[string, object, string]>(1, [
