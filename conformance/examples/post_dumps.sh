@@ -449,12 +449,22 @@ header() {
   sed -n "s/^$1: *\([[:print:]]*\).*/\1/p" "$work/headers" | tail -n 1
 }
 
+# await PID: bash runs a trap at once during `wait`, but only after a command in the foreground.
+await() {
+  local code
+  awaited=$1
+  wait "$1"
+  code=$?
+  awaited=
+  return "$code"
+}
+
 # request PATH FILE [CURL_ARGUMENT...]: saves an answer, and sets `status`; 000 if there is none.
 request() {
   # The login goes through a pipe, so that it is in no process list.
-  status=$(untraced print_login | curl -sS --globoff --no-location --max-time 120 -H @- \
-    -D "$work/headers" -o "$2" -w '%{http_code}' "${@:3}" --url "${ORACLE%/}$1" 2>"$work/curl") &&
-    return
+  untraced print_login | curl -sS --globoff --no-location --max-time 120 -H @- -D "$work/headers" \
+    -o "$2" -w '%{http_code}\n' "${@:3}" --url "${ORACLE%/}$1" 2>"$work/curl" >"$work/status" &
+  await $! && read -r status <"$work/status" && return
   has_space || fail "$DISK_FULL"
   status=000
 }
@@ -503,7 +513,8 @@ ask() {
       pause=${BASH_REMATCH[0]}
     fi
     say "waits $pause s to ask the oracle again (HTTP status: ${status/000/none})"
-    sleep "$pause"
+    sleep "$pause" &
+    await $!
   done
 }
 
@@ -623,12 +634,13 @@ remove_work() {
   read -r pid _ _ label <"$work/running"
   [ -z "$pid" ] || say "the job was ended in $label"
   # shellcheck disable=SC2046,SC2086 # Each is a list of numbers.
-  set -- $pid $(list_strays)
+  set -- $pid $awaited $(list_strays)
   [ $# = 0 ] || kill_families "$@"
   rm -rf "$work"
 }
 
 start_watcher() {
+  awaited=
   set -m
   watch_starts </dev/null >/dev/null &
   watcher=$!

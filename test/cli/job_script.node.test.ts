@@ -280,6 +280,20 @@ test.each(["TERM", "KILL"])("after SIG%s, the running start is named and ended",
   expect(readdirSync(TMPDIR)).toEqual([]);
 });
 
+test.each(["curl", "sleep"])("SIGTERM ends the job and its %s while it waits", async (tool) => {
+  const [tools, TMPDIR] = [temporaryFolder(), temporaryFolder()];
+  // The watcher's short sleeps are the real ones.
+  const waits = `#!/bin/sh\nPATH='${process.env.PATH}'\ncase $1 in 0.*) exec sleep $1 ;; esac
+    echo $$ >pid; sleep 0.2; kill -TERM $JOB_PID; exec sleep 900\n`;
+  chmodSync(write(tools, tool, waits), 0o755);
+  const ORACLE = await standIn((_, response) => response.writeHead(503).end());
+  const PATH = `${tools}:${process.env.PATH}`;
+  const { code, stderr, cwd } = await follow("", { ORACLE, PATH, TMPDIR });
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/^(post_dumps.sh: .*\n)+$/)]);
+  await expectEnded(await waitForPid(join(cwd, "pid")));
+  expect(readdirSync(TMPDIR)).toEqual([]);
+});
+
 test("the script has at most 100 columns, and knows the built-in labs", () => {
   const script = readFileSync(JOB, "utf8");
   expect(script.split("\n").filter((line) => line.length > 100)).toEqual([]);
