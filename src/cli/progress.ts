@@ -1,6 +1,6 @@
 import type { Case } from "../report/exam/exam.ts";
 import { caseSummary, isBad, shownName } from "../report/exam/summary.ts";
-import { notice } from "./usage.ts";
+import { warn } from "./usage.ts";
 
 /** Prints a command's progress on standard error. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
 
@@ -48,7 +48,6 @@ export function firstFailureLogger(
   };
 }
 
-/** Prints lines as comments, because users save standard error as their corrected known-failing list. */
 export function logProgress(command: string, text: string): void {
-  notice(`# assay ${command}: ${text.replaceAll("\n", "\n#   ")}`);
+  warn(`assay ${command}: ${text}`);
 }

@@ -58,3 +58,8 @@ export function exitCodeOf({ totals, stale_entries }: Exam, isUnfinished = false
 export function notice(text: string): void {
   process.stderr.write(`${text.replace(/[^\n\t]+/g, (part) => visible(part))}\n`);
 }
+
+/** A notice after which the command goes on. It is a comment, because users save standard error as their corrected known-failing list. */
+export function warn(text: string): void {
+  notice(`# ${text.replaceAll("\n", "\n#   ")}`);
+}

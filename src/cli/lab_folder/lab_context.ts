@@ -21,7 +21,7 @@ import {
 import { quoteProgram } from "../program/program_command.ts";
 import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { type Invocation, notice, UsageError } from "../usage.ts";
+import { type Invocation, UsageError, warn } from "../usage.ts";
 import { ExpectedDumpSource } from "./expected_dumps.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
@@ -84,7 +84,7 @@ export async function createLabContext(
   const needsDump = !ignoresNothing(settings) && cases.some((one) => one.mayPrintHash);
   const without = given.without.filter((name) => name !== "dump" || !needsDump);
   if (without.length < given.without.length)
-    notice("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
+    warn("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
   const programSettings = { ...given, without };
   return { line, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { REGISTRY } from "../../labs/registry.ts";
 import { isFile, isFolder } from "../files.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
-import { notice, UsageError } from "../usage.ts";
+import { UsageError, warn } from "../usage.ts";
 
 /** The folder that `--lab` names; null for anything else. A name without a slash means a built-in lab if there is one. */
 export function labFolderOf(lab: string | undefined): string | null {
@@ -25,7 +25,7 @@ const warned = new Set<string>();
 export function warnOfHiddenFolder(id: string): void {
   if (warned.has(id) || !["cases.tsv", "lab.yaml"].some((file) => isFile(join(id, file)))) return;
   warned.add(id);
-  notice(
+  warn(
     `assay: ${id} means the built-in lab. For your lab in the folder ./${id}, write --lab ./${id}`,
   );
 }

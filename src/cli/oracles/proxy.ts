@@ -1,7 +1,7 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
-import { notice } from "../usage.ts";
+import { warn } from "../usage.ts";
 
 /** The proxy that curl would take for a URL's protocol; null if there is none. Like curl, it ignores HTTP_PROXY in upper case. */
 export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | null {
@@ -51,12 +51,12 @@ function createAgent({ protocol, hostname }: URL): Agent | null {
   if (bypassed.some((range) => isInRange(hostname, range))) return new Agent({ keepAlive: true });
   if (NODE_USE_ENV_PROXY === "1") return null;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
-    notice("assay: connecting without the proxy, because its address is not an http(s) URL");
+    warn("assay: connecting without the proxy, because its address is not an http(s) URL");
     return null;
   }
   // Agents of older versions may ignore `proxyEnv`.
   if (!("setGlobalProxyFromEnv" in loadClient("http:"))) {
-    notice(
+    warn(
       "assay: connecting without the proxy; use Node 24.14, or Node 22.21 with NODE_USE_ENV_PROXY=1",
     );
     return null;

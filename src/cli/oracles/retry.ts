@@ -1,6 +1,6 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { plural } from "../../base/text/plural.ts";
-import { NoResponseError, notice } from "../usage.ts";
+import { NoResponseError, warn } from "../usage.ts";
 import { requestDeadline } from "./request_deadline.ts";
 
 /** The pauses between tries, if the oracle doesn't say how long to wait. */
@@ -54,7 +54,7 @@ export class Retrier {
   private pause(seconds: number, reason: string): void {
     const now = Date.now();
     if (seconds > 0 && this.busyUntil <= now) {
-      notice(`${this.endpoint} ${reason}: trying again in ${plural(seconds, "second")}`);
+      warn(`${this.endpoint} ${reason}: trying again in ${plural(seconds, "second")}`);
     }
     this.busyUntil = Math.max(this.busyUntil, now + seconds * 1000);
   }

@@ -117,7 +117,7 @@ test("a dump that is text is shown as it is, and one without a case is named", a
     const { code, stderr } = await runCli([command, "--lab", lab, "--program", text]);
     expect({ code, stderr }).toEqual({
       code: 0,
-      stderr: `assay ${command}: ${lab}/golden/spring.bin belongs to no case\n`,
+      stderr: `# assay ${command}: ${lab}/golden/spring.bin belongs to no case\n`,
     });
   }
   const chosen = await runCli(["exam", "--lab", lab, "--program", text, "--scenario", "summer"]);

@@ -141,7 +141,8 @@ test("the name of a built-in lab doesn't hide a folder in silence", async () => 
   await runCli(["export", "--lab=kv", "--suite=catalogue", "kv"], { cwd });
   expect(await runCli(["expected", "--lab=kv", "--scenario=K01"], { cwd })).toMatchObject({
     code: 0,
-    stderr: "assay: kv means the built-in lab. For your lab in the folder ./kv, write --lab ./kv\n",
+    stderr:
+      "# assay: kv means the built-in lab. For your lab in the folder ./kv, write --lab ./kv\n",
   });
 });
 

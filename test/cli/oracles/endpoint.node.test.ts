@@ -242,7 +242,7 @@ describe("an oracle over HTTP", () => {
     expect(await runCli(line.split(" "))).toEqual({
       code: 0,
       stdout: expect.stringMatching(/^MATCH/),
-      stderr: expect.stringContaining(`${url} is busy: trying again in 1 second`),
+      stderr: expect.stringContaining(`# ${url} is busy: trying again in 1 second`),
     });
     expect(refused).toBe(3);
   });
