@@ -48,6 +48,11 @@ export function firstFailureLogger(
   };
 }
 
+/** A sentence that says what Ctrl-C does, with a full stop before it; empty in a log, where nobody can press it. */
+export function suggestInterrupt(purpose: string): string {
+  return process.stderr.isTTY ? `. Press Ctrl-C to ${purpose}` : "";
+}
+
 export function logProgress(command: string, text: string): void {
   warn(`assay ${command}: ${text}`);
 }

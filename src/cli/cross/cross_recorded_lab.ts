@@ -12,7 +12,7 @@ import {
 } from "../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
 import { collectCase, commandForCase, decideWithValidInput } from "../program/collect_case.ts";
-import { notice, UsageError } from "../usage.ts";
+import { UsageError, warn } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 
 /** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
@@ -91,7 +91,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
         : "failed";
       const unmet = agreeing.length === 0 ? [{ one: { one }, result: { outcome } }] : [];
       for (const advice of context.expectedDumps.adviceOn(unmet)) {
-        if (!advised.has(advice)) notice(`assay: ${advice}`);
+        if (!advised.has(advice)) warn(`assay: ${advice}`);
         advised.add(advice);
       }
       return { provenance: "recorded", sha256: dump.sha256, agreeing };
@@ -107,7 +107,7 @@ function dumpOf({ dump }: ProgramOutput): Uint8Array {
 /** The programs can still be compared with each other. */
 function warnOfUnusable(error: unknown): null {
   if (!(error instanceof UsageError)) throw error;
-  notice(`assay: ${error.message}`);
+  warn(`assay: ${error.message}`);
   return null;
 }
 

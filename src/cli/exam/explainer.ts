@@ -29,7 +29,7 @@ import { runContractChecks } from "../program/contract_checks.ts";
 import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
-import { logProgress } from "../progress.ts";
+import { logProgress, suggestInterrupt } from "../progress.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { NoResponseError, UsageError } from "../usage.ts";
 import { isCrash, summariseCrashes } from "./crashes.ts";
@@ -394,7 +394,7 @@ export class Explainer {
         const limitText = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
         logProgress(
           "explain",
-          `no single mistake fits: tries two and three at once${limitText}. Press Ctrl-C to see what is known`,
+          `no single mistake fits: tries two and three at once${limitText}${suggestInterrupt("see what is known")}`,
         );
       },
     };

@@ -10,7 +10,7 @@ import { summarizeDiagnosis } from "../../report/next_step.ts";
 import { linesOf } from "../../report/words/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
-import { logProgress, showProgress } from "../progress.ts";
+import { logProgress, showProgress, suggestInterrupt } from "../progress.ts";
 
 /** Shows an exam's cause before it is proven, and then how far the proof is. Uses standard error, so that reports stay clean. */
 export class ProofProgress implements ProofListener {
@@ -32,7 +32,7 @@ export class ProofProgress implements ProofListener {
     );
     // Only the log knows enough for the line on the course.
     const lines = linesOf(findingBlocks(withWhoseRule(summary, this.course)));
-    const heading = "this fits so far. More runs test it; press Ctrl-C to skip them";
+    const heading = `this fits so far. More runs test it${suggestInterrupt("skip them")}`;
     logProgress("exam", [heading, ...lines].join("\n"));
   }
 
