@@ -258,8 +258,8 @@ describe.concurrent("scripts/action.sh", () => {
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
     expect(acted.log).toContain("1 known failing");
-    // One run each for the hash, the dump, --digests and --events, and two that look for uninitialised memory, however many formats are written.
-    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(6));
+    // However many formats are written: one run for each of the four outputs, two for uninitialised memory, two for an own event log.
+    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(8));
   });
 
   test("compares several programs, given one per line", { tags: "deep" }, async () => {
