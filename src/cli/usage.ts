@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { OptionError } from "../front_door/option_error.ts";
-import { suiteOutcome } from "../front_door/verdict/decide_suite.ts";
+import { examOutcome } from "../front_door/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
 import type { Effort } from "./effort.ts";
@@ -47,8 +47,8 @@ export const EXIT = { match: 0, divergence: 1, noVerdict: 2 } as const;
 
 export const EXIT_CODES = { passed: EXIT.match, failed: EXIT.divergence, trouble: EXIT.noVerdict };
 
-export function exitCodeOf({ totals, stale_entries }: Exam, isUnfinished = false): number {
-  return EXIT_CODES[suiteOutcome({ ...totals, stale_entries: stale_entries.length }, isUnfinished)];
+export function exitCodeOf(...exams: readonly Exam[]): number {
+  return EXIT_CODES[examOutcome(...exams)];
 }
 
 /**

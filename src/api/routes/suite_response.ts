@@ -7,7 +7,7 @@ import { requestSuite } from "../../front_door/plan/suite_request.ts";
 import { PostedSuite } from "../../front_door/suite/posted_suite.ts";
 import { verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
 import type { SuiteContext } from "../../front_door/suite/suite_exam.ts";
-import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
+import { examOutcome } from "../../front_door/verdict/decide_suite.ts";
 import type { FlagSettings } from "../../front_door/verdict/offers.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
@@ -99,10 +99,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   }
   const replaced = lab.simulation ? await notesOnReplacement(c, call.registry, lab.id) : [];
   if (replaced.length > 0) exam.notes = [...replaced, ...(exam.notes ?? [])];
-  const { status, headers } = verdictStatus(
-    { verdict: VERDICTS[suiteOutcome(exam.totals, exam.not_run > 0)] },
-    query.fail,
-  );
+  const { status, headers } = verdictStatus({ verdict: VERDICTS[examOutcome(exam)] }, query.fail);
   return query.format === "text"
     ? textResponse(renderExamText(exam, { isDetailed: query.details }), status, headers)
     : examResponse(exam, query.format, status, headers);

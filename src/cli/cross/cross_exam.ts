@@ -11,7 +11,7 @@ import { artifactOf } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
 import { readKnownFailing } from "../exam/known_failing.ts";
-import type { ExamPlanner } from "../exam/planned_runs.ts";
+import { type ExamPlanner, interruptedOf } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
@@ -29,7 +29,7 @@ export async function runCrossExam<One extends NamedCase>(
   interruption: Interruption,
 ): Promise<number> {
   const { line, suite, large } = lab;
-  const examiner = new CrossExaminer(await lab.crossLab(), line, planner);
+  const examiner = new CrossExaminer(await lab.crossLab(), line, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
   const known = readKnownFailing(line.text("known-failing"), all, names);
@@ -106,11 +106,12 @@ export function writeCrossExam<One extends NamedCase>(
     ...(auto && { auto }),
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
     not_run,
+    ...interruptedOf(interruption, ...programs.map(({ runner }) => runner)),
     ...leftOutOf(lab),
     ...settingsMembers(lab.settings),
     compared: { ...found.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });
   writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));
-  return exitCodeOf(exam, interruption.isOver || exam.not_run > 0);
+  return exitCodeOf(exam);
 }

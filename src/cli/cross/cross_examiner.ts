@@ -13,6 +13,7 @@ import type { ExamSchedule } from "../exam/examine.ts";
 import { PlannedRuns, type Planner } from "../exam/planned_runs.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { inParallel } from "../in_parallel.ts";
+import type { Interruption } from "../interruption.ts";
 import type { CommandLine } from "../options.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
@@ -21,7 +22,7 @@ import { showProgress } from "../progress.ts";
 import { UsageError } from "../usage.ts";
 import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
 
-interface Participant<One> extends NamedProgram {
+interface Participant<One extends NamedCase> extends NamedProgram {
   readonly program: UserProgram;
   readonly runner: PlannedRuns<One, Collected>;
   /** Counts the cases that `examineAll` has run so far. */
@@ -49,7 +50,12 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   private readonly withOtherDigests = new Set<One>();
 
   /** Throws a UsageError unless the command line has several programs and no reference. */
-  constructor(lab: CrossLab<One>, line: CommandLine, planner: Planner<One>) {
+  constructor(
+    lab: CrossLab<One>,
+    line: CommandLine,
+    planner: Planner<One>,
+    interruption: Interruption,
+  ) {
     if (line.text("reference") !== undefined) {
       throw new UsageError("--cross takes no program as correct; give --reference as a --program");
     }
@@ -57,7 +63,11 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     this.planner = planner;
     this.programs = programsOf(line).map((named) => {
       const program = new UserProgram(named.command, lab.settings);
-      const runner = new PlannedRuns(planner, (one, plan) => lab.collect(program, one, plan));
+      const runner = new PlannedRuns(
+        planner,
+        (one, plan) => lab.collect(program, one, plan),
+        interruption,
+      );
       return { ...named, program, runner, tally: startTally(lab.settings) };
     });
     if (this.programs.length < 2) {
@@ -83,9 +93,9 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   }
 
   /** Runs the opening of the suite, and returns the plan for all programs. */
-  async open(schedule: ExamSchedule): Promise<SuitePlan<One>> {
+  async open({ jobs }: ExamSchedule): Promise<SuitePlan<One>> {
     for (const participant of this.programs)
-      participant.tally = await participant.runner.open(schedule.jobs, schedule.interruption);
+      participant.tally = await participant.runner.open(jobs);
     this.plan = this.planner.plan(this.offers);
     return this.plan;
   }

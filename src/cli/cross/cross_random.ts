@@ -29,7 +29,12 @@ export async function crossRandomScenarios(
   planner: Planner<SuiteCase>,
   interruption: Interruption,
 ): Promise<number> {
-  const examiner = new CrossExaminer(await simulatedCrossLab(lab, line, settings), line, planner);
+  const examiner = new CrossExaminer(
+    await simulatedCrossLab(lab, line, settings),
+    line,
+    planner,
+    interruption,
+  );
   const schedule = {
     jobs: jobsOf(line),
     interruption,
@@ -73,6 +78,7 @@ export async function crossRandomFlags(
     folderCrossLab(context),
     context.line,
     ownLabPlanner<DrawnCase>([], context.programSettings),
+    interruption,
   );
   const caseOf = (drawn: DrawnFlags) => ({
     ...folderCase(context.lab, caseOfFlags(flagText(drawn), context.lab)),

@@ -12,9 +12,11 @@ import { type SuiteTally, startTally } from "../../front_door/verdict/decide_sui
 import { type FlagSettings, NO_SETTINGS, type Offers } from "../../front_door/verdict/offers.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { Interruption } from "../interruption.ts";
 import { DeadlineError } from "../oracles/request_deadline.ts";
+import type { NamedCase } from "./cases.ts";
 
 /** Runs one program by the plan of a suite, alone or for --cross. */
 
@@ -61,15 +63,23 @@ export function withEveryOutput<One>(cases: readonly One[]): SuitePlan<One> {
   return new Map(cases.map((one) => [one, EVERY_OUTPUT]));
 }
 
-export class PlannedRuns<One, Run extends { readonly outputs: CaseOutputs }> {
+export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: CaseOutputs }> {
   private readonly planner: Planner<One>;
   private readonly start: (one: One, plan: CasePlan) => Promise<Run>;
+  private readonly interruption: Interruption | undefined;
   private readonly opened = new Map<One, Run>();
   private readonly timeouts = new TimeoutLimit();
+  /** The names of the cases that were running when a signal ended the exam. */
+  readonly cutOff = new Set<string>();
 
-  constructor(planner: Planner<One>, start: (one: One, plan: CasePlan) => Promise<Run>) {
+  constructor(
+    planner: Planner<One>,
+    start: (one: One, plan: CasePlan) => Promise<Run>,
+    interruption?: Interruption,
+  ) {
     this.planner = planner;
     this.start = start;
+    this.interruption = interruption;
   }
 
   get isStopped(): boolean {
@@ -77,9 +87,9 @@ export class PlannedRuns<One, Run extends { readonly outputs: CaseOutputs }> {
   }
 
   /** Runs the opening cases, and returns the tally to begin with. */
-  async open(jobs: number, interruption?: Interruption): Promise<SuiteTally> {
+  async open(jobs: number): Promise<SuiteTally> {
     await inParallel([...this.planner.opening], jobs, async ([one, plan]) => {
-      const run = interruption?.isOver ? null : await this.run(one, plan);
+      const run = this.interruption?.isOver ? null : await this.run(one, plan);
       if (run !== null) this.opened.set(one, run);
     });
     return startTally(
@@ -91,11 +101,27 @@ export class PlannedRuns<One, Run extends { readonly outputs: CaseOutputs }> {
   /** An opening case doesn't run again. null once too many cases have timed out, or if Ctrl-C has cut off its oracle. */
   async run(one: One, plan: CasePlan): Promise<Run | null> {
     if (this.opened.has(one) || this.isStopped) return this.opened.get(one) ?? null;
-    const run = await this.start(one, plan).catch((error) => {
+    const run = await this.watch(one, this.start(one, plan)).catch((error) => {
       if (error instanceof DeadlineError) return null;
       throw error;
     });
     if (run !== null) this.timeouts.add(run.outputs);
     return run;
   }
+
+  /** Waits for a run of a case, and notes if a signal comes meanwhile. */
+  watch<T>(one: One, run: Promise<T>): Promise<T> {
+    return run.finally(() => {
+      if (this.interruption?.isOver) this.cutOff.add(one.name);
+    });
+  }
+}
+
+/** The member of an exam that a signal has ended; none otherwise. */
+export function interruptedOf(
+  { isOver }: Interruption,
+  ...runners: readonly { readonly cutOff: ReadonlySet<string> }[]
+): Pick<Exam, "interrupted"> {
+  const running = [...new Set(runners.flatMap(({ cutOff }) => [...cutOff]))].sort();
+  return isOver ? { interrupted: { running } } : {};
 }

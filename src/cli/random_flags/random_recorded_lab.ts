@@ -5,6 +5,7 @@ import { Draws } from "../../labs/kernel/draws.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
+import { interruptedOf } from "../exam/planned_runs.ts";
 import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
@@ -75,7 +76,10 @@ export async function randomRecordedLab(
     exams.push(await examOfRuns(plan, found, i, line.text("seed") ?? "1"));
   }
   const storedNames = line.has("keep") ? await keepFindings(plan, exams) : null;
-  const named = programs.map(({ name }, i) => ({ name, exam: exams[i] as Exam }));
+  const named = programs.map(({ name }, i) => ({
+    name,
+    exam: { ...(exams[i] as Exam), ...interruptedOf(interruption) },
+  }));
   writeExams(line, named, (paint) => renderRandomText(named, storedNames, paint));
   return exitCodeOf(exams, interruption.isOver);
 }

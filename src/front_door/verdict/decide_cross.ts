@@ -65,6 +65,10 @@ export async function decideCross<P extends Peer>(
     const { trouble } = peer.verdict;
     return trouble === null ? [] : { name: peer.name, command: rules.commandOf(peer), trouble };
   });
+  // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
+  const own_failures = answered
+    .filter(({ verdict }) => verdict.outcome === "failed")
+    .map(({ name, verdict }) => ({ name, kind: ownFailureOf(verdict) }));
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
@@ -72,6 +76,7 @@ export async function decideCross<P extends Peer>(
     must_reject,
     outputs,
     failures,
+    ...(own_failures.length > 0 && { own_failures }),
     ...(baseline && { baseline }),
   };
   const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
@@ -80,12 +85,12 @@ export async function decideCross<P extends Peer>(
     ...crossCase(rules.name, shown?.command ?? "", cross),
     note: [...notes, ...incomparable].join("; ") || null,
   };
-  // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
-  const failsAlone = answered.some(({ verdict }) => verdict.outcome === "failed");
-  return {
-    result: failsAlone && result.outcome === "passed" ? { ...result, outcome: "failed" } : result,
-    hasOtherDigests: incomparable.size > 0,
-  };
+  return { result, hasOtherDigests: incomparable.size > 0 };
+}
+
+/** Without an expected output, a program that answers can fail alone in only these two ways. */
+function ownFailureOf({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
+  return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
 }
 
 function decidePeer<P extends Peer>(peer: P): DecidedPeer<P> {
@@ -133,20 +138,24 @@ export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecifi
 
 /** The result of a failed case that was run again for its dumps. A nondeterministic program may agree the second time. */
 export function afterSecondRun(first: Case, second: Case | null): Case {
-  return second?.outcome === "failed" ? second : first;
+  if (second?.outcome !== "failed") return first;
+  const agreedBefore = (names: readonly string[]) =>
+    first.cross?.groups.some((group) => names.every((name) => group.includes(name)));
+  return second.cross?.groups.every(agreedBefore) ? second : first;
 }
 
 /**
  * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
- * agree.
+ * pass alone, and agree.
  */
 export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
   const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
+  const failsAlone = first.cross?.own_failures?.some(({ name }) => unlisted.includes(name));
   const isKnown =
     unlisted.length === 0 ||
-    agreeing.some((group) => unlisted.every((name) => group.includes(name)));
+    (!failsAlone && agreeing.some((group) => unlisted.every((name) => group.includes(name))));
   return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
 }

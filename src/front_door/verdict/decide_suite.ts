@@ -1,6 +1,7 @@
 import { errorSummary } from "../../base/text/error_output.ts";
 import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
+import { countBadCases, statusOf } from "../../report/exam/exam_status.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
 import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
 import {
@@ -170,4 +171,19 @@ export function suiteOutcome(
   if (trouble) return "trouble";
   if (failed || unexpectedly_passed || stale_entries) return "failed";
   return (passed || known_failing) && !isUnfinished ? "passed" : "trouble";
+}
+
+const BY_WEIGHT: readonly SuiteOutcome[] = ["trouble", "failed"];
+
+/** The outcome of the programs of one exam. It is `passed` exactly if that is the status of each. */
+export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
+  // With --fail-fast, one program's failure leaves the others unfinished, and is still the verdict.
+  const hasFailure = exams.some((exam) => countBadCases(exam) > 0);
+  const outcomes = exams.map((exam) =>
+    suiteOutcome(
+      { ...exam.totals, stale_entries: exam.stale_entries.length },
+      hasFailure ? exam.interrupted !== undefined : statusOf(exam) !== "passed",
+    ),
+  );
+  return BY_WEIGHT.find((outcome) => outcomes.includes(outcome)) ?? "passed";
 }

@@ -1,9 +1,11 @@
 import type { Exam, LogDifference, Split } from "../exam/exam.ts";
+import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import type { Block } from "../words/block.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
 import type { LeadKind } from "./choose_lead.ts";
+import type { FailureClass } from "./failure_class.ts";
 
 /** What Assay says about one program. Every format prints this, and chooses nothing itself. */
 export interface Answer {
@@ -11,6 +13,11 @@ export interface Answer {
   readonly name: string;
   /** The exam. What its cases say about their cause agrees with this answer. */
   readonly exam: SummarizedExam;
+  readonly status: ExamStatus;
+  /** Why the exam doesn't pass, apart from its cases. */
+  readonly failures: readonly ExamFailure[];
+  /** One for each case, for the formats that list them. */
+  readonly rows: readonly CaseRow[];
   /** The failed case that stands for the answer. */
   readonly failure: SummarizedCase | undefined;
   /** Whether the log's one run is that case. Otherwise it is the lead's shorter run. */
@@ -37,6 +44,27 @@ export interface Answer {
   /** Only in a cross exam. */
   readonly cross: CrossAnswer | null;
   readonly next: readonly Block[];
+}
+
+export interface CaseRow extends SummarizedCase {
+  /** It has only causes that the short log names. */
+  readonly summary: ReportSummary;
+  /** It may also have causes that fit this case alone. */
+  readonly detailedSummary: ReportSummary;
+  /** Whether the log has a lead, which the runbook's advice for this case may contradict. */
+  readonly isBesideLead: boolean;
+  /** Whether it makes the exam fail. */
+  readonly isFailing: boolean;
+  /** The report's verdict, or `listing` if only the digests are wrong. */
+  readonly verdict: string | null;
+  /** What is wrong, in one line. */
+  readonly reason: string;
+  /** The causes that reproduce its output, in a few words. Empty if there are none. */
+  readonly cause: string;
+  /** The command that repeats it. */
+  readonly rerun: string;
+  /** null unless it is failing. */
+  readonly failureClass: FailureClass | null;
 }
 
 export interface SummarizedExam extends Exam {

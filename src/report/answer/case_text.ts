@@ -1,11 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
+import { describeHints } from "../diagnosis/field_hint.ts";
 import { describeGroups } from "../exam/cross_words.ts";
 import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { caseLines, type SummarizedCase, shownName } from "../exam/summary.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { UNPAINTED } from "../words/labelled.ts";
-import type { Answer } from "./answer.ts";
+import type { Answer, CaseRow } from "./answer.ts";
 
 /** A case's `lines`, with its outcome above them, and below them the number of cases that fail the same way. */
 export function titledCaseLines(
@@ -22,6 +23,20 @@ export function titledCaseLines(
     ...lines,
     ...(alike > 0 ? [`  the same in ${plural(alike, "more case")}`] : []),
   ];
+}
+
+/** A case's report without the details. In a cross exam, only the answer names a cause. */
+export function rowLines(row: CaseRow): string[] {
+  return caseLines(row, { hidesCause: row.cross !== undefined });
+}
+
+/** The hint for a case's first wrong field. Beside a cause or a lead, the runbook's rows are only named. */
+export function rowHints({ report, cause, isBesideLead }: CaseRow): string[] {
+  return report === null ? [] : describeHints(report, cause !== "" || isBesideLead);
+}
+
+export function detailedRowLines(row: CaseRow): string[] {
+  return caseLines({ ...row, summary: row.detailedSummary }, { isDetailed: true });
 }
 
 /** Whether two cases fail the same way: with the same message and stderr, or with the same cause in a file comparison. */

@@ -3,7 +3,7 @@ import { withWhoseRule } from "../course/whose_rule.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
-import { mergedExam, nameInProgram } from "../exam/programs_exam.ts";
+import { examFailures, statusOf } from "../exam/exam_status.ts";
 import {
   isBad,
   isDigestsFailure,
@@ -19,6 +19,7 @@ import {
 } from "../report_summary.ts";
 import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
+import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
 import { chooseLead } from "./choose_lead.ts";
 import { judgeByCourse } from "./course_verdict.ts";
@@ -65,9 +66,11 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const failure = caseNamed(ofInvariant?.case) ?? caseNamed(first?.name);
   const shorter = published ? undefined : lead.wrong?.shorter_runs;
   const bad = cases.filter(({ outcome }) => isBad(outcome));
-  return {
+  const answer = {
     name,
     exam: { ...exam, cases },
+    status: statusOf(exam),
+    failures: examFailures(exam),
     failure,
     isFailureShown: shorter === undefined,
     shownCase: shorter ? cases.find((one) => isRunOf(one, shorter.wrong))?.name : failure?.name,
@@ -83,6 +86,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     cross: null,
     next: nextAfterExam(exam, judged, failure),
   };
+  return { ...answer, rows: chooseRows(answer) };
 }
 
 const NO_DIVERGENCE = { wrong: null, rule: null };
@@ -110,21 +114,6 @@ function isRunOf({ command }: Case, run: string): boolean {
 
 export function chooseAnswers({ programs }: ProgramsExam): Answer[] {
   return programs.map(({ name, exam }) => chooseAnswer(exam, name));
-}
-
-/** The case that stands for a program's answer, with the program in its name; none if it has no such case. */
-export function leadingCases({ name, failure, trouble, exam }: Answer): SummarizedCase[] {
-  const one = failure ?? trouble ?? exam.cases.find(({ outcome }) => isBad(outcome));
-  return one === undefined ? [] : [{ ...one, name: nameInProgram(name, one) }];
-}
-
-/** The cases of all programs that did not pass, the leading ones first, for formats that have room for only a few. */
-export function badCases(answers: readonly Answer[]): SummarizedCase[] {
-  const bad = mergedExam(answers).cases.filter(({ outcome }) => isBad(outcome));
-  const leading = answers
-    .flatMap(leadingCases)
-    .flatMap(({ name }) => bad.find((one) => one.name === name) ?? []);
-  return [...new Set([...leading, ...bad])];
 }
 
 /** A case with the exam's cause if that is known, and without a verdict of its own on whose rule it breaks. */

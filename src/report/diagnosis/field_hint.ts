@@ -3,7 +3,6 @@ import { type Cause, isSure } from "../cause.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { unwrapped, visible } from "../words/visible.ts";
-import { isReproduced } from "./findings.ts";
 import { hasMoved } from "./shift_words.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
@@ -92,11 +91,10 @@ function nameOf({ source, where }: Row): string {
   return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
 }
 
-/** The layout's or runbook's hint for the first wrong field. If the cause is known, runbook rows are only named. */
-export function describeHints(report: Report): string[] {
-  const isKnown = report.diagnosis !== null && isReproduced(report.diagnosis);
+/** The layout's or runbook's hint for the first wrong field. If `isBrief`, runbook rows are only named. */
+export function describeHints(report: Report, isBrief: boolean): string[] {
   const culprit = report.first_divergence?.culprit ?? null;
-  if (culprit === null || report.files === undefined || isKnown)
-    return runbookNote(report, { isBrief: isKnown });
+  if (culprit === null || report.files === undefined || isBrief)
+    return runbookNote(report, { isBrief });
   return [`hint: ${visible(unwrapped(culprit.text))}`];
 }

@@ -8,7 +8,7 @@ import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { describeDifferingRuns } from "./cross_words.ts";
 import type { AutoPart, Exam } from "./exam.ts";
-import { examFailures, isBad } from "./summary.ts";
+import { statusOf } from "./exam_status.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
 
@@ -24,22 +24,10 @@ export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): 
   );
 }
 
-/** Whether the exam ran to its end and passed, perhaps with known failures. */
-function isPass(exam: Exam): boolean {
-  const { cases, not_run } = exam;
-  return (
-    not_run === 0 && examFailures(exam).length === 0 && !cases.some((one) => isBad(one.outcome))
-  );
-}
-
 /** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */
 export function describeCompared(exam: Exam): string | null {
-  const { compared, random } = exam;
-  if (
-    compared === undefined ||
-    !(random ? random.differed === 0 && random.agreed > 0 : isPass(exam))
-  )
-    return null;
+  const { compared } = exam;
+  if (compared === undefined || statusOf(exam) !== "passed") return null;
   const { cases, rejections, large_run } = compared;
   const outputs = ["hash", "dump", "digests"] as const;
   const byCount = Map.groupBy(
@@ -64,9 +52,10 @@ export function describeCompared(exam: Exam): string | null {
 
 /** The notes on a whole exam, and what its pass rests on. */
 export function remarkBlocks(exam: Exam): Block[] {
-  const parts = isPass(exam)
-    ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
-    : null;
+  const parts =
+    statusOf(exam) === "passed"
+      ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
+      : null;
   const inAnswer = [
     ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
     ...describeIgnoringPorts(exam),
@@ -115,7 +104,7 @@ const SMALLER_SUITES = ["published", "catalogue", "basic"];
 
 /** The command that runs a stronger suite if all programs passed a smaller one; after `auto`, the flag to add. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
-  if (!exams.every(isPass)) return [];
+  if (!exams.every((exam) => statusOf(exam) === "passed")) return [];
   const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;
   if (flag) return [block("next", adviseFlag(flag))];
   const isBuiltIn = ({ score, cases }: Exam) =>

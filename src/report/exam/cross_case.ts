@@ -1,9 +1,9 @@
 import type { Case, Cross } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 
-/** Wraps a cross-comparison as a case, so that every format can render it. It passes only if all programs gave output and agree. */
+/** Wraps a cross-comparison as a case, so that every format can render it. It passes only if all programs pass alone, and agree. */
 export function crossCase(name: string, command: string, cross: Cross): Case {
-  const { differences, failures = [] } = cross;
+  const { differences, failures = [], own_failures = [] } = cross;
   const failure = failures.find(({ trouble }) => outcomeOf(trouble) === "trouble") ?? failures[0];
   const common = { name, command, report: null, trouble: null, note: null, seconds: null, cross };
   if (failure !== undefined) {
@@ -15,5 +15,6 @@ export function crossCase(name: string, command: string, cross: Cross): Case {
     };
   }
   const report = differences.find((one) => one.report !== null)?.report ?? null;
-  return { ...common, outcome: differences.length === 0 ? "passed" : "failed", report };
+  const isPassed = differences.length + own_failures.length === 0;
+  return { ...common, outcome: isPassed ? "passed" : "failed", report };
 }

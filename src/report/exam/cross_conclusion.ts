@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
-import { describeBaseline, describeChange, describeGroups } from "./cross_words.ts";
+import { describeBaseline, describeChange, describeGroups, OWN_FAILURES } from "./cross_words.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
 /** Sums up a cross exam: which programs agree, and which have the published hashes. */
@@ -30,8 +30,14 @@ export function describeDisagreement(exam: Exam): string[] {
   const sentences = new Set(failed.map((one) => describeCase(exam, one)));
   const names = exam.cross?.programs.map(({ name }) => name) ?? [];
   const counts = names.flatMap((name) => {
-    const { length } = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
-    return length === 0 ? [] : `${name} differs in ${plural(length, "case")}`;
+    const differing = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
+    const own = failed.flatMap(({ cross }) =>
+      (cross?.own_failures ?? []).filter((one) => one.name === name),
+    );
+    const byWords = Map.groupBy(own, ({ kind }) => OWN_FAILURES[kind]);
+    return [["differs", differing] as const, ...byWords]
+      .filter(([, { length }]) => length > 0)
+      .map(([words, { length }]) => `${name} ${words} in ${plural(length, "case")}`);
   });
   const missing = [...Map.groupBy(names, (name) => joinList(missedPublishedHashes(exam, name)))]
     .filter(([ids]) => ids !== "")
@@ -81,8 +87,7 @@ function hashesOf({ outputs = [] }: Cross): string[] {
 }
 
 /** The cases that get a row. In a user's own lab, the hashes are the result. In a built-in one, only those that replace published ones are. */
-export function notableCases(exam: Exam): readonly Case[] {
-  const { cases } = exam;
+export function notableCases<One extends Case>(exam: Exam, cases: readonly One[]): readonly One[] {
   if (!isOfBuiltInLab(exam)) return cases;
   const others = cases.filter(({ outcome }) => outcome !== "passed");
   if (others.length > 0) return others;
@@ -134,7 +139,8 @@ function hashBlock(exam: Exam): Block {
     ...(published.length > 0 ? linesBy(describePublished) : ["No published scenario ran."]),
     ...(all.length > published.length ? linesBy(describeSpecified) : []),
   ];
-  return block("hashes", ...lines, "Only their agreement decides this exam.");
+  const failsAlone = all.some(({ own_failures }) => own_failures !== undefined);
+  return block("hashes", ...lines, failsAlone ? null : "Only their agreement decides this exam.");
 }
 
 /** Names the programs that were compared without digests. */

@@ -19,6 +19,11 @@ const BASELINES = {
   recorded: { source: "the recorded dump", hash: "the recorded dump" },
 };
 
+export const OWN_FAILURES = {
+  "other-hash": "prints a hash that isn't that of its dump",
+  "ignored-flag": "ignores a required flag",
+};
+
 /** `rust and go agree; cpp differs at 0x19: …`, then which programs match the lab's dump. One sentence per line. */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
@@ -27,7 +32,7 @@ export function describeCross(cross: Cross): string[] {
 
 /** Says which programs agree, differ or gave no output. `describePlace` supplies the text after "differs". */
 export function describeGroups(
-  { groups, differences, also_agree, failures = [], must_reject }: Cross,
+  { groups, differences, also_agree, failures = [], own_failures = [], must_reject }: Cross,
   describePlace = (_: GroupDifference) => "",
 ): string {
   const [largest = [], ...others] = groups;
@@ -47,7 +52,8 @@ export function describeGroups(
   );
   if (must_reject && largest.length > 0)
     return [`${joinList(largest)} rejected the input`, ...failed].join("; ");
-  return [...describeLargest(groups), ...differing, ...failed].join("; ");
+  const own = own_failures.map(({ name, kind }) => `${name} ${OWN_FAILURES[kind]}`);
+  return [...describeLargest(groups), ...differing, ...own, ...failed].join("; ");
 }
 
 function describeLargest(groups: Cross["groups"]): string[] {

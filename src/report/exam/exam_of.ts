@@ -1,5 +1,6 @@
 import type { Report } from "../schema.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
+import { statusOf } from "./exam_status.ts";
 
 /** Builds an exam from its cases and computes the totals. */
 export function examOf(
@@ -41,6 +42,16 @@ const ONE_SUBMISSION = "one submission";
 /** Whether the exam only wraps the report on one dump. */
 export function isSingleReport({ suite, program }: Exam): boolean {
   return suite === ONE_SUBMISSION && program === "";
+}
+
+/** The report of an exam's single case, if the exam says nothing else; otherwise null. */
+export function onlyReportOf(exam: Exam): { name: string; report: Report } | null {
+  const { cases, program, conclusion, notes } = exam;
+  const [one] = cases;
+  if (!one?.report || one.cross || cases.length > 1) return null;
+  const hasOtherStatus = (statusOf(exam) === "passed") !== (one.report.verdict === "match");
+  const saysMore = program !== "" || conclusion !== null || notes || hasOtherStatus;
+  return saysMore ? null : { name: one.name, report: one.report };
 }
 
 /** A single report as an exam of one case, so that every format can render it. */

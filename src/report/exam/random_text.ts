@@ -5,7 +5,8 @@ import { folderCommand } from "../words/local_commands.ts";
 import { visible } from "../words/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
-import { failedLine } from "./exam_text.ts";
+import { examFailures } from "./exam_status.ts";
+import { failedLine, failureLines } from "./exam_text.ts";
 import { adviceLines } from "./programs_exam.ts";
 import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
 import { describeFilesDivergence, describeMismatch } from "./verdict_text.ts";
@@ -63,7 +64,11 @@ export function renderRandomText(
     programs.length > 1
       ? adviceLines(programs)
       : linesOf(programs.flatMap(({ exam }) => remarkBlocks(exam)));
-  return paragraphs([...blocks, remarks, next, totals]);
+  // One signal ends all programs. The totals name the other failures of an exam.
+  const ended = programs
+    .slice(0, 1)
+    .flatMap(({ exam }) => examFailures(exam).filter(({ kind }) => kind === "unfinished"));
+  return paragraphs([...blocks, failureLines(ended, paint), remarks, next, totals]);
 }
 
 /** What goes wrong, in one line. */

@@ -3,12 +3,13 @@ import { chooseAnswer } from "../answer/choose_answer.ts";
 import { renderText } from "../text.ts";
 import type { Exam } from "./exam.ts";
 import { isSingleReport } from "./exam_of.ts";
+import { statusOf } from "./exam_status.ts";
 import { totalsLine } from "./summary.ts";
 
 /** Like `withAnswer`, for an exam. It has its own module, so that the Worker starts without the code for exams. */
 export function withExamAnswer(exam: Exam): Exam & { answer: string } {
-  const { program, lab, suite, answer: _, ...rest } = exam;
-  return { program, lab, suite, answer: answerOf(exam), ...rest };
+  const { program, lab, suite, answer: _, status: __, ...rest } = exam;
+  return { program, lab, suite, answer: answerOf(exam), status: statusOf(exam), ...rest };
 }
 
 function answerOf(exam: Exam): string {

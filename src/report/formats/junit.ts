@@ -1,52 +1,78 @@
 import { plural } from "../../base/text/plural.ts";
-import type { Answer } from "../answer/answer.ts";
+import type { Answer, CaseRow } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import type { Case, Exam } from "../exam/exam.ts";
-import {
-  caseLines,
-  caseSummary,
-  type ExamFailure,
-  examFailures,
-  isBad,
-  isDigestsFailure,
-  TOOL,
-} from "../exam/summary.ts";
+import { detailedRowLines } from "../answer/case_text.ts";
+import { failuresOfProgram } from "../answer/merged_answer.ts";
+import type { ExamFailure } from "../exam/exam_status.ts";
+import { TOOL } from "../exam/summary.ts";
+
+/** A `<testcase>`, with its child element unless it passed. */
+interface Test {
+  readonly name: string;
+  readonly seconds?: number | null;
+  readonly result?: {
+    readonly element: "failure" | "error" | "skipped";
+    readonly message: string;
+    readonly type?: string;
+    readonly body?: string;
+  };
+}
 
 /**
  * The exam as JUnit XML, with a suite for each program. The format has no standard, so this is the subset that Jenkins (junit-10.xsd),
  * GitLab and others share.
  */
 export function renderJunit(answers: readonly Answer[]): string {
-  // Report a stale known-failing entry once, not once per program.
-  const all = answers.map((one, i) =>
-    i === 0 ? one : { ...one, exam: { ...one.exam, stale_entries: [] } },
-  );
+  const tests = answers.map(({ rows, exam }, i) => [
+    ...rows.map(testOfCase),
+    ...(exam.not_run > 0 ? [testOfNotRun(exam.not_run)] : []),
+    ...failuresOfProgram(answers, i).map(testOfFailure),
+  ]);
   const lines = [
     `<?xml version="1.0" encoding="UTF-8"?>`,
-    `<testsuites${attributes({ name: TOOL })}${counts(all.map(({ exam }) => exam))}>`,
-    ...all.flatMap(suite),
+    `<testsuites${attributes({ name: TOOL })}${counts(tests.flat())}>`,
+    ...answers.flatMap((answer, i) => suite(answer, tests[i] ?? [])),
     "</testsuites>",
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function counts(exams: readonly Exam[]): string {
-  const cases = exams.flatMap((exam) => exam.cases);
-  const examFailureCount = exams.flatMap(examFailures).length;
-  const unfinished = exams.filter(({ not_run }) => not_run > 0).length;
-  const count = (outcome: Case["outcome"]): number =>
-    cases.filter((one) => one.outcome === outcome).length;
-  const seconds = cases.reduce((sum, one) => sum + (one.seconds ?? 0), 0);
+function testOfCase(row: CaseRow): Test {
+  const { name, seconds, outcome, trouble, verdict, reason: message } = row;
+  if (outcome === "known-failing")
+    return { name, seconds, result: { element: "skipped", message } };
+  if (!row.isFailing) return { name, seconds };
+  const element = outcome === "trouble" ? "error" : "failure";
+  const type = trouble?.kind ?? (outcome === "failed" ? verdict : null) ?? outcome;
+  const body = detailedRowLines(row).join("\n");
+  return { name, seconds, result: { element, message, type, body } };
+}
+
+/** One entry stands for all cases that didn't run, because a report has only their number. */
+function testOfNotRun(count: number): Test {
+  const message = `${plural(count, "case")} not run`;
+  return { name: "not run", result: { element: "skipped", message } };
+}
+
+function testOfFailure({ kind, name, message }: ExamFailure): Test {
+  const element = kind === "unfinished" ? "error" : "failure";
+  return { name, result: { element, message, type: kind, body: message } };
+}
+
+function counts(tests: readonly Test[]): string {
+  const count = (element: string): number =>
+    tests.filter(({ result }) => result?.element === element).length;
+  const times = tests.flatMap(({ seconds }) => seconds ?? []);
   return attributes({
-    tests: cases.length + examFailureCount + unfinished,
-    failures: count("failed") + count("unexpectedly-passed") + examFailureCount,
-    errors: count("trouble"),
-    skipped: count("known-failing") + unfinished,
-    time: cases.some((one) => one.seconds !== null) ? seconds.toFixed(3) : null,
+    tests: tests.length,
+    failures: count("failure"),
+    errors: count("error"),
+    skipped: count("skipped"),
+    time: times.length > 0 ? times.reduce((sum, time) => sum + time).toFixed(3) : null,
   });
 }
 
-function suite(answer: Answer): string[] {
+function suite(answer: Answer, tests: readonly Test[]): string[] {
   const { name, exam } = answer;
   const title = [name || exam.program, exam.lab, exam.suite].filter((part) => part !== "");
   const concluding = overviewLines([answer]);
@@ -54,15 +80,13 @@ function suite(answer: Answer): string[] {
   const parts = [...(name === "" ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
   const className = parts.join(".");
   return [
-    `  <testsuite${attributes({ name: title.join(" ") })}${counts([exam])}>`,
+    `  <testsuite${attributes({ name: title.join(" ") })}${counts(tests)}>`,
     "    <properties>",
     ...Object.entries(exam.versions).map(
       ([name, value]) => `      <property${attributes({ name, value })}/>`,
     ),
     "    </properties>",
-    ...exam.cases.map((one) => testCase(className, one)),
-    ...(exam.not_run > 0 ? [notRunCase(className, exam.not_run)] : []),
-    ...examFailures(exam).map((failure) => examFailureCase(className, failure)),
+    ...tests.map((test) => testCase(className, test)),
     ...(concluding.length === 0
       ? []
       : [`    <system-out>${content(concluding.join("\n"))}</system-out>`]),
@@ -70,38 +94,12 @@ function suite(answer: Answer): string[] {
   ];
 }
 
-function testCase(className: string, one: Case): string {
-  const start = `    <testcase${attributes({
-    name: one.name,
-    classname: className,
-    time: one.seconds === null ? null : one.seconds.toFixed(3),
-  })}`;
-  const inner = result(one);
-  return inner === null ? `${start}/>` : `${start}>\n      ${inner}\n    </testcase>`;
-}
-
-/** The child element of a `<testcase>`; null if the case passed. */
-function result(one: Case): string | null {
-  const { outcome, report, trouble } = one;
-  const message = caseSummary(one);
-  if (outcome === "known-failing") return `<skipped${attributes({ message })}/>`;
-  if (!isBad(outcome)) return null;
-  const element = outcome === "trouble" ? "error" : "failure";
-  const verdict = isDigestsFailure(one) ? "listing" : report?.verdict;
-  const type = trouble?.kind ?? (outcome === "failed" ? verdict : null);
-  const body = caseLines(one, { isDetailed: true }).join("\n");
-  return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;
-}
-
-/** One entry stands for all cases that didn't run, because a report has only their number. */
-function notRunCase(className: string, count: number): string {
-  const skipped = `<skipped${attributes({ message: `${plural(count, "case")} not run` })}/>`;
-  return `    <testcase${attributes({ name: "not run", classname: className })}>\n      ${skipped}\n    </testcase>`;
-}
-
-function examFailureCase(className: string, { kind, name, message }: ExamFailure): string {
-  const failure = `<failure${attributes({ message, type: kind })}>${content(message)}</failure>`;
-  return `    <testcase${attributes({ name, classname: className })}>\n      ${failure}\n    </testcase>`;
+function testCase(classname: string, { name, seconds, result }: Test): string {
+  const start = `    <testcase${attributes({ name, classname, time: seconds?.toFixed(3) ?? null })}`;
+  if (result === undefined) return `${start}/>`;
+  const { element, message, type = null, body } = result;
+  const end = body === undefined ? "/>" : `>${content(body)}</${element}>`;
+  return `${start}>\n      <${element}${attributes({ message, type })}${end}\n    </testcase>`;
 }
 
 /** Attributes with a space before each; one that is null is left out. */

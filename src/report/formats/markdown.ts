@@ -1,25 +1,15 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
-import { joinList } from "../../labs/parts/narration.ts";
-import type { Answer } from "../answer/answer.ts";
+import type { Answer, CaseRow } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import { badCases, leadingCases } from "../answer/choose_answer.ts";
+import { detailedRowLines } from "../answer/case_text.ts";
+import { mergeAnswers } from "../answer/merged_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
 import { crossTable } from "../exam/cross_words.ts";
-import type { Case, Exam } from "../exam/exam.ts";
-import { mergedExam, type Programs } from "../exam/programs_exam.ts";
-import {
-  caseLines,
-  caseSummary,
-  describeOutcome,
-  examFailures,
-  isBad,
-  reproducedBy,
-  shownDivergence,
-  shownName,
-  TOOL,
-  totalsLine,
-} from "../exam/summary.ts";
+import type { Exam } from "../exam/exam.ts";
+import type { ExamFailure } from "../exam/exam_status.ts";
+import type { Programs } from "../exam/programs_exam.ts";
+import { describeOutcome, shownDivergence, shownName, TOOL, totalsLine } from "../exam/summary.ts";
 import { visible } from "../words/visible.ts";
 import { escapeHtml } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
@@ -37,28 +27,23 @@ const MAX_LISTED_FAILURES = 10;
 
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
 export function renderMarkdown(answers: readonly Answer[]): string {
-  const exam = mergedExam(answers);
-  const overview = fencedLines(overviewLines(answers));
-  if (answers.length === 1) {
-    const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
-    return summary([heading, overview, casesTable(notableCases(exam))], exam, badCases(answers));
-  }
+  const { heading, totals, rows, leading, failing, failures } = mergeAnswers(answers);
+  const { exam } = answers[0] as Answer;
+  const isAlone = answers.length === 1;
   const blocks = [
-    `## ${TOOL}: ${programsVerdict(answers)}`,
-    answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
-    overview,
-    programsRows(answers),
-  ];
-  // The other reports are mostly the same mistake again.
-  return summary(blocks, exam, answers.flatMap(leadingCases));
-}
-
-/** Joins the given blocks, the exam's own failures, as many reports of `cases` as fit, and the footer. */
-export function summary(given: readonly string[], exam: Exam, cases: readonly Case[]): string {
-  const blocks = [...given, ...examFailureList(exam)].filter((block) => block !== "");
+    `## ${TOOL}: ${heading}`,
+    isAlone
+      ? totals
+      : answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
+    fencedLines(overviewLines(answers)),
+    isAlone ? casesTable(notableCases(exam, rows)) : programsRows(answers),
+    failureList(failures),
+  ].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
-  blocks.push(...details(cases, SUMMARY_BYTES - RESERVED_BYTES - used), subject(exam));
-  return `${blocks.join("\n\n")}\n`;
+  // With several programs, the other reports are mostly the same mistake again.
+  const reports = details(isAlone ? failing : leading, SUMMARY_BYTES - RESERVED_BYTES - used);
+  const footer = subject(isAlone ? exam : { ...exam, program: "" });
+  return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
 /** The footer: program, lab, suite and versions. */
@@ -72,22 +57,7 @@ function subject({ program, lab, suite, versions }: Exam): string {
   ].join(", ");
 }
 
-function verdict(exam: Exam): string {
-  const { cases } = exam;
-  if (cases.length === 0) return "no case was examined";
-  const bad = cases.filter(({ outcome }) => isBad(outcome)).length;
-  if (bad > 0) {
-    return cases.length === 1
-      ? "the case did not pass"
-      : `${bad} of ${cases.length} cases did not pass`;
-  }
-  if (exam.stale_entries.length > 0) return "the known-failing list has stale entries";
-  const known = exam.totals.known_failing;
-  if (known > 0) return `passed, except for ${plural(known, "known failure")}`;
-  return cases.length === 1 ? "the case passed" : `all ${cases.length} cases passed`;
-}
-
-function casesTable(cases: readonly Case[]): string {
+function casesTable(cases: readonly CaseRow[]): string {
   const isFirst = (index: number) => cases[index]?.outcome !== "passed";
   const [crossHead, ...rows] = crossTable(cases);
   if (crossHead)
@@ -101,7 +71,7 @@ function casesTable(cases: readonly Case[]): string {
 }
 
 /** A table with a row for each case. If not all rows fit, those that satisfy `isFirst` take priority. */
-export function table(
+function table(
   head: readonly string[],
   cells: readonly (readonly string[])[],
   isFirst = (_index: number) => true,
@@ -128,13 +98,13 @@ export function table(
   return lines.join("\n");
 }
 
-function row(one: Case): string[] {
+function row(one: CaseRow): string[] {
   const place = shownDivergence(one.report);
   const cells = [code(shownName(one.name)), describeOutcome(one), place?.offset ?? ""];
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
-  cells.push(code(reproducedBy(one.report)));
+  cells.push(code(one.cause));
   return cells;
 }
 
@@ -142,17 +112,15 @@ function fencedLines(lines: readonly string[]): string {
   return lines.length === 0 ? "" : fenced(lines.join("\n"));
 }
 
-function examFailureList(exam: Exam): string[] {
-  const all = examFailures(exam);
+function failureList(all: readonly ExamFailure[]): string {
   const lines = all.slice(0, MAX_LISTED_FAILURES).map(({ message }) => `- ${code(message)}`);
   const rest = all.length - lines.length;
   if (rest > 0) lines.push(`- and ${plural(rest, "more entry", "more entries")}`);
-  return lines.length === 0 ? [] : [lines.join("\n")];
+  return lines.join("\n");
 }
 
 /** The full reports of the cases that did not pass, up to `bytes` in total. */
-function details(cases: readonly Case[], bytes: number): string[] {
-  const bad = cases.filter(({ outcome }) => isBad(outcome));
+function details(bad: readonly CaseRow[], bytes: number): string[] {
   const blocks: string[] = [];
   let left = bytes;
   let tooLong = 0;
@@ -186,12 +154,12 @@ export function fenced(text: string, language = "text"): string {
 }
 
 /** A collapsible report. Everything between `<details>` and the blank line is parsed as HTML (CommonMark 4.6, condition 6). */
-function report(one: Case): string {
+function report(one: CaseRow): string {
   return [
     "<details>",
-    `<summary><code>${escapeHtml(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
+    `<summary><code>${escapeHtml(`${shownName(one.name)}: ${one.reason}`)}</code></summary>`,
     "",
-    fenced(caseLines(one, { isDetailed: true }).join("\n")),
+    fenced(detailedRowLines(one).join("\n")),
     "",
     "</details>",
   ].join("\n");
@@ -204,19 +172,6 @@ function report(one: Case): string {
 export function code(text: string): string {
   const inert = visible(text).replaceAll("`", "\\x60").replaceAll("|", "\\x7c");
   return inert.trim() === "" ? "" : `\`${inert}\``;
-}
-
-function programsVerdict(programs: Programs): string {
-  const bad = programs.filter(({ exam }) => exam.cases.some(({ outcome }) => isBad(outcome)));
-  if (bad.length > 0) return `${joinList(bad.map(({ name }) => name))} did not pass`;
-  if (programs.some(({ exam }) => exam.stale_entries.length > 0)) {
-    return "the known-failing list has stale entries";
-  }
-  if (programs.every(({ exam }) => exam.cases.length === 0)) return "no case was examined";
-  const known = programs.reduce((sum, { exam }) => sum + exam.totals.known_failing, 0);
-  return known > 0
-    ? `passed, except for ${plural(known, "known failure")}`
-    : `all ${programs.length} programs passed`;
 }
 
 function programsRows(programs: Programs): string {

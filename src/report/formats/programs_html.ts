@@ -1,21 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import type { Answer } from "../answer/answer.ts";
+import type { Answer, CaseRow } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import { describeHints } from "../diagnosis/field_hint.ts";
-import type { Case, Exam } from "../exam/exam.ts";
+import { rowHints } from "../answer/case_text.ts";
+import type { Exam } from "../exam/exam.ts";
 import { commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
-import {
-  caseSummary,
-  describeOutcome,
-  isBad,
-  shownCommand,
-  shownDivergence,
-  shownName,
-  TOOL,
-  totalsLine,
-} from "../exam/summary.ts";
-import { examParts } from "./html.ts";
+import { describeOutcome, shownDivergence, shownName, TOOL, totalsLine } from "../exam/summary.ts";
+import { examParts, statusLine } from "./html.ts";
 import { escapeHtml, escapeHtmlLines, htmlDocument, table } from "./html_document.ts";
 
 /** The table scrolls sideways on a phone, with the names of the cases in view. A checkbox hides cases that pass, without a script. */
@@ -38,7 +29,7 @@ h2{overflow-wrap:anywhere}`;
  */
 export function renderProgramsHtml(programs: readonly Answer[]): string {
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
-  const cases = sharedCases(programs);
+  const cases = sharedCases(programs.map(({ rows }) => rows));
   const passedCount = cases.filter(allPassed).length;
   const overview = overviewLines(programs);
   const heads = ["case", ...programs.map(({ name }) => escapeHtml(name))];
@@ -57,8 +48,8 @@ export function renderProgramsHtml(programs: readonly Answer[]): string {
         cases.map((one) => row(one, programs)),
       )}</div>`,
       ...programs.map(
-        ({ name, exam }) =>
-          `<details><summary><b>${escapeHtml(name)}</b>: all reports</summary>\n${examParts(exam).join("\n")}\n</details>`,
+        (answer) =>
+          `<details><summary><b>${escapeHtml(answer.name)}</b>: all reports</summary>\n${examParts(answer).join("\n")}\n</details>`,
       ),
     ],
     STYLE,
@@ -69,29 +60,27 @@ function allPassed({ results }: SharedCase): boolean {
   return results.every((one) => one?.outcome === "passed");
 }
 
-function totals({ name, exam }: Answer): string {
-  const { machine } = exam;
-  const isMatch = exam.cases.length > 0 && !exam.cases.some(({ outcome }) => isBad(outcome));
-  const where = machine === undefined ? "" : `, on ${machine}`;
-  return `<p class="verdict${isMatch ? " match" : ""}">${escapeHtml(`${name}: ${totalsLine(exam)}${where}`)}</p>`;
+function totals(answer: Answer): string {
+  const { name, exam } = answer;
+  const where = exam.machine === undefined ? "" : `, on ${exam.machine}`;
+  return statusLine(answer, `${name}: ${totalsLine(exam)}${where}`);
 }
 
-function row(shared: SharedCase, programs: readonly Answer[]): string {
+function row(shared: SharedCase<CaseRow>, programs: readonly Answer[]): string {
   const cells = shared.results.map((one, i) => cell(one, (programs[i] as Answer).exam));
   const state = allPassed(shared) ? ' class="right"' : "";
   return `<tr${state}><th scope="row">${escapeHtml(shownName(shared.name))}</th>${cells.join("")}</tr>`;
 }
 
-function cell(one: Case | null, exam: Exam): string {
+function cell(one: CaseRow | null, exam: Exam): string {
   if (one === null) return "<td>not run</td>";
-  if (!isBad(one.outcome)) {
+  if (!one.isFailing) {
     return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escapeHtml(describeOutcome(one))}</td>`;
   }
-  const hints = one.report === null ? [] : describeHints(one.report);
-  const command = one.report === null ? shownCommand(one) : commandOfCase(exam, one);
+  const command = one.report === null ? one.rerun : commandOfCase(exam, one);
   const parts = [
-    `<p>${escapeHtml(caseSummary(one))}</p>`,
-    ...hints.map((hint) => `<p>${escapeHtml(hint)}</p>`),
+    `<p>${escapeHtml(one.reason)}</p>`,
+    ...rowHints(one).map((hint) => `<p>${escapeHtml(hint)}</p>`),
     `<pre>${escapeHtml(command)}</pre>`,
   ];
   const field = shownDivergence(one.report)?.field ?? describeOutcome(one);

@@ -1,16 +1,17 @@
 import { answerTexts, remarkLines } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
+import { mergeAnswers } from "../answer/merged_answer.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
 import {
   caveatLines,
-  failedLine,
+  failureLines,
   LISTED_CASES,
   LISTED_ROWS,
   machineLines,
   otherCaseLines,
 } from "../exam/exam_text.ts";
-import { labelledExams, mergedExam, type Programs, sharedCases } from "../exam/programs_exam.ts";
-import { describeOutcome, examFailures, shownName, totalsLine } from "../exam/summary.ts";
+import { labelledExams, type Programs, sharedCases } from "../exam/programs_exam.ts";
+import { describeOutcome, shownName, totalsLine } from "../exam/summary.ts";
 import { offsetInFiles } from "../exam/verdict_text.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { columnLines, paragraphs, UNPAINTED } from "../words/labelled.ts";
@@ -21,7 +22,7 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
   const answers = chooseAnswers(value);
   const width = Math.max(...answers.map(({ name }) => name.length)) + 2;
   const rows = programsTable(answers);
-  const isCut = sharedCases(answers).length > LISTED_CASES && !isDetailed;
+  const isCut = sharedCases(answers.map(({ rows }) => rows)).length > LISTED_CASES && !isDetailed;
   const listed = isCut ? rows.slice(0, 1 + LISTED_ROWS) : rows;
   const more = listed.length < rows.length ? [`and ${rows.length - listed.length} more`] : [];
   return paragraphs([
@@ -31,7 +32,7 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
     labelledExams(answers).flatMap((exam, i) =>
       exam.folder === undefined ? [] : caveatLines(exam, answers[i]?.name),
     ),
-    examFailures(mergedExam(answers)).map(({ message }) => failedLine(message, paint)),
+    failureLines(mergeAnswers(answers).failures, paint),
     machineLines(answers.map(({ exam }) => exam)),
     remarkLines(answers, look),
     answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
@@ -40,7 +41,7 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
 
 /** The table: a column for each program, a row for each case. If there are very many, only those that some program failed. */
 export function programsTable(programs: Programs): string[][] {
-  const cases = sharedCases(programs);
+  const cases = sharedCases(programs.map(({ exam }) => exam.cases));
   const listed =
     cases.length > LISTED_CASES
       ? cases.filter(({ results }) => results.some((one) => one?.outcome !== "passed"))

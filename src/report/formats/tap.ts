@@ -1,18 +1,8 @@
-import type { Answer } from "../answer/answer.ts";
+import type { Answer, CaseRow } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
-import type { Case } from "../exam/exam.ts";
-import { mergedExam } from "../exam/programs_exam.ts";
-import {
-  caseLines,
-  caseSummary,
-  examFailures,
-  isDigestsFailure,
-  reproducedBy,
-  shownCommand,
-  shownDivergence,
-  shownName,
-  totalsLine,
-} from "../exam/summary.ts";
+import { rowLines } from "../answer/case_text.ts";
+import { mergeAnswers } from "../answer/merged_answer.ts";
+import { shownDivergence, shownName } from "../exam/summary.ts";
 import { visible } from "../words/visible.ts";
 
 /** A value of a diagnostic: a scalar, or lines of text as a list. */
@@ -23,15 +13,15 @@ type Diagnostic = Readonly<Record<string, string | number | readonly string[] | 
  * to fail is `not ok` with the directive TODO, which a harness does not count as a failure.
  */
 export function renderTap(answers: readonly Answer[]): string {
-  const exam = mergedExam(answers);
+  const { rows, failures, totals } = mergeAnswers(answers);
   const points = [
-    ...exam.cases.map((one) => ({
+    ...rows.map((one) => ({
       isOk: one.outcome === "passed",
       name: shownName(one.name),
       directive: one.outcome === "known-failing" ? " # TODO known failing" : "",
       diagnostic: one.outcome === "passed" ? null : diagnostic(one),
     })),
-    ...examFailures(exam).map(({ kind, name, message }) => ({
+    ...failures.map(({ kind, name, message }) => ({
       isOk: false,
       name,
       directive: "",
@@ -43,7 +33,7 @@ export function renderTap(answers: readonly Answer[]): string {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
   }
-  lines.push(...[...overviewLines(answers), totalsLine(exam)].map(comment));
+  lines.push(...[...overviewLines(answers), totals].map(comment));
   return `${lines.join("\n")}\n`;
 }
 
@@ -56,21 +46,21 @@ function description(name: string): string {
   return name.replaceAll("\\", "\\\\").replaceAll("#", "\\#");
 }
 
-function diagnostic(one: Case): Diagnostic {
+function diagnostic(one: CaseRow): Diagnostic {
   const { outcome, report, trouble } = one;
   const place = shownDivergence(report);
   return {
-    message: caseSummary(one),
+    message: one.reason,
     outcome,
     trouble: trouble?.kind ?? null,
-    verdict: isDigestsFailure(one) ? "listing" : (report?.verdict ?? null),
+    verdict: one.verdict,
     offset: report?.first_divergence?.offset ?? null,
     field: place?.field ?? null,
     expected: place?.expected ?? null,
     actual: place?.actual ?? null,
-    reproduced_by: reproducedBy(report) || null,
-    command: shownCommand(one),
-    text: outcome === "failed" || outcome === "trouble" ? caseLines(one) : null,
+    reproduced_by: one.cause || null,
+    command: one.rerun,
+    text: outcome === "failed" || outcome === "trouble" ? rowLines(one) : null,
   };
 }
 

@@ -1,9 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { KnownFailing } from "../../../src/cli/exam/known_failing.ts";
 import {
   afterSecondRun,
   decideCross,
   firstDifferentStep,
+  mergeOutcomes,
 } from "../../../src/front_door/verdict/decide_cross.ts";
 import { decideSuite, EMPTY_TALLY } from "../../../src/front_door/verdict/decide_suite.ts";
 import { findIgnoredRequirements } from "../../../src/front_door/verdict/ignored_flags.ts";
@@ -11,6 +13,7 @@ import { givenOutput, OUTPUT_NAMES } from "../../../src/front_door/verdict/outpu
 import { readPrintedDigests } from "../../../src/front_door/verdict/printed_digests.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { describeGroups } from "../../../src/report/exam/cross_words.ts";
 import { CASES, offeredBy, programs } from "./drawn_program.ts";
 import { answersOf, byJob, cases } from "./drawn_suite.ts";
 
@@ -121,11 +124,61 @@ test("a required flag is ignored if it changes no hash of a program, whatever it
   expect(await ignoredBy(async ({ flags }) => flags)).toEqual([]);
 });
 
-test("a second run never undoes a failure", () => {
-  const [first, second] = [{ outcome: "failed" }, { outcome: "failed" }];
+test("a second run never undoes a failure, or a difference between two programs", () => {
+  const failed = (...groups: string[][]) => ({ outcome: "failed", cross: { groups } });
+  const [first, second] = [failed(["a"], ["b"], ["c"]), failed(["c"], ["b"], ["a"])];
   expect(afterSecondRun(first, second)).toBe(second);
-  for (const other of [{ outcome: "passed" }, { outcome: "trouble" }, null])
-    expect(afterSecondRun(first, other)).toBe(first);
+  const others = [{ outcome: "passed" }, { outcome: "trouble" }, null, failed(["a", "b"], ["c"])];
+  for (const other of others) expect(afterSecondRun(first, other)).toBe(first);
+});
+
+describe("with a list of known failures", () => {
+  const [peer] = correct;
+  const given = (digit: string) => ({ kind: "given", sha256: digit.repeat(64), isExpected: null });
+  const printing = (hash: string, dump = hash) => ({
+    outputs: { ...peer.outputs, hash: given(hash), dump: given(dump), flags: ["outage"] },
+  });
+  const KINDS = {
+    "one state": printing("1"),
+    "another state": printing("2"),
+    "a hash that isn't its dump's": printing("1", "2"),
+    "an ignored flag": { ...printing("1"), traits: { ...peer.traits, ignored: ["outage"] } },
+  };
+  const ports = fc.record({ kind: fc.constantFrom(...Object.keys(KINDS)), isListed: fc.boolean() });
+
+  async function decide(all) {
+    const peers = all.map(({ kind }, i) => ({ ...peer, ...KINDS[kind], name: `p${i}` }));
+    return (await decideCross(peers, RULES)).result;
+  }
+
+  test("an entry excuses only its own program", async () => {
+    const property = fc.asyncProperty(
+      fc.array(ports, { minLength: 2, maxLength: 4 }),
+      async (all) => {
+        const result = await decide(all);
+        fc.pre(result.outcome === "failed");
+        const names = all.map((_, i) => `p${i}`);
+        const list = names.filter((_, i) => all[i].isListed).map((name) => `${name}:kv/a`);
+        const known = new KnownFailing(list.join("\n"), "known.txt", [], names);
+        const { outcome } = mergeOutcomes(known.check(names.map(() => result)), names);
+        const unlisted = new Set(all.filter(({ isListed }) => !isListed).map(({ kind }) => kind));
+        const isExcused =
+          unlisted.size <= 1 && [...unlisted].every((kind) => kind.endsWith("state"));
+        expect(outcome).toBe(isExcused ? "known-failing" : "failed");
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 300 });
+  });
+
+  test.each([
+    [
+      "a hash that isn't its dump's",
+      "p0 and p1 agree; p1 prints a hash that isn't that of its dump",
+    ],
+    ["an ignored flag", "p0 and p1 agree; p1 ignores a required flag"],
+  ])("a case that fails by %s says so", async (kind, reason) => {
+    expect(describeGroups((await decide([{ kind: "one state" }, { kind }])).cross)).toBe(reason);
+  });
 });
 
 test("a list of digests that ends early differs in its first missing step", async () => {

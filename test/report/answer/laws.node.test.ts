@@ -137,6 +137,21 @@ const LAWS = {
     for (const [, where] of log.matchAll(/row "([^"]+)" suggests/g)) expect(where).toBe(row?.where);
   },
 
+  "outside the details, no format names a cause that the log doesn't"(_, exam, log: string) {
+    const named = exam.cases
+      .flatMap(({ report }) => report?.diagnosis?.findings ?? [])
+      .filter(({ title, bug }) => !log.includes(title) && !log.includes(bug))
+      .flatMap(({ title, bug }) => (bug === null ? title : [title, bug]));
+    // HTML is printed with the details.
+    for (const [format, output] of formatsOf(exam).filter(([name]) => !name.startsWith("html"))) {
+      const short = output.replace(
+        /<\/summary>.*?<\/details>|(?<=<failure [^>]*>).*?<\/failure>/gs,
+        "",
+      );
+      for (const name of named) expect(plain(short), format).not.toContain(plain(name));
+    }
+  },
+
   "there is at most one next step"(_, __, log: string) {
     expect(labelled(log, "next").length).toBeLessThanOrEqual(1);
   },
@@ -227,6 +242,16 @@ describe("the answer keeps its laws", () => {
   ])("with the rules of %s, %s and %j", (rules, mistake, outputs) =>
     expectLaws({ rules, mistake, outputs }, DEPLOYED),
   );
+
+  test("a nondeterministic program isn't blamed for a bug that fits one of its hashes", async () => {
+    const port = { rules: "assay", mistake: "a known bug", outputs: [] };
+    const differing_runs = { command: "program", message: "the program is nondeterministic" };
+    const exam = { ...(await examByJob(port, DEPLOYED)), conclusion: null, differing_runs };
+    expect(JSON.stringify(exam.cases)).toContain("epoch-plus-two");
+    for (const [format, output] of formatsOf(exam))
+      expect(output, format).not.toContain("epoch-plus-two");
+    expectInEveryFormat(exam, differing_runs.message);
+  });
 
   test("the course never excuses an ignored flag", async () => {
     const exam = await examByJob({ rules: "one of the course", mistake: "none", outputs: [] });

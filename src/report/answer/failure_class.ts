@@ -1,0 +1,106 @@
+import type { Cause } from "../cause.ts";
+import { describeDifference } from "../course/course_words.ts";
+import { hasMoved } from "../diagnosis/shift_words.ts";
+import { OWN_FAILURES } from "../exam/cross_words.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { isDigestsFailure, shownName } from "../exam/summary.ts";
+import { mainCauses } from "../report_summary.ts";
+
+/** What several failures have in common: the bugs that reproduce them, or else a runbook row. SARIF calls it a rule. */
+export interface FailureClass {
+  readonly id: string;
+  readonly short: string;
+  readonly full: string;
+}
+
+const RUNBOOK_RULE_TEXT = "The first wrong byte falls into this row of the lab's runbook.";
+
+/** `reproducing` has the case's causes that give its whole output. */
+export function classifyFailure(
+  exam: Exam,
+  one: Case,
+  reproducing: readonly Cause[],
+): FailureClass {
+  const { outcome, report, trouble } = one;
+  const lab = shownName(report?.lab ?? exam.lab);
+  if (outcome === "unexpectedly-passed") {
+    return {
+      id: `${lab}/unexpectedly-passed`,
+      short: "A case listed as known to fail passes",
+      full: "Remove the case from the known-failing list.",
+    };
+  }
+  if (trouble !== null && outcome !== "trouble") {
+    return {
+      id: `${lab}/${trouble.kind}`,
+      short: `The program wrongly ${trouble.kind} an input`,
+      full: "A program must end with exit code 0 for a valid input, and with an error for an invalid one.",
+    };
+  }
+  if (one.cross && outcome === "failed") {
+    const [own] = one.cross.differences.length === 0 ? (one.cross.own_failures ?? []) : [];
+    if (own !== undefined) {
+      const short = `A program ${OWN_FAILURES[own.kind]}`;
+      return { id: `${lab}/${own.kind}`, short, full: "It fails whatever the others print." };
+    }
+    const full = "The outputs differ from each other. Any of them may be the wrong one.";
+    return { id: `${lab}/cross`, short: "The programs disagree", full };
+  }
+  if (trouble !== null || report === null) {
+    return {
+      id: `${lab}/trouble`,
+      short: "The program gave no answer",
+      full: "The program could not be run, crashed, timed out, or printed something other than a hash.",
+    };
+  }
+  if (isDigestsFailure(one)) {
+    return {
+      id: `${lab}/listing`,
+      short: "The final dump is correct, but states before it are wrong",
+      full: "The program's --digests differ from the expected ones, though its final dump is correct.",
+    };
+  }
+  const causes = mainCauses(reproducing);
+  const [first] = causes;
+  if (first !== undefined && (report.diagnosis?.shared.classes ?? 0) > 1) {
+    return {
+      id: `${lab}/one-of/${causes.map(nameOf).join(",")}`,
+      short: "One of several possible causes",
+      full: `Each of these reproduces exactly what was submitted; other scenarios tell them apart: ${causes.map(({ title }) => title).join("; ")}.`,
+    };
+  }
+  if (first !== undefined) {
+    const kind = first.bug === null ? "change" : "bug";
+    const advice =
+      first.difference && report.beyond_course ? describeDifference(first.difference) : first.fix;
+    return {
+      id: `${lab}/${kind}/${nameOf(first).replace(" with ", "+")}`,
+      short: first.bug === null ? `Likely cause: ${first.title}` : first.title,
+      full: [first.explanation, advice].filter((text) => text !== null).join(" "),
+    };
+  }
+  if (exam.differing_runs !== undefined) {
+    const short = "The program is nondeterministic";
+    return { id: `${lab}/nondeterministic`, short, full: exam.differing_runs.message };
+  }
+  const culprit = report.first_divergence?.culprit ?? null;
+  if (hasMoved(report)) {
+    const full = "Bytes were inserted or lost, so the fields after them have moved.";
+    return { id: `${lab}/shift`, short: "The dump has another layout", full };
+  }
+  if (culprit !== null) {
+    // A runbook's advice may depend on the field, so each result has its own.
+    const full = report.files === undefined ? RUNBOOK_RULE_TEXT : culprit.text;
+    return { id: `${lab}/${shownName(culprit.id)}`, short: culprit.where, full };
+  }
+  return {
+    id: `${lab}/${report.verdict}`,
+    short: `The dump is wrong (${report.verdict})`,
+    full: "No known cause. If only a hash was submitted, submit the dump to see the first wrong field.",
+  };
+}
+
+/** The id of a cause's bug or mutation. If it changes, a new alert replaces the old one. */
+function nameOf({ id, bug, findings }: Cause): string {
+  return bug ?? findings[0]?.changes[0]?.id ?? id;
+}

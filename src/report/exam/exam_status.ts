@@ -1,0 +1,59 @@
+import { plural } from "../../base/text/plural.ts";
+import { joinList } from "../../labs/parts/narration.ts";
+import type { Exam } from "./exam.ts";
+import { shownName } from "./summary.ts";
+
+/** Whether an exam passed. The exit code and every format go by this. */
+
+export type ExamStatus = NonNullable<Exam["status"]>;
+
+/** A reason why the exam doesn't pass that belongs to none of its cases. */
+export interface ExamFailure {
+  readonly kind: "stale-entry" | "empty-exam" | "unfinished" | "random-runs";
+  readonly name: string;
+  readonly message: string;
+}
+
+export function statusOf(exam: Exam): ExamStatus {
+  if (exam.interrupted !== undefined || exam.not_run > 0) return "unfinished";
+  return countBadCases(exam) > 0 || examFailures(exam).length > 0 ? "failed" : "passed";
+}
+
+export function countBadCases({ totals }: Exam): number {
+  return totals.failed + totals.trouble + totals.unexpectedly_passed;
+}
+
+/** An exam that doesn't pass has a bad case or one of these, so that formats which only list results fail too. */
+export function examFailures(exam: Exam): ExamFailure[] {
+  const stale = exam.stale_entries.map(
+    (entry): ExamFailure => ({
+      kind: "stale-entry",
+      name: `known-failing list: ${shownName(entry)}`,
+      message: `the known-failing list has ${shownName(entry)}, which matches no case: remove it`,
+    }),
+  );
+  const missing = findMissingVerdict(exam);
+  return missing === null ? stale : [{ ...missing, name: "exam" }, ...stale];
+}
+
+function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
+  const { interrupted, not_run, totals, random, differing_runs } = exam;
+  if (interrupted !== undefined)
+    return { kind: "unfinished", message: describeInterruption(interrupted.running) };
+  // After --fail-fast or too many timeouts, the cases say why the exam ended.
+  if (countBadCases(exam) > 0) return null;
+  if (not_run > 0) return { kind: "unfinished", message: `${plural(not_run, "case")} did not run` };
+  // Random runs of a user's own lab get a case only for a failure that can be repeated.
+  if (random?.differed) {
+    const differed = `${random.differed} of ${plural(random.runs, "random run")} differed`;
+    return { kind: "random-runs", message: differing_runs?.message ?? differed };
+  }
+  const compared = random?.agreed ?? totals.passed + totals.known_failing;
+  return compared > 0 ? null : { kind: "empty-exam", message: "no case was examined" };
+}
+
+function describeInterruption(running: readonly string[]): string {
+  if (running.length === 0) return "the exam was interrupted";
+  const verb = running.length === 1 ? "was" : "were";
+  return `the exam was interrupted while ${joinList(running.map(shownName))} ${verb} running`;
+}
