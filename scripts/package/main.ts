@@ -1,6 +1,6 @@
 /**
- * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line and the
- * library as plain JavaScript without external imports, the web UI, the Worker, and the type declarations.
+ * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line, the
+ * library and `assay/miniflare` as plain JavaScript that imports only Miniflare, the web UI, the Worker, and the type declarations.
  *
  * When npm installs Assay from git, it runs this through the script `postprepare` in package.json, because only npm's preparation
  * from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would make npm warn everybody who installs the package.
@@ -54,6 +54,7 @@ cpSync(BUILT_PAGE, join(DIST, PAGE), { recursive: true });
 await buildWorker();
 shareTables();
 writeDeclarations();
+writeMiniflareDeclarations();
 
 async function buildCommands(): Promise<void> {
   await build({
@@ -69,7 +70,11 @@ async function buildCommands(): Promise<void> {
       target: "node22",
       minify: "oxc",
       rolldownOptions: {
-        input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
+        input: {
+          assay: join(SRC, "cli/start.js"),
+          library: join(SRC, "library.ts"),
+          miniflare: join(SRC, "cli/miniflare.ts"),
+        },
         output: {
           entryFileNames: "[name].js",
           codeSplitting: COMMAND_CHUNKS,
@@ -115,10 +120,7 @@ function shareTables(): void {
 /** Writes the library's declarations: the compiler's own, and those of the report from its schema. */
 function writeDeclarations(): void {
   const emitted = join(ROOT, "build/types");
-  execFileSync(join(ROOT, "node_modules/.bin/tsc"), ["-b"], {
-    cwd: ROOT,
-    stdio: ["ignore", "inherit", "inherit"],
-  });
+  tsc("-b");
   const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
   const library = read("library.d.ts")
     .replaceAll("./report/schema.ts", "./report.js")
@@ -132,4 +134,17 @@ function writeDeclarations(): void {
   writeFileSync(join(DIST, "compare_options.d.ts"), read("diff/compare_options.d.ts"));
   writeFileSync(join(DIST, "errors.d.ts"), read("base/errors.d.ts"));
   writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
+}
+
+/** The compiler emits no declarations for src/cli. Those of this file import nothing, so it can be read alone. */
+function writeMiniflareDeclarations(): void {
+  const alone = ["--ignoreConfig", "--noCheck", "--noResolve", "--isolatedDeclarations"];
+  tsc(...alone, "--declaration", "--emitDeclarationOnly", "--outDir", DIST, "src/cli/miniflare.ts");
+}
+
+function tsc(...args: readonly string[]): void {
+  execFileSync(join(ROOT, "node_modules/.bin/tsc"), args, {
+    cwd: ROOT,
+    stdio: ["ignore", "inherit", "inherit"],
+  });
 }

@@ -44,11 +44,14 @@ function guardProcess(id: number): () => void {
   return () => void input?.write(`- ${id}\n`);
 }
 
-/** Runs `work`, and guards the processes that it starts until they end. */
-export async function withGuardedChildren<T>(work: () => Promise<T>): Promise<T> {
+/** Runs `work`, and guards each workerd that it starts until that ends. A test that embeds an oracle may start other processes meanwhile. */
+export async function withGuardedRuntime<T>(work: () => Promise<T>): Promise<T> {
   const onChild = (message: unknown): void => {
     const { process: child } = message as { readonly process: ChildProcess };
-    child.once("spawn", () => child.once("exit", guardProcess(child.pid as number)));
+    child.once("spawn", () => {
+      if (child.spawnfile.includes("workerd"))
+        child.once("exit", guardProcess(child.pid as number));
+    });
   };
   startGuard();
   subscribe("child_process", onChild);

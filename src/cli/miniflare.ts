@@ -1,0 +1,50 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+import { resolve } from "node:path";
+import { isFolder } from "./files.ts";
+import { serveLabFolders } from "./lab_folder/open_folder.ts";
+
+/** `assay/miniflare`: starts the oracle of `assay serve` from a test. */
+
+export interface ServeOptions {
+  /** A port of 127.0.0.1. The default, 0, takes a free one. */
+  readonly port?: number | undefined;
+  /** The folders of your own labs. Each is served under its folder's name. */
+  readonly labs?: readonly string[] | undefined;
+}
+
+export interface RunningOracle extends AsyncDisposable {
+  /** Such as `http://127.0.0.1:40237`, without a slash at the end. */
+  readonly url: string;
+  /** Ends the oracle. Until then it keeps the process alive, like any server. */
+  stop(): Promise<void>;
+}
+
+/** Starts an oracle under Miniflare, which must be installed. It ends with this process at the latest. */
+export async function serve(options: ServeOptions = {}): Promise<RunningOracle> {
+  const { port, folders } = readOptions(options);
+  const labs = folders.length === 0 ? undefined : await serveLabFolders(folders, { isQuiet: true });
+  const { startOracle } = await import("./oracles/local_oracle.ts");
+  const { url, stop } = await startOracle({ port, labs, isEmbedded: true });
+  let stopped: Promise<void> | undefined;
+  const stopOnce = () => (stopped ??= stop());
+  return { url, stop: stopOnce, [Symbol.asyncDispose]: stopOnce };
+}
+
+/** Callers in JavaScript have no types, so this throws a TypeError for what those would reject. */
+function readOptions(options: ServeOptions): { port: number; folders: string[] } {
+  if (typeof options !== "object") refuse("expected options, such as { port: 8787 }");
+  const { port = 0, labs = [], ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) refuse(`unknown option ${unknown}; expected port or labs`);
+  if (!Number.isInteger(port) || port < 0 || port > 65_535)
+    refuse(`port is ${JSON.stringify(port)}; expected a number from 0 to 65535`);
+  if (!Array.isArray(labs)) refuse("labs is no array; expected an array of folders");
+  const missing = labs.filter((lab) => typeof lab !== "string" || !isFolder(lab));
+  if (missing.length > 0) refuse(`labs has ${JSON.stringify(missing[0])}, which is no folder`);
+  // Files are read at each request, and a test may change its directory meanwhile.
+  return { port, folders: labs.map((lab) => resolve(lab)) };
+}
+
+function refuse(issue: string): never {
+  throw new TypeError(`serve: ${issue}`);
+}
