@@ -7,11 +7,18 @@ import { HINTS, NO_HINT } from "./test_words.ts";
 
 /** All files of a folder must be in one package. */
 function packageIn(folder: string): string {
-  const names = globSync("*.go", { cwd: folder })
-    .map((file) => readFileSync(join(folder, file), "utf8"))
-    .filter((source) => !/^\/\/go:build ignore/m.test(source))
-    .flatMap((source) => /^package (\w+?)(?:_test)?\b/m.exec(source)?.[1] ?? []);
+  const names = globSync("*.go", { cwd: folder }).flatMap(
+    (file) => packageOf(readFileSync(join(folder, file), "utf8")) ?? [],
+  );
   return names[0] ?? "conformance";
+}
+
+/** Only comments can precede the package clause. The one that excludes a file from the build stays, so that file has no package. */
+function packageOf(source: string): string | undefined {
+  const code = source.replaceAll(/\/\/.*|\/\*[\s\S]*?\*\//g, (comment) =>
+    comment.startsWith("//go:build ignore") ? comment : " ",
+  );
+  return /^\s*package\s+([^\s;]+)/.exec(code)?.[1]?.replace(/_test$/, "");
 }
 
 export const go: TestLanguage = {
