@@ -6,10 +6,7 @@ import { sharedRows } from "../../labs/parts/runbook.ts";
 /** Runbook rows can depend on the value. These cover zero, particular enum members, and small and large differences. */
 const PROBED_VALUES = [0, 1, 2, 100];
 
-/**
- * The runbook as one hint for each kind of field. A layout's hint can't depend on the wrong value, so a field with several rows
- * gets them all, each under its heading.
- */
+/** The runbook as one hint for each kind of field. A hint can't depend on the wrong value, so it must be true for all of them. */
 export function runbookHints({ field_map, runbook }: Lab): Map<string, string> {
   const own = runbook.filter((row) => !sharedRows.includes(row));
   const hints = field_map.leaves.map((leaf) => [leaf.kind, hintOf(own, leaf)] as const);
@@ -17,30 +14,24 @@ export function runbookHints({ field_map, runbook }: Lab): Map<string, string> {
 }
 
 function hintOf(runbook: readonly RunbookRow[], leaf: Leaf): string {
-  const places = wrongValuesIn(leaf);
-  const rows = runbook.flatMap((row) => {
-    const texts = places
-      .filter((place) => isReported(runbook, row, place))
-      .map((place) => row.culpritAt?.(place) ?? row.culprit);
-    return texts.length === 0 ? [] : { where: row.where, text: [...new Set(texts)].join(" ") };
+  const texts = [false, true].flatMap((isPermuted) => {
+    const places = wrongValuesIn(leaf, isPermuted);
+    const reported = places.map((place) => runbook.find((row) => row.matches(place)));
+    return runbook.filter((row) => reported.includes(row)).flatMap((row) => textOf(row, places));
   });
-  return rows
-    .map(({ where, text }) => (rows.length > 1 ? `Row "${where}": ${text}` : text))
-    .join(" ");
+  return [...new Set(texts)].join(" ");
 }
 
-/** A report names the first matching row, and the first matching published one. */
-function isReported(
-  runbook: readonly RunbookRow[],
-  row: RunbookRow,
-  place: DivergenceSite,
-): boolean {
-  const matching = runbook.filter((one) => one.matches(place));
-  return row === matching[0] || row === matching.find(({ source }) => source === "published");
+/** A row that holds for only some of the values is left out, unless it can state its condition. */
+function textOf(row: RunbookRow, places: readonly DivergenceSite[]): string[] {
+  if (row.condition !== undefined) return [`If ${row.condition}: ${row.culprit}`];
+  if (!places.every((place) => row.matches(place))) return [];
+  const texts = new Set(places.map((place) => row.culpritAt?.(place) ?? row.culprit));
+  return texts.size === 1 ? [...texts] : [row.culprit];
 }
 
-/** Ways in which a field can be wrong in a dump of the correct size. */
-function wrongValuesIn({ kind, type }: Leaf): DivergenceSite[] {
+/** Ways in which a field can be wrong in a dump of the correct size. `isPermuted` says that two such fields have swapped values. */
+function wrongValuesIn({ kind, type, names }: Leaf, isPermuted: boolean): DivergenceSite[] {
   const size = isIntegerType(type) ? INTEGERS[type].bytes : 1;
   const bytesOf = (value: number) => new Uint8Array(size).with(0, value);
   return PROBED_VALUES.flatMap((expected) =>
@@ -53,8 +44,8 @@ function wrongValuesIn({ kind, type }: Leaf): DivergenceSite[] {
       expected_size_bytes: size,
       actual_size_bytes: size,
       head: new Uint8Array(0),
-      is_named: null,
-      kinds: null,
+      is_named: names && actual < names.length,
+      kinds: [{ kind, total: 3, differing: 2, is_permuted: isPermuted }],
     })),
   );
 }

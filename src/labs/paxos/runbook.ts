@@ -88,6 +88,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "accepts-more",
     where: "accepts_len, which is too high",
+    condition: "it is too high",
     culprit:
       "After an election, next_slot isn't 1 + the highest slot in merged. Or a leader that is cut off got the values: they go to the leader with the highest ballot, not the lowest id.",
     source: "assay",
@@ -96,6 +97,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "len-fewer",
     where: "accepts_len, which is too low",
+    condition: "it is too low",
     culprit:
       "Values were dropped while there was no leader, the leader doesn't accept its own proposals, or a gap wasn't filled with a no-op.",
     source: "assay",

@@ -2,9 +2,12 @@ import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync } from "n
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { portTestFiles } from "../../../scripts/golden/port_tests.ts";
+import { go } from "../../../src/cli/export/go_test.ts";
+import { runbookHints } from "../../../src/cli/export/runbook_hints.ts";
 import { ONLY_DUMPS } from "../../../src/cli/export/test_words.ts";
 import { compare, expected, verify } from "../../../src/index.ts";
 import { LABS } from "../../../src/labs/index.ts";
+import type { Lab } from "../../../src/labs/lab.ts";
 import { REGISTRY as registry } from "../../../src/labs/registry.ts";
 import { orchardFolder } from "../lab_folder/orchard_program.ts";
 import { published, ROOT, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -29,32 +32,67 @@ test("the ports' tests are the exported ones (npm run golden)", async () => {
   expect(stale.map(([path]) => path)).toEqual([]);
 });
 
-test.for(LABS)("a changed byte has the same field and hint in the exported $id", async (lab) => {
-  const exportedLab = join(ROOT, "conformance/ports/testdata", lab.id);
-  const layout = [{ name: "layout.ksy", text: read(exportedLab, "layout.ksy") }];
-  const correct = await expected(published("A", lab.id));
-  const { dump } = correct;
-  const offsets = new Map<string, number>();
-  for (const [start, , , path = ""] of rowsOf(exportedLab, "field")) {
-    if (path === "the data") break;
-    offsets.set(path.replaceAll(/\d+\]/g, "]"), Number(start));
-  }
-  expect(offsets.size).toBe(lab.field_map.leaves.length);
-  for (const offset of offsets.values()) {
-    for (const bits of [1, 3, 0x40]) {
-      const bytes = dump.with(offset, (dump[offset] as number) ^ bits);
-      const files = [
-        { name: "expected", bytes: dump },
-        { name: "actual", bytes },
-      ] as const;
-      const own = (await compare(...files, { layout }, { registry })).first_divergence;
-      const builtIn = (await verify(correct, bytes, { registry, until: "place" })).first_divergence;
-      const where = `${builtIn?.field} ^ ${bits}`;
-      expect.soft(own, where).toMatchObject({ offset, field: builtIn?.field });
-      expect.soft(own?.culprit?.text ?? "", where).toContain(builtIn?.culprit?.text);
-      expect.soft(own?.culprit?.text ?? "", where).toContain(builtIn?.published_row?.text ?? "");
+test.for(LABS)(
+  "a changed byte has the same field, and a hint, in the exported $id",
+  async (lab) => {
+    const exportedLab = join(ROOT, "conformance/ports/testdata", lab.id);
+    const layout = [{ name: "layout.ksy", text: read(exportedLab, "layout.ksy") }];
+    const correct = await expected(published("A", lab.id));
+    const { dump } = correct;
+    const offsets = new Map<string, number>();
+    for (const [start, , , path = ""] of rowsOf(exportedLab, "field")) {
+      if (path === "the data") break;
+      offsets.set(path.replaceAll(/\d+\]/g, "]"), Number(start));
     }
-  }
+    expect(offsets.size).toBe(lab.field_map.leaves.length);
+    const hints = runbookHints(lab);
+    expect(hints.size).toBe(offsets.size);
+    for (const [path, offset] of offsets) {
+      for (const bits of [1, 3, 0x40]) {
+        const bytes = dump.with(offset, (dump[offset] as number) ^ bits);
+        const files = [
+          { name: "expected", bytes: dump },
+          { name: "actual", bytes },
+        ] as const;
+        const own = (await compare(...files, { layout }, { registry })).first_divergence;
+        const builtIn = (await verify(correct, bytes, { registry, until: "place" }))
+          .first_divergence;
+        const where = `${builtIn?.field} ^ ${bits}`;
+        expect.soft(own, where).toMatchObject({ offset, field: builtIn?.field });
+        expect.soft(own?.culprit?.text, where).toBe(hints.get(path));
+      }
+    }
+  },
+);
+
+test.for([
+  ["zab", "nodes[].role", ["role"]],
+  ["zab", "nodes[].history[].payload", ["history-entry"]],
+  ["kv", "commit_index", ["if commit-count", "if commit_index"]],
+  ["kv", "live_keys", ["key-set"]],
+  ["paxos", "nodes[].role", ["role"]],
+  ["paxos", "nodes[].promised.round", ["promised"]],
+  ["paxos", "nodes[].accepts_len", ["if accepts-more", "if len-fewer"]],
+  ["paxos", "nodes[].learned_len", ["learned_len"]],
+  ["paxos", "nodes[].learned[].value_len", ["learned-value"]],
+] as const)("the hint of %s for %s holds for every value", ([id, kind, rows]) => {
+  const lab = LABS.find((one) => one.id === id) as Lab;
+  const hint = runbookHints(lab).get(kind) ?? "";
+  const quoted = lab.runbook
+    .filter(({ culprit }) => hint.includes(culprit))
+    .map((row) => (hint.includes(`${row.condition}: ${row.culprit}`) ? `if ${row.id}` : row.id));
+  expect(quoted).toEqual(rows);
+});
+
+test.for([
+  ["/* A store. This\npackage does no I/O. */ package /* old */ store", "store"],
+  ["// Reads data/*.\r\npackage größe_test // */\r\n", "größe"],
+  ["package store; const source = `\npackage other\n//go:build ignore\n`", "store"],
+  ["//go:build ignore\n\npackage main\nconst source = `\npackage other`", "conformance"],
+])("a Go test next to %j is in the package %s", ([source = "", name]) => {
+  const folder = temporaryFolder();
+  write(folder, "doc.go", source);
+  expect(go.head(folder, '"lab"').split("\n")[0]).toBe(`package ${name}`);
 });
 
 test("no file is overwritten, but a test can be added", async () => {

@@ -7,14 +7,14 @@ seq:
     -assay-culprit: 'The magic must be the 8 bytes DSEDKV20, without a NUL: strcpy writes 9 bytes.'
   - id: commit_index
     type: u8
-    -assay-culprit: 'Row "a commit_index above 0": The quorum is counted wrongly, or entries commit too early or too late. Row "commit_index": In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
+    -assay-culprit: 'If it is above 0: The quorum is counted wrongly, or entries commit too early or too late. If it is 0: In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
   - id: current_term
     type: u8
     doc: always 1
     -assay-culprit: It is always 1, as a u64. Or commit_index before it has the wrong width.
   - id: live_keys
     type: u4
-    -assay-culprit: 'Row "the number or size of the keys": A Del doesn''t remove its key, or the generator has one draw too many or too few. Row "live_keys, or a key": A map isn''t sorted before it is written (Go).'
+    -assay-culprit: A Del doesn't remove its key, or the generator has one draw too many or too few.
   - id: entries
     type: entries
     repeat: expr

@@ -17,7 +17,7 @@ types:
     seq:
       - id: round
         type: u4
-        -assay-culprit: 'Row "the round of promised or of my_ballot, by a few": A timer: check the constant of splitmix64, each reset_timer (Prepare, Accept and Heartbeat reset it, Decided doesn''t), and t >= deadline. Row "a node''s promised": Prepare or Accept doesn''t check b >= promised, or doesn''t raise promised. promised never goes down. A Nack raises it too.'
+        -assay-culprit: Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.
       - id: proposer
         type: u4
         -assay-culprit: Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.
@@ -25,7 +25,7 @@ types:
     seq:
       - id: round
         type: u4
-        -assay-culprit: 'Row "the round of promised or of my_ballot, by a few": A timer: check the constant of splitmix64, each reset_timer (Prepare, Accept and Heartbeat reset it, Decided doesn''t), and t >= deadline. Row "a node''s my_ballot": The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.'
+        -assay-culprit: The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.
       - id: proposer
         type: u4
         -assay-culprit: The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.
@@ -47,7 +47,7 @@ types:
         type: nodes_accepts_ballot
       - id: value_len
         type: u4
-        -assay-culprit: 'Row "a value_len that is not 0 where a no-op stands": A no-op must be the empty value, not a text. Or this slot has a value where it should have a no-op. Row "the value of an accept": Recovery did not take the value of the highest accepted ballot.'
+        -assay-culprit: Recovery did not take the value of the highest accepted ballot.
       - id: value
         type: str
         size: value_len
@@ -62,7 +62,7 @@ types:
         -assay-culprit: The slots aren't sorted (Go maps), or sorted as text instead of as numbers. If a slot below others is missing, its gap wasn't filled with a no-op.
       - id: value_len
         type: u4
-        -assay-culprit: 'Row "a value_len that is not 0 where a no-op stands": A no-op must be the empty value, not a text. Or this slot has a value where it should have a no-op. Row "a learned value": It was decided by less than a quorum of distinct acceptors of this ballot, or it was overwritten. A learned value never changes.'
+        -assay-culprit: It was decided by less than a quorum of distinct acceptors of this ballot, or it was overwritten. A learned value never changes.
       - id: value
         type: str
         size: value_len
@@ -81,12 +81,12 @@ types:
         type: u1
         enum: nodes_role
         doc: Follower = 0, Candidate = 1, Leader = 2
-        -assay-culprit: 'Row "a role that is Leader where it should not be": A Heartbeat with a lower ballot isn''t answered with Nack, or a leader doesn''t step down for a Nack or a higher ballot. Row "a node''s role": The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.'
+        -assay-culprit: 'The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.'
       - id: my_ballot
         type: nodes_my_ballot
       - id: accepts_len
         type: u4
-        -assay-culprit: 'Row "accepts_len, which is too high": After an election, next_slot isn''t 1 + the highest slot in merged. Or a leader that is cut off got the values: they go to the leader with the highest ballot, not the lowest id. Row "accepts_len, which is too low": Values were dropped while there was no leader, the leader doesn''t accept its own proposals, or a gap wasn''t filled with a no-op.'
+        -assay-culprit: 'If it is too high: After an election, next_slot isn''t 1 + the highest slot in merged. Or a leader that is cut off got the values: they go to the leader with the highest ballot, not the lowest id. If it is too low: Values were dropped while there was no leader, the leader doesn''t accept its own proposals, or a gap wasn''t filled with a no-op.'
       - id: accepts
         type: nodes_accepts
         repeat: expr
@@ -94,7 +94,7 @@ types:
         -assay-key: slot
       - id: learned_len
         type: u4
-        -assay-culprit: 'If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting. If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.'
+        -assay-culprit: 'If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts. If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting.'
       - id: learned
         type: nodes_learned
         repeat: expr

@@ -33,23 +33,23 @@ types:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: 'Row "a wrong value in a history entry": A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+        -assay-culprit: 'A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. The order of a broadcast: it must send to the peers by ascending id.'
       - id: counter
         type: u4
-        -assay-culprit: 'Row "a wrong value in a history entry": A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+        -assay-culprit: 'A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. The order of a broadcast: it must send to the peers by ascending id.'
   nodes_history:
     seq:
       - id: zxid
         type: nodes_history_zxid
       - id: payload_len
         type: u4
-        -assay-culprit: 'Row "a wrong value in a history entry": payload_len is a u32 that counts the payload''s bytes, without a NUL. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+        -assay-culprit: 'payload_len is a u32 that counts the payload''s bytes, without a NUL. The order of a broadcast: it must send to the peers by ascending id.'
       - id: payload
         type: str
         size: payload_len
         encoding: ASCII
         doc: 'ASCII: the client command, zab-0, zab-1, …'
-        -assay-culprit: 'Row "a wrong value in a history entry": A payload is zab- and the number of the proposal, counted from 0. If only the number is wrong, a proposal was lost or came in another order. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+        -assay-culprit: 'A payload is zab- and the number of the proposal, counted from 0. If only the number is wrong, a proposal was lost or came in another order. The order of a broadcast: it must send to the peers by ascending id.'
   nodes:
     seq:
       - id: id
@@ -60,7 +60,7 @@ types:
         type: u1
         enum: nodes_role
         doc: Looking = 0, Following = 1, Leading = 2
-        -assay-culprit: 'Row "a valid but wrong role": The node is in another state because of an election, a timer or a message. The numbers of the roles look correct. Row "a node''s role": The enum mapping: Looking = 0, Following = 1, Leading = 2.'
+        -assay-culprit: 'The enum mapping: Looking = 0, Following = 1, Leading = 2.'
       - id: current_epoch
         type: u4
         -assay-culprit: 'The discovery handshake: the leader''s new epoch must also be above its current_epoch.'
