@@ -1,12 +1,16 @@
+import { readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
-import { type ProjectFile, pathLiteral, shownPath } from "./project_files.ts";
+import { type ProjectFile, pathLiteral, relativePath, shownPath } from "./project_files.ts";
 import { type TestSetup, unusedName } from "./test_language.ts";
+
+/** The test is empty without this macro. Tests up to 0.11.0 don't use it. */
+export const MAIN_MACRO = "ASSAY_MAIN";
 
 const NEW_PROJECT = ["cmake_minimum_required(VERSION 3.20)", "project(conformance CXX)"];
 
-/** All lines go into the top file: enable_testing() only works there, and a build may leave a subfolder out. */
+/** A new target goes into the top file: enable_testing() only works there, and a build may leave a subfolder out. */
 export function cmakeSetup(
   path: string,
   nearest: ProjectFile,
@@ -14,9 +18,7 @@ export function cmakeSetup(
 ): TestSetup {
   const files = filesUpToTop(nearest, outer);
   const top = files.at(-1) ?? nearest;
-  const owner = files.find(
-    (file) => calls(file, "add_test") && namesPath(file, "add_executable", path),
-  );
+  const owner = ownerOf(path, files);
   const name = unusedName(basename(path, "_test.cpp"), (one) =>
     files.some(({ text }) => new RegExp(`(\\(|NAME)\\s*${one}(_test)?[\\s)]`).test(text)),
   );
@@ -24,6 +26,7 @@ export function cmakeSetup(
   const testLines = [
     `add_executable(${name}_test ${source})`,
     `target_compile_features(${name}_test PRIVATE cxx_std_17)`,
+    macroLine(`${name}_test`),
     `add_test(NAME ${name} COMMAND ${name}_test WORKING_DIRECTORY \${CMAKE_CURRENT_SOURCE_DIR})`,
   ];
   const isEnabled = calls(top, "enable_testing") || /^\s*include\s*\(\s*CTest\b/im.test(top.text);
@@ -38,21 +41,60 @@ export function cmakeSetup(
   );
   return {
     project: top,
-    workingFolder: (owner ?? top).folder,
+    workingFolder: (owner?.file ?? top).folder,
     notes:
       top === nearest
         ? []
         : [`It is the top one: enable_testing() isn't enough in ${shownPath(nearest.path)}.`],
-    steps: lines.length === 0 ? [] : [{ file: top.path, lines }],
+    steps: [
+      ...(owner?.lacksMacro ? [{ file: owner.file.path, lines: [macroLine(owner.target)] }] : []),
+      ...(lines.length === 0 ? [] : [{ file: top.path, lines }]),
+    ],
     command: `cmake -S ${root} -B ${build} && cmake --build ${build} && ctest --test-dir ${build} --output-on-failure --no-tests=error`,
     link: owner === undefined ? `link your code to ${name}_test` : "link your code",
+    ...(!isFile(top.path) && {
+      alternative: `Without CMake, use this command, and add your sources to it: ${compilerCommand(path, top.folder)}`,
+    }),
   };
+}
+
+/** The target that runs the test already, if any. */
+function ownerOf(path: string, files: readonly ProjectFile[]) {
+  const needsMacro = !isFile(path) || readFileSync(path, "utf8").includes(MAIN_MACRO);
+  const hasMacro = (target: string) =>
+    files
+      .flatMap((file) => argumentsOf(file, "target_compile_definitions"))
+      .some(([first, ...rest]) => first === target && rest.some((one) => one.includes(MAIN_MACRO)));
+  // A target that `export` didn't name may have another main, so it never gets the macro.
+  const isExported = (target: string) =>
+    new RegExp(`^${basename(path, "_test.cpp")}\\d*_test$`).test(target);
+  return files
+    .filter((file) => calls(file, "add_test"))
+    .flatMap((file) =>
+      argumentsOf(file, "add_executable")
+        .filter((words) => hasPath(file, words, path))
+        .map(([target = ""]) => ({ file, target, lacksMacro: needsMacro && !hasMacro(target) })),
+    )
+    .find(({ target, lacksMacro }) => !lacksMacro || isExported(target));
+}
+
+function macroLine(target: string): string {
+  return `target_compile_definitions(${target} PRIVATE ${MAIN_MACRO})`;
+}
+
+/** Builds the test and runs it in `folder`, as ctest would. */
+function compilerCommand(path: string, folder: string): string {
+  const program = basename(path, ".cpp");
+  const command = `c++ -std=c++17 -D${MAIN_MACRO} -o ${program} ${fileWord(relativePath(folder, path))} && ./${program}`;
+  return folder === resolve() ? command : `(cd ${fileWord(shownPath(folder))} && ${command})`;
 }
 
 /** The top file is the first project that no file above it adds as a subdirectory. */
 function filesUpToTop(file: ProjectFile, outer: readonly ProjectFile[]): ProjectFile[] {
   const [next, ...rest] = outer;
-  const isAdded = outer.some((above) => namesPath(above, "add_subdirectory", file.folder));
+  const isAdded = outer.some((above) =>
+    hasPath(above, argumentsOf(above, "add_subdirectory").flat(), file.folder),
+  );
   if (next === undefined || (calls(file, "project") && !isAdded)) return [file];
   return [file, ...filesUpToTop(next, rest)];
 }
@@ -61,10 +103,14 @@ function calls({ text }: ProjectFile, command: string): boolean {
   return new RegExp(`^\\s*${command}\\s*\\(`, "im").test(text);
 }
 
-/** Whether a call of `command` has `path` among its arguments. */
-function namesPath({ folder, text }: ProjectFile, command: string, path: string): boolean {
-  return [...text.matchAll(new RegExp(`^\\s*${command}\\s*\\(((?:"[^"]*"|[^")])*)`, "gim"))]
-    .flatMap(([, words = ""]) => words.match(/"[^"]*"|\S+/g) ?? [])
-    .map((word) => word.replaceAll(/^"|"$|\\(?=\W)/g, "").replace(/^\$\{\w+_DIR\}/, "."))
-    .some((word) => resolve(folder, word) === path);
+/** The arguments of each call of `command`, without their quotes. */
+function argumentsOf({ text }: ProjectFile, command: string): string[][] {
+  const pattern = new RegExp(`^\\s*${command}\\s*\\(((?:"[^"]*"|[^")])*)`, "gim");
+  return [...text.matchAll(pattern)].map(([, words = ""]) =>
+    (words.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll(/^"|"$|\\(?=\W)/g, "")),
+  );
+}
+
+function hasPath({ folder }: ProjectFile, words: readonly string[], path: string): boolean {
+  return words.some((word) => resolve(folder, word.replace(/^\$\{\w+_DIR\}/, ".")) === path);
 }

@@ -1,4 +1,4 @@
-import { cmakeSetup } from "./cmake_setup.ts";
+import { cmakeSetup, MAIN_MACRO } from "./cmake_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
 import { HINTS, NO_HINT } from "./test_words.ts";
 
@@ -7,7 +7,15 @@ export const cpp: TestLanguage = {
   projectFile: "CMakeLists.txt",
   stub: "dump",
   setup: cmakeSetup,
-  head: (_, lab) => `#include <algorithm>
+  head: (
+    _,
+    lab,
+  ) => `// Build this file as a program of its own. Among other tests it stays empty, because its main would replace theirs.
+#ifndef ${MAIN_MACRO}
+#pragma message("Assay's test doesn't run in this program. Build it separately, with -D${MAIN_MACRO}.")
+#else
+
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
@@ -213,5 +221,7 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
     }
     return exit_code;
 }
+
+#endif
 `,
 };

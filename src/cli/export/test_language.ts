@@ -29,6 +29,8 @@ export interface TestSetup {
   readonly command: string;
   /** What else the user must do when filling in the stub. */
   readonly link?: string;
+  /** A last line, on how to run the test without the steps. */
+  readonly alternative?: string;
 }
 
 /** Lines to append to a file, or a command to run. */

@@ -6,7 +6,7 @@ import type { SetupStep } from "./test_language.ts";
 
 /** What `export` says about a test: its project, and the steps that make it run. */
 export function describeTest({ path, source, setup, stub, wrongLab }: TestFile): string[] {
-  const { project, notes, command, link } = setup;
+  const { project, notes, command, link, alternative } = setup;
   const found = isFile(project.path)
     ? `Found ${shownPath(project.path)}.`
     : `Found no ${basename(project.path)} in ${shownPath(dirname(path))} or above. If your project is elsewhere, export the test into it.`;
@@ -23,6 +23,7 @@ export function describeTest({ path, source, setup, stub, wrongLab }: TestFile):
   return [
     [source === null ? `Kept ${path} as it is.` : `Wrote ${path}.`, found, ...notes].join(" "),
     ...steps.map((step, i) => (steps.length === 1 ? step : `${i + 1}. ${step}`)),
+    ...(alternative ? [alternative] : []),
   ];
 }
 

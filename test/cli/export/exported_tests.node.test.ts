@@ -32,7 +32,7 @@ const LANGUAGES = [
     filled: `std::ifstream file(std::filesystem::canonical(flags[0] + ".actual"));
       return {std::istreambuf_iterator<char>(file), {}};`,
     saving: 'std::ofstream(flags[0].substr(2)) << std::getenv("STATE"); return "";',
-    build: "g++ -std=c++17 -DNDEBUG -Wall -Wextra -Werror -o test assay_test.cpp",
+    build: "g++ -std=c++17 -DASSAY_MAIN -DNDEBUG -Wall -Wextra -Werror -o test assay_test.cpp",
   },
 ];
 

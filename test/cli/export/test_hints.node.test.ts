@@ -16,11 +16,11 @@ import {
 } from "../support.ts";
 
 const GO = { language: "go", file: "assay_test.go", build: "go test -c -o test assay_test.go" };
-const CPP = {
+const cpp = (...flags: string[]) => ({
   language: "cpp",
   file: "assay_test.cpp",
-  build: "g++ -std=c++17 -Wall -Wextra -Werror -o test assay_test.cpp",
-};
+  build: `g++ ${["-std=c++17", ...flags].join(" ")} -Wall -Wextra -Werror -o test assay_test.cpp`,
+});
 const rust = (edition: number) => ({
   language: "rust",
   file: "assay_test.rs",
@@ -125,7 +125,7 @@ async function expectReleasedTestToWork(compiler: Compiler): Promise<void> {
 
 test("an exported test's hint agrees with the bytes", () => expectHints(rust(2018)));
 
-test.for([GO, CPP, rust(2021), rust(2024)])(
+test.for([GO, cpp("-DASSAY_MAIN"), rust(2021), rust(2024)])(
   "an exported test's hint agrees with the bytes: $build",
   { tags: "deep" },
   expectHints,
@@ -133,7 +133,7 @@ test.for([GO, CPP, rust(2021), rust(2024)])(
 
 test("a released test in Rust reads a new table", () => expectReleasedTestToWork(rust(2021)));
 
-test.for([GO, CPP])(
+test.for([GO, cpp()])(
   "a released test in $language reads a new table",
   { tags: "deep" },
   expectReleasedTestToWork,

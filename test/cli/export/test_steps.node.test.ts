@@ -1,9 +1,9 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { build, PORTS, type Port, programOf } from "../../../scripts/exam/ports.ts";
 import { TEST_PROJECTS, type TestProject } from "../../../scripts/exam/test_projects.ts";
-import { run, runCli, temporaryFolder, write } from "../support.ts";
+import { ROOT, run, runCli, temporaryFolder, write } from "../support.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -239,6 +239,53 @@ test("a test that a subfolder's CMakeLists.txt has needs only enable_testing()",
   const { added, stdout } = await exportTest(cwd, "cpp", "tests");
   expect(added).toEqual({ "CMakeLists.txt": "  enable_testing()\n" });
   expect(stdout).not.toContain(", change ");
+});
+
+test("the c++ command runs the test, and is only printed without CMake", {
+  tags: "deep",
+}, async () => {
+  const cwd = temporaryFolder();
+  const commandFor = async (folder: string) =>
+    /: (.*c\+\+ -.*)/.exec((await exportTest(cwd, "cpp", folder)).stdout)?.[1];
+  const ended = await run("sh", ["-c", `${await commandFor("my cpp/tests")}`], { cwd });
+  expect(ended).toMatchObject({ code: 1, stderr: "fill in dump\n" });
+  append(cwd, { "CMakeLists.txt": CMAKE });
+  expect(await commandFor("tests")).toBeUndefined();
+});
+
+test("a C++ test without its macro has no main, and the compiler says so", async () => {
+  const cwd = temporaryFolder();
+  const { file } = await exportTest(cwd, "cpp", "tests");
+  write(cwd, "main.cpp", "int main() { return 3; }\n");
+  const command = `c++ -std=c++11 -Wall -Wextra -Werror -o unit ${file} main.cpp && ./unit`;
+  expect(await run("sh", ["-c", command], { cwd })).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining("-DASSAY_MAIN"),
+  });
+});
+
+test.for([
+  { target: "assay_test", isReleased: true, defined: [] },
+  { target: "assay_test", isReleased: false, defined: ["assay_test"] },
+  { target: "unit", isReleased: true, defined: [] },
+  { target: "unit", isReleased: false, defined: ["assay_test"] },
+])("the macro goes only to a test's own target: %j", async ({ target, isReleased, defined }) => {
+  const cwd = temporaryFolder();
+  const file = "tests/assay_test.cpp";
+  const lines = `enable_testing()\nadd_executable(${target} ${file})\nadd_test(NAME all COMMAND ${target})\n`;
+  append(cwd, { "CMakeLists.txt": CMAKE + lines });
+  if (isReleased) {
+    const source = readFileSync(
+      join(ROOT, "fixtures/released/exported_0.10/assay_test.cpp"),
+      "utf8",
+    );
+    append(cwd, { [file]: source.replace('"lab"', JSON.stringify(relative(cwd, lab))) });
+  }
+  const { added, stdout } = await exportTest(cwd, "cpp", "tests");
+  expect(stdout.match(/(?<=definitions\()\w+/g) ?? []).toEqual(defined);
+  expect(stdout.includes("add_executable")).toBe(target === "unit" && !isReleased);
+  append(cwd, added);
+  expect((await exportTest(cwd, "cpp", "tests")).added).toEqual({});
 });
 
 test("a test that is older than its project is kept, and gets the lab's new path", async () => {

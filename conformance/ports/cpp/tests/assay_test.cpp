@@ -1,3 +1,8 @@
+// Build this file as a program of its own. Among other tests it stays empty, because its main would replace theirs.
+#ifndef ASSAY_MAIN
+#pragma message("Assay's test doesn't run in this program. Build it separately, with -DASSAY_MAIN.")
+#else
+
 #include "cluster/cluster.hpp"
 #include "cluster/parameters.hpp"
 #include "kv_dump.hpp"
@@ -219,3 +224,5 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
     }
     return exit_code;
 }
+
+#endif
