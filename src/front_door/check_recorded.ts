@@ -1,4 +1,5 @@
 import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { hashInFile } from "../base/text/sent_instead.ts";
@@ -62,8 +63,10 @@ export async function checkRecorded(
     actual: name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
+  const report = reportOfFiles(findings, names, reproduce.program);
+  if (report.verdict !== "match") await noteWrapping(report, expected.dump, dump);
   return {
-    ...reportOfFiles(findings, names, reproduce.program),
+    ...report,
     lab: lab.id,
     scenario: testCase.name,
     after: expected.after ?? null,
@@ -71,6 +74,17 @@ export async function checkRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
+}
+
+/** Names the encoding if the dump is the expected one, wrapped by an HTTP client. */
+async function noteWrapping(report: Report, expected: Uint8Array, dump: Uint8Array): Promise<void> {
+  // Every such encoding makes a dump longer. Large dumps are skipped, because each attempt copies them.
+  const isPossible =
+    dump.length > expected.length && dump.length <= 4 * LIMITS.diagnosed_dump_bytes;
+  if (!isPossible) return;
+  const { findWrapping } = await import("../diagnose/transport/damage.ts");
+  const bug = await findWrapping(expected, dump);
+  if (bug !== null) report.files?.notes.unshift(`${bug.title}. ${bug.fix}`);
 }
 
 /** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */

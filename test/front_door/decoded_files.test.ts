@@ -86,7 +86,7 @@ describe("without --as, printed bytes are text, with a hint", () => {
     [
       "0A 02 08 03",
       "0D 0A 02 08 03",
-      'decoded with --as hex, the bytes differ only by this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, or a checkout that converts line ends. Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY).',
+      'decoded with --as hex, the bytes differ only by this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, or a checkout that converts line ends. Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     ],
     [
       "[0 4 8]",

@@ -23,12 +23,12 @@ import {
 } from "../hypotheses/equivalence_classes.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { recognise } from "../recognition/recognise.ts";
-import { LOSSLESS_BUGS, POWERSHELL } from "../transport/corruption_bugs.ts";
 import {
-  possibleCorruptions,
-  printedByPowerShell,
+  LOSSLESS_BUGS,
+  POWERSHELL,
   type TransportCorruption,
-} from "../transport/transport_corruption.ts";
+} from "../transport/corruption_bugs.ts";
+import { possibleCorruptions, printedByPowerShell } from "../transport/transport_corruption.ts";
 import {
   applyTransportBugs,
   EMPTY,

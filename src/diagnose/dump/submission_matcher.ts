@@ -3,7 +3,7 @@ import { hex } from "../../base/hex.ts";
 import { sha256 } from "../../base/sha256.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { FindingEvidence } from "../findings.ts";
-import type { TransportCorruption } from "../transport/transport_corruption.ts";
+import type { TransportCorruption } from "../transport/corruption_bugs.ts";
 import { applyHashingBugs, applyTransportBugs } from "../transport/transports.ts";
 import type { Budget } from "./budget.ts";
 

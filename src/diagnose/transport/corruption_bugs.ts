@@ -3,6 +3,15 @@ import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 
 /** Transport bugs that are recognised by the received bytes alone (transport_corruption.ts). */
 
+/** Possible damage to a received dump. */
+export interface TransportCorruption {
+  readonly bug: Bug;
+  /** Whether the damage turns `dump` into exactly the received bytes. */
+  matches(dump: Uint8Array): boolean;
+  /** The original bytes if they can be restored; otherwise null. They help even if the program is also wrong. */
+  readonly restored: Uint8Array | null;
+}
+
 /** Declares a transport bug that has its own detection code, instead of a function that corrupts the expected dump. */
 export function defineDetectedBug(text: BugText): Bug {
   return toCatalogueEntry("transport", { ...text, variants: [null] });
@@ -120,6 +129,36 @@ export const STRAY_TEXT = defineDetectedBug({
   fix: "Print messages to standard error, and only the dump to standard output.",
 });
 
+export const URL_ENCODED = defineDetectedBug({
+  id: "url-encoded",
+  title: "The dump was sent in a URL-encoded form",
+  description: "The dump became a field of a form, as in dump=DSE%00.",
+  effect: "Up to three times as many bytes, all of them text.",
+  cause: "curl --data-urlencode, http.PostForm in Go, or a dictionary as data= in Python.",
+  runbook: null,
+  fix: "Send the raw bytes as the whole body: curl --data-binary @dump.bin.",
+});
+
+export const HEX_AS_BASE64 = defineDetectedBug({
+  id: "hex-as-base64",
+  title: "The dump was sent as hex instead of base64",
+  description: "The dump's hex digits were decoded as base64.",
+  effect: "Half as many bytes again, unlike those of the dump.",
+  cause: "Hex text in the member dump of a JSON body.",
+  runbook: null,
+  fix: "Encode the dump as base64, or send the raw bytes.",
+});
+
+export const TEXT_FIELD = defineDetectedBug({
+  id: "text-field",
+  title: "The dump was sent as a text field of a form",
+  description: "Every line end became 0D 0A, and invalid UTF-8 became EF BF BD.",
+  effect: "More bytes from the first 0A, 0D or large value on.",
+  cause: "A Buffer or a string was appended to a FormData.",
+  runbook: null,
+  fix: "Send it as a file: in FormData, append a Blob.",
+});
+
 /** The bugs that lose no byte of a dump. */
 export const LOSSLESS_BUGS: readonly Bug[] = [
   BASE64,
@@ -128,6 +167,7 @@ export const LOSSLESS_BUGS: readonly Bug[] = [
   NUMBER_LIST,
   BYTES_LITERAL,
   STRAY_TEXT,
+  URL_ENCODED,
 ];
 
 export const CORRUPTION_BUGS: readonly Bug[] = [
@@ -141,4 +181,7 @@ export const CORRUPTION_BUGS: readonly Bug[] = [
   NUMBER_LIST,
   BYTES_LITERAL,
   STRAY_TEXT,
+  URL_ENCODED,
+  HEX_AS_BASE64,
+  TEXT_FIELD,
 ];

@@ -13,7 +13,7 @@ const PEM_MARKS = /^-----[^\n]*-----\s*$/gm;
 /** A word or two before a list, as in `dump: [68 83]`. */
 const LABEL = /^[a-z][\w ]{0,40}[:=]? (?=\[)/i;
 /** Text that decodes to fewer bytes may be an ordinary word. */
-const MIN_PRINTED_BYTES = 8;
+export const MIN_PRINTED_BYTES = 8;
 
 /** Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints that form. */
 export function* decodePrintedDump(printed: string): Generator<CorruptedDump> {

@@ -1,6 +1,7 @@
 import { areEqual, concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { encodingOf, InputText } from "../../base/text/input_text.ts";
+import { replaceInvalidSequences } from "../../base/utf8_bytes.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
@@ -9,21 +10,15 @@ import {
   POWERSHELL,
   REENCODED,
   STRAY_TEXT,
+  TEXT_FIELD,
   TEXT_MODE,
+  type TransportCorruption,
 } from "./corruption_bugs.ts";
 import { decodePrintedDump } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
+import { asTextField, possibleWrappings } from "./wrappings.ts";
 
 /** Recognises damage in transport by the received bytes, without knowing the expected dump. */
-
-/** Possible damage to a received dump. */
-export interface TransportCorruption {
-  readonly bug: Bug;
-  /** Whether the damage turns `dump` into exactly the received bytes. */
-  matches(dump: Uint8Array): boolean;
-  /** The original bytes if they can be restored; otherwise null. They help even if the program is also wrong. */
-  readonly restored: Uint8Array | null;
-}
 
 const [NUL, LINE_FEED, CARRIAGE_RETURN, END_OF_TEXT] = [0x00, 0x0a, 0x0d, 0x1a];
 /** Replaces bytes that aren't valid text. The bug `utf8-replaced` (transports.ts) covers this. */
@@ -48,7 +43,15 @@ export async function possibleCorruptions(
       matches: strayTextMatcher(received),
       restored: withoutLeadingText(received, magics),
     },
+    ...possibleWrappings(received),
   ];
+  if (hasOnlyCrLf(received)) {
+    corruptions.push({
+      bug: TEXT_FIELD,
+      matches: (dump) => isTextField(dump, received),
+      restored: null,
+    });
+  }
   const addRestored = (by: Bug, bytes: Uint8Array | null): void => {
     if (bytes !== null && bytes.length > 0) {
       corruptions.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
@@ -126,6 +129,24 @@ function isWithReturns(dump: Uint8Array, received: Uint8Array): boolean {
     if (byte !== received[length++]) return false;
   }
   return pairs > 0 && length === received.length && length > dump.length;
+}
+
+/** Whether there is a line end, and each is 0D 0A. */
+function hasOnlyCrLf(bytes: Uint8Array): boolean {
+  return (
+    bytes.includes(LINE_FEED) &&
+    bytes.every((byte, i) => (byte === LINE_FEED) === (bytes[i - 1] === CARRIAGE_RETURN)) &&
+    bytes.at(-1) !== CARRIAGE_RETURN
+  );
+}
+
+/** Whether `received` is the dump as a form's text field. Other bugs cover a dump in which only 0A or only invalid UTF-8 changed. */
+function isTextField(dump: Uint8Array, received: Uint8Array): boolean {
+  if (received.length <= dump.length || !areEqual(asTextField(dump), received)) return false;
+  const hasLoneReturn = dump.some(
+    (byte, i) => byte === CARRIAGE_RETURN && dump[i + 1] !== LINE_FEED,
+  );
+  return hasLoneReturn || (!hasOnlyCrLf(dump) && !areEqual(replaceInvalidSequences(dump), dump));
 }
 
 /** Received text, and whether it was UTF-16. */

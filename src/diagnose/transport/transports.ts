@@ -104,7 +104,7 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     effect: "One byte too many for every byte 0A: a count or counter of ten shows it.",
     cause: "A file opened in text mode on Windows, or a checkout that converts line ends.",
     runbook: null,
-    fix: 'Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY).',
+    fix: 'Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     variants: [withCarriageReturns],
   },
 ];

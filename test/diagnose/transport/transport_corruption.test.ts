@@ -25,6 +25,7 @@ const base64 = (dump: Uint8Array): string => btoa(latin1(dump));
 /** Decodes with the first characters of code page 850 from 0x80 on. */
 const codePage = (dump: Uint8Array): string =>
   latin1(dump).replace(/[\x80-\xff]/g, (c) => "ÇüéâäàåçêëèïîìÄÅ"[c.charCodeAt(0) - 0x80] ?? c);
+const escaped = (dump: Uint8Array): string => hex(dump).replace(/../g, "%$&");
 const gzip: Carry = async (dump) => {
   const stream = new Response(dump.slice()).body?.pipeThrough(new CompressionStream("gzip"));
   return new Uint8Array(await new Response(stream).arrayBuffer());
@@ -101,6 +102,16 @@ const CARRIED: readonly (readonly [id: string, what: string, carry: Carry])[] = 
   ["debug-text", "after", (dump) => concatenated([dump, bytes("done\n")])],
   ["debug-text", "around", (dump) => concatenated([bytes("dump: "), dump, bytes("\n")])],
   ["gzip", "", gzip],
+  ["url-encoded", "as a field", (dump) => bytes(`n=1&dump=${escaped(dump)}`)],
+  ["url-encoded", "without a name", (dump) => bytes(escaped(dump))],
+  ["url-encoded", "as base64", (dump) => bytes(`dump=${base64(dump)}`)],
+  ["hex-as-base64", "in lower case", (dump) => bytes(atob(hex(dump)))],
+  ["hex-as-base64", "in upper case", (dump) => bytes(atob(hex(dump).toUpperCase()))],
+  [
+    "text-field",
+    "",
+    (dump) => utf8Bytes(new TextDecoder().decode(dump).replace(/\r\n?|\n/g, "\r\n")),
+  ],
   ["form-data", "of older versions", olderForm],
   ["form-data", "", (dump) => dump.filter((byte) => ![0, 10, 13].includes(byte))],
   ["text-mode", "to LF", (dump) => bytes(latin1(dump).replaceAll("\r\n", "\n"))],
