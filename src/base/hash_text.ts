@@ -4,6 +4,9 @@ export const EMPTY_SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca49
 /** Matches a bare SHA-256: 64 hex digits, upper or lower case. */
 export const SHA256_DIGITS = /^[0-9A-Fa-f]{64}$/;
 
+/** Matches a SHA-256 in a request. One that was read from a file or a pipe ends in a newline. */
+export const SENT_SHA256 = /^[0-9A-Fa-f]{64}(\r?\n)?$/;
+
 /**
  * `HASH`, or a line of GNU sha256sum: there `*` marks binary mode and `\` an escaped file name. Registries write
  * `sha256:HASH`.

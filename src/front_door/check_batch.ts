@@ -9,7 +9,7 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import type { HashedCase, OutputVerdicts } from "../report/verdicts_schema.ts";
 import { loadAutoSuite } from "./auto_suite.ts";
 
-export interface BatchCase extends Omit<HashedCase, "parameters"> {
+export interface BatchCase extends Omit<HashedCase, "scenario" | "parameters"> {
   readonly scenario: Scenario;
 }
 

@@ -1,5 +1,4 @@
 import type { RunContext } from "../base/run_context.ts";
-import { hashInFile } from "../base/text/sent_instead.ts";
 import {
   checkByIndex,
   checkFurther,
@@ -27,8 +26,8 @@ export interface VerifyContext {
   readonly registry: Registry;
   /** The last stage to run. By default, the full diagnosis. */
   readonly until?: Stage;
-  /** Whether a dump that is only the text of a hash counts as that hash. Never set it for a program's --dump. */
-  readonly mayBeHash?: boolean;
+  /** Finds a hash that was sent in the place of the dump, or returns null. Never set it for a program's --dump. */
+  readonly hashIn?: (bytes: Uint8Array) => string | null;
   /** Whether the report is only printed, without details. Then it may lack what that text doesn't show. */
   readonly isBrief?: boolean;
   readonly runContext?: RunContext | undefined;
@@ -57,7 +56,7 @@ export async function verifyWithFindings(
   {
     registry,
     until = "diagnosis",
-    mayBeHash = false,
+    hashIn,
     isBrief = false,
     runContext,
     origin = null,
@@ -68,7 +67,7 @@ export async function verifyWithFindings(
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
   const versions = await versionsOf(expected.scenario.lab);
   const received = await asSubmission(expected, given, runContext);
-  const submission = mayBeHash ? withHashRead(received) : received;
+  const submission = hashIn ? withHashRead(received, hashIn) : received;
   if (isBrief && until === "diagnosis") {
     const findings = await checkByIndex(expected, submission, registry, runContext);
     if (findings !== null) return { report: reportOf(findings, versions, origin, assay), findings };
@@ -98,10 +97,13 @@ async function asSubmission(
     : submissionOf(expected, given);
 }
 
-function withHashRead(submission: Submission): Submission {
+function withHashRead(
+  submission: Submission,
+  hashIn: (bytes: Uint8Array) => string | null,
+): Submission {
   // A hash differs from a dump in its first field.
   if (submission.kind === "hash" || submission.comparison.first?.field_offset !== 0)
     return submission;
-  const sha256 = submission.bytes && hashInFile(submission.bytes);
+  const sha256 = submission.bytes && hashIn(submission.bytes);
   return sha256 === null ? submission : { kind: "hash", sha256 };
 }

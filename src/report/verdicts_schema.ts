@@ -1,17 +1,23 @@
 import * as z from "zod";
-import { SHA256_DIGITS } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
-import { versionsSchema } from "./schema.ts";
+import { sentHashSchema, versionsSchema } from "./schema.ts";
 
-const hashOf = (what: string) =>
-  z.string().regex(SHA256_DIGITS).nullable().default(null).describe(what);
+const hashOf = (what: string) => sentHashSchema.nullable().default(null).describe(what);
 
 export const verdictsRequestSchema = z
   .strictObject({
     cases: z
       .array(
         z.strictObject({
-          parameters: z.record(z.string(), z.string()).describe("The scenario, as in a query"),
+          scenario: z
+            .string()
+            .nullable()
+            .default(null)
+            .describe("The id of a scenario, instead of parameters"),
+          parameters: z
+            .record(z.string(), z.union([z.string(), z.int()]))
+            .default({})
+            .describe("The scenario, as in a query"),
           hash: hashOf("The hash that the program printed"),
           dump: hashOf("The SHA-256 of the output of --dump"),
           digests: hashOf("The SHA-256 of the whole output of --digests"),
@@ -21,7 +27,13 @@ export const verdictsRequestSchema = z
   })
   .meta({ id: "VerdictsRequest" });
 
-export type HashedCase = z.infer<typeof verdictsRequestSchema>["cases"][number];
+/** A client may leave out `scenario`, which older oracles refuse. */
+export type HashedCase = Omit<
+  z.infer<typeof verdictsRequestSchema>["cases"][number],
+  "scenario"
+> & {
+  readonly scenario?: string | null;
+};
 
 const verdict = z
   .enum(["match", "mismatch"])

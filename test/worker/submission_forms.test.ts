@@ -1,9 +1,17 @@
 import { env } from "cloudflare:test";
 import { describe, expect, test } from "vitest";
 import { createApp } from "../../src/api/app.ts";
+import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
+import {
+  HEX_AS_BASE64,
+  TEXT_FIELD,
+  URL_ENCODED,
+} from "../../src/diagnose/transport/corruption_bugs.ts";
+import type { Bug } from "../../src/labs/parts/bug.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
+import { manifestText } from "../../src/recorded/manifest.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";
 import { dumpOf, type ProblemBody } from "./client.ts";
@@ -11,14 +19,45 @@ import { dumpOf, type ProblemBody } from "./client.ts";
 /** Both routes read a dump in every form that clients send, for built-in and served labs. */
 
 const app = createApp();
-const files = orchardFiles();
+const text = (content: string) => new TextEncoder().encode(content);
+
+/** The files of a lab without a layout, with these dumps by case. */
+async function labWith(dumps: Record<string, Bytes>) {
+  const lab = new Map<string, string | Uint8Array>();
+  const cases = new Map();
+  for (const [name, dump] of Object.entries(dumps)) {
+    cases.set(name, { flags: name, size_bytes: dump.length, sha256: await sha256Hex(dump) });
+    lab.set(`golden/${name}.bin`, dump);
+  }
+  const facts = { program: "./odd", revision: null, layout_sha256: null };
+  const rows = Object.keys(dumps).map((name) => `${name}\t${name}\n`);
+  return lab
+    .set("cases.tsv", rows.join(""))
+    .set("golden/manifest.json", manifestText({ ...facts, cases }));
+}
+
+/** Dumps that look like a wrapping, or that a wrapping damages. */
+const ODD = {
+  signed: text(`sha256=${"1".repeat(64)}`),
+  listed: text("sha256=none&size=3"),
+  field: text("dump=all%20of%20it"),
+  checksum: text(`${"2".repeat(64)}\n`),
+  digits: Uint8Array.from(atob("0123456789abcdef"), (one) => one.charCodeAt(0)),
+  record: text('{"id": "0123456789abcdef"}'),
+  binary: Uint8Array.of(1, 0, 0, 13, 0, 0, 0, 200, 0, 10, 0),
+};
+const files: Record<string, Map<string, string | Uint8Array>> = {
+  orchard: orchardFiles(),
+  odd: await labWith(ODD),
+};
 const LABS = {
   async fetch({ url }: Request): Promise<Response> {
     const path = decodeURIComponent(new URL(url).pathname);
+    const file = fileOfAsset(path);
     const found =
       path === LAB_INDEX
-        ? indexText([{ id: "orchard", version: "forms" }])
-        : files.get(fileOfAsset(path)?.path ?? "");
+        ? indexText(Object.keys(files).map((id) => ({ id, version: "forms" })))
+        : file && files[file.id]?.get(file.path);
     return new Response(found as BodyInit | undefined, { status: found === undefined ? 404 : 200 });
   },
 };
@@ -35,6 +74,7 @@ const reportOf = async (path: string, sent: Sent) => (await post(path, sent)).js
 
 const typed = (type: string, body: BodyInit): Sent => ({ body, headers: { "Content-Type": type } });
 const json = (value: unknown) => typed("application/json", JSON.stringify(value));
+const urlEncoded = (body: BodyInit) => typed("application/x-www-form-urlencoded", body);
 const base64 = (bytes: Bytes) => btoa(String.fromCharCode(...bytes));
 
 /** A part is its parameters in Content-Disposition, and its content. */
@@ -48,6 +88,7 @@ function form(...parts: readonly [string, string | Bytes][]): Sent {
 }
 const FILE = 'name="dump"; filename="dump.bin"';
 const HASH = 'name="sha256"';
+const HASH_FILE = `${HASH}; filename="hash.txt"`;
 
 function gzipped({ body, headers }: Sent): Sent {
   const stream = new Response(body).body?.pipeThrough(new CompressionStream("gzip"));
@@ -55,13 +96,14 @@ function gzipped({ body, headers }: Sent): Sent {
 }
 
 const DUMP_FORMS: Record<string, (dump: Bytes, sha256: string) => Sent> = {
-  "curl's default type": (dump) => typed("application/x-www-form-urlencoded", dump),
+  "curl's default type": urlEncoded,
   text: (dump) => typed("text/plain; charset=utf-8", dump),
   "an unknown type": (dump) => typed("application/x-dump", dump),
   "a file": (dump) => form([FILE, dump]),
-  "a file in a part named sha256": (dump) => form([`${HASH}; filename="x"`, dump]),
+  "a file in a part named sha256": (dump) => form([HASH_FILE, dump]),
   "a part without a file name": (dump) => form(['name="upload"', dump]),
   "a file and its hash": (dump, sha256) => form([HASH, sha256], [FILE, dump]),
+  "a file and its hash as a file": (dump, sha256) => form([HASH_FILE, sha256], [FILE, dump]),
   "a compressed form": (dump) => gzipped(form([FILE, dump])),
   base64: (dump) => json({ dump: base64(dump), sha256: null }),
   "base64 in lines": (dump) => json({ dump: base64(dump).replace(/.{76}/g, "$&\n") }),
@@ -97,11 +139,23 @@ describe.each([
   test("may be replaced by its hash, except where the request declares a dump", async () => {
     const sha256 = await sha256Hex(await expectedDump());
     const line = `${sha256}  dump.bin\n`;
-    for (const sent of [typed("text/plain", line), form([HASH, line]), json({ sha256 })]) {
+    for (const sent of [
+      typed("text/plain", line),
+      form([HASH, line]),
+      form([HASH_FILE, line]),
+      urlEncoded(`sha256=${sha256}\n`),
+      { body: new URLSearchParams({ sha256: line }) },
+      json({ sha256 }),
+      json({ sha256: `${sha256.toUpperCase()}\r\n` }),
+    ]) {
       const actual = { sha256, size_bytes: null };
       expect(await reportOf(path, sent)).toMatchObject({ verdict: "match", actual });
     }
-    const dumps = [typed("application/octet-stream", sha256), form([FILE, sha256])];
+    const dumps = [
+      typed("application/octet-stream", sha256),
+      typed("application/octet-stream", `sha256=${sha256}`),
+      form([FILE, sha256]),
+    ];
     for (const sent of [...dumps, json({ dump: btoa(sha256) })]) {
       expect((await post(path, sent)).headers.get("Assay-Verdict")).not.toBe("match");
     }
@@ -115,6 +169,10 @@ describe.each([
     ['"dump" is the text "dump.bin"', () => form(['name="dump"', "dump.bin"])],
     ['"scenario" is the text "B"', (dump) => form([FILE, dump], ['name="scenario"', "B"])],
     ["sha256 is not a hash", (dump) => form([FILE, dump], [HASH, "abc"])],
+    ["sha256 is not a hash", () => urlEncoded("sha256=abc")],
+    ["the form has 2 fields", () => urlEncoded(`sha256=${OTHER}&seed=1`)],
+    ["belongs in the URL", () => urlEncoded(`scenario=B&sha256=${OTHER}`)],
+    ["belongs in the URL", () => json({ scenario: "B", sha256: OTHER })],
     ["sha256 is given twice", () => form([HASH, OTHER], [HASH, OTHER])],
     ["but the dump has the hash", (dump) => form([FILE, dump], [HASH, OTHER])],
     ["but the dump has the hash", (dump) => json({ dump: base64(dump), sha256: OTHER })],
@@ -125,6 +183,63 @@ describe.each([
     const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
     expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
   });
+});
+
+const oddCase = (name: string) => `/v1/labs/odd/verify?scenario=${name}`;
+
+describe.each<[Bug, (dump: Bytes) => Sent]>([
+  [URL_ENCODED, (dump) => urlEncoded(`dump=${hex(dump).replace(/../g, "%$&")}`)],
+  [HEX_AS_BASE64, (dump) => json({ dump: hex(dump) })],
+  [
+    TEXT_FIELD,
+    (dump) => {
+      const body = new FormData();
+      body.append("dump", new TextDecoder().decode(dump).replace(/\r\n?|\n/g, "\r\n"));
+      return { body };
+    },
+  ],
+])("wrapping %# is named, and is no match", (bug, send) => {
+  test.each(["/v1/labs/kv/verify?scenario=A", "/v1/verify"])("at %s", async (path) => {
+    const { verdict, diagnosis } = await reportOf(path, send(await dumpOf("kv", "scenario=A")));
+    const findings = [{ bug: bug.id }];
+    expect({ verdict, diagnosis }).toMatchObject({ verdict: "mismatch", diagnosis: { findings } });
+  });
+
+  const names = bug === TEXT_FIELD ? (["binary"] as const) : (["binary", "record"] as const);
+  test.each(names)("in a served lab: %s", async (name) => {
+    const answer = expect.stringContaining(bug.title);
+    expect(await reportOf(oddCase(name), send(ODD[name]))).toMatchObject({
+      verdict: "mismatch",
+      answer,
+    });
+  });
+});
+
+test.each(Object.entries(ODD))("the served dump %s stays a dump", async (name, dump) => {
+  const expected = { verdict: "match", actual: { size_bytes: dump.length } };
+  for (const sent of [urlEncoded(dump), form([HASH_FILE, dump]), json({ dump: base64(dump) })]) {
+    expect(await reportOf(oddCase(name), sent)).toMatchObject(expected);
+  }
+  const unnamed = name === "checksum" ? form([HASH_FILE, dump]) : urlEncoded(dump);
+  expect(await reportOf("/v1/verify", unnamed)).toMatchObject(expected);
+});
+
+test("a served lab takes the field sha256, unless its dump looks like that field", async () => {
+  const verdictOf = async (name: keyof typeof ODD) =>
+    (await reportOf(oddCase(name), urlEncoded(`sha256=${await sha256Hex(ODD[name])}`))).verdict;
+  expect([await verdictOf("record"), await verdictOf("signed")]).toEqual(["match", "mismatch"]);
+});
+
+test.each(["zab", "odd"])("%s asks for the scenario in the URL", async (lab) => {
+  const response = await post(`/v1/labs/${lab}/verify`, form(['name="scenario"', "A"]));
+  const detail = expect.stringContaining("no scenario is given in the URL, where it belongs");
+  expect(await response.json()).toMatchObject({ status: 400, detail });
+});
+
+test("/v1/verify tells a large dump to name its lab", async () => {
+  const body = new Uint8Array(LIMITS.kept_submission_bytes + 1);
+  const detail = expect.stringContaining("name the lab and the scenario");
+  expect(await (await post("/v1/verify", { body })).json()).toMatchObject({ status: 413, detail });
 });
 
 test("an empty file is an empty dump", async () => {

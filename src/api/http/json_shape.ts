@@ -1,3 +1,4 @@
+import { SENT_SHA256 } from "../../base/hash_text.ts";
 import { isObject } from "../../base/text/input_text.ts";
 
 /**
@@ -32,6 +33,12 @@ function fromPredicate<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
 export function text(pattern = /^/): BodyShape<string> {
   return fromPredicate((value) => typeof value === "string" && pattern.test(value));
 }
+
+/** Accepts a SHA-256, and returns its 64 digits in lower case. */
+export const sentHash: BodyShape<string> = (value, path, issues) => {
+  text(SENT_SHA256)(value, path, issues);
+  return typeof value === "string" ? value.trimEnd().toLowerCase() : "";
+};
 
 /** Accepts a safe integer of at least `min`. */
 export function integer(min = Number.MIN_SAFE_INTEGER): BodyShape<number> {

@@ -10,6 +10,8 @@ import {
 /** The query parameter that asks for a state within a run. */
 export const AFTER = "after";
 
+export const NO_SCENARIO = "no scenario is given";
+
 /** The query parameters that name a run of a lab, or a state within one. */
 export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): string[] {
   return ["scenario", ...Object.keys(parameters), ...(what === "state" ? [AFTER] : [])];
@@ -19,15 +21,24 @@ export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): 
  * The scenario that a query names: by `scenario`, the id of one in a suite, or by the lab's parameters. `after` asks for the
  * state after a step.
  */
-export async function scenarioOf(lab: Lab, query: ReadonlyMap<string, string>): Promise<Scenario> {
+export async function scenarioOf(
+  lab: Lab,
+  query: ReadonlyMap<string, string>,
+  missing: string,
+): Promise<Scenario> {
   const given = new Map(query);
   const after = given.get(AFTER);
   given.delete(AFTER);
-  const scenario = await wholeScenario(lab, given);
+  const scenario = await wholeScenario(lab, given, missing);
   return after === undefined ? scenario : afterStep(scenario, after);
 }
 
-async function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Promise<Scenario> {
+/** Like {@link scenarioOf}, without `after`. `missing` begins the error for an empty query. */
+export async function wholeScenario(
+  lab: Lab,
+  given: ReadonlyMap<string, string>,
+  missing = NO_SCENARIO,
+): Promise<Scenario> {
   const id = given.get("scenario");
   if (id === undefined) {
     if (given.size > 0) return lab.scenario(given);
@@ -36,7 +47,7 @@ async function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Prom
     throw new Problem("invalid-parameters", [
       {
         parameter: "scenario",
-        detail: `no scenario is given; expected scenario= ${ids}, or the parameters ${names.join(", ")}`,
+        detail: `${missing}; expected scenario= ${ids}, or the parameters ${names.join(", ")}`,
       },
     ]);
   }

@@ -1,9 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { hashInFile, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
+import type { ExpectedDump } from "../../labs/any_lab.ts";
 import { CHUNK_BYTES, planBody, readBody } from "./body.ts";
-import { BYTES_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
+import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
+import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 import { readSubmissionJson } from "./submission_json.ts";
 import { readWholeBody } from "./whole_body.ts";
@@ -14,6 +17,8 @@ export interface PostedDump {
   readonly isRaw: boolean;
   /** Whether the request leaves open that the bytes are the text of a hash. */
   readonly mayBeHash: boolean;
+  /** Set if the request leaves open that the bytes are a form's field `sha256`. */
+  readonly hashField: HashField | null;
   readonly feed: Feed;
   /** Throws `body-too-large` for more than `max` bytes. `remedy` is the advice for that. */
   readWhole(max: number, remedy?: string): Promise<Uint8Array>;
@@ -34,19 +39,39 @@ export async function readPostedSubmission(
       isRaw: true,
       // An exam posts a program's --dump as application/octet-stream, and a hash in its place must not pass.
       mayBeHash: mediaType !== BYTES_TYPE,
+      hashField: mediaType === FORM_TYPE ? URL_ENCODED_HASH : null,
       feed: (push) => readBody(request, plan, LIMITS.body_bytes, push),
       readWhole: (max, remedy) => readWholeBody(request, max, runContext, remedy),
     };
   }
   const remedy = `send a larger dump as the whole body, with the type ${BYTES_TYPE}`;
   const body = await readWholeBody(request, LIMITS.wrapped_dump_bytes, runContext, remedy);
-  const { dump, sha256 } =
+  const fields =
     mediaType === JSON_TYPE
       ? await readSubmissionJson(body, runContext)
       : (await import("./submission_form.ts")).readSubmissionForm(request.headers, body);
-  if (dump === null) return sha256;
-  if (sha256 !== null) await requireHash(dump, sha256);
-  return unwrapped(dump);
+  if (fields.dump === null) return fields.sha256;
+  if (fields.sha256 !== null) await requireHash(fields.dump, fields.sha256);
+  return unwrapped(fields.dump, fields.hashField ?? null);
+}
+
+/** The hash that was posted in the place of a dump; null if the bytes are a dump. Throws `invalid-body`. */
+export function postedHash({ mayBeHash, hashField }: PostedDump, bytes: Uint8Array): string | null {
+  if (hashField?.isIn(bytes)) return hashField.read(bytes);
+  return mayBeHash ? hashInFile(bytes) : null;
+}
+
+/** Like {@link postedHash}, for a user's own lab, whose dumps may look like a hash or a form. */
+export async function postedHashInsteadOf(
+  expected: ExpectedDump,
+  { mayBeHash, hashField }: PostedDump,
+  bytes: Uint8Array,
+): Promise<string | null> {
+  if (!hashField?.isIn(bytes)) return mayBeHash ? hashInsteadOf(expected, bytes) : null;
+  const isDump = expected.isHash
+    ? (await sha256Hex(bytes)) === expected.sha256
+    : hashField.isIn(expected.dump);
+  return isDump ? null : hashField.read(bytes);
 }
 
 async function requireHash(dump: Uint8Array, sha256: string): Promise<void> {
@@ -56,10 +81,11 @@ async function requireHash(dump: Uint8Array, sha256: string): Promise<void> {
   throw new Problem("invalid-body", [{ detail }]);
 }
 
-function unwrapped(dump: Uint8Array): PostedDump {
+function unwrapped(dump: Uint8Array, hashField: HashField | null): PostedDump {
   return {
     isRaw: false,
     mayBeHash: false,
+    hashField,
     async feed(push) {
       for (let at = 0; at < dump.length; at += CHUNK_BYTES) {
         await push(dump.subarray(at, at + CHUNK_BYTES));

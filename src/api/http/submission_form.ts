@@ -1,7 +1,6 @@
 import { Problem } from "../../base/errors.ts";
-import { HASH_EXPECTED } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { hashInFile } from "../../base/text/sent_instead.ts";
+import { HASH_FILE } from "./hash_field.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import type { SubmissionFields } from "./submission_json.ts";
 
@@ -13,6 +12,11 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
     // A browser sends this for a file input in which nothing was chosen.
     ({ filename, bytes }) => filename !== "" || bytes.length > 0,
   );
+  const [first] = parts;
+  // In a user's own lab, a file that has only a hash may be the dump.
+  if (parts.length === 1 && first?.name === "sha256" && first.filename !== null) {
+    return { dump: first.bytes, sha256: null, hashField: HASH_FILE };
+  }
   const files = parts.filter(isFile);
   if (files.length > 1) {
     const names = files.map(({ name }) => quoted(name)).join(", ");
@@ -28,19 +32,15 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   }
   if (fields.length > 1) refuse("sha256 is given twice; expected it once");
   const [[file], [hash]] = [files, fields];
-  const sha256 = hash === undefined ? null : hashOf(hash);
+  const sha256 = hash === undefined ? null : HASH_FILE.read(hash.bytes);
   if (file !== undefined) return { dump: file.bytes, sha256 };
   return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${EXPECTED}`) };
 }
 
 /** Some clients send bytes without a file name. Only a short line of text is then taken for a field. */
 function isFile({ name, filename, bytes }: FormPart): boolean {
-  if (filename !== null) return true;
+  if (filename !== null) return name !== "sha256" || !HASH_FILE.isIn(bytes);
   return name !== "sha256" && bytes.length > 0 && asFileName(bytes) === null;
-}
-
-function hashOf({ bytes }: FormPart): string {
-  return hashInFile(bytes) ?? refuse(`sha256 is not a hash; expected ${HASH_EXPECTED}`);
 }
 
 function quoted(text: string): string {

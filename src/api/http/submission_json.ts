@@ -1,23 +1,23 @@
 import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { InputText, isObject } from "../../base/text/input_text.ts";
+import { type HashField, SCENARIO_IN_URL } from "./hash_field.ts";
 import { parseJson } from "./json_body.ts";
-import { type BodyShape, choiceOf, either, membersOf, text } from "./json_shape.ts";
+import { type BodyShape, choiceOf, either, membersOf, sentHash, text } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** The contents of a form or of JSON: a dump, a hash in lower case, or both. */
 export type SubmissionFields =
-  | { readonly dump: Uint8Array; readonly sha256: string | null }
+  | { readonly dump: Uint8Array; readonly sha256: string | null; readonly hashField?: HashField }
   | { readonly dump: null; readonly sha256: string };
 
 const EXPECTED =
   '{"sha256": "<64 hex digits>"} or {"dump": "<base64>"}, or the dump itself as application/octet-stream';
 
-/** A hash may be in upper case, because some tools print it so. Generated clients send null for a missing member. */
+/** Generated clients send null for a missing member. */
 const members = membersOf(
-  { sha256: either(choiceOf(null), text(SHA256_DIGITS)), dump: either(choiceOf(null), text()) },
+  { sha256: either(choiceOf(null), sentHash), dump: either(choiceOf(null), text()) },
   { sha256: null, dump: null },
 );
 
@@ -30,6 +30,13 @@ export const submissionShape: BodyShape<Given> = (value, path, issues) => {
   return members(value, path, issues) as Given;
 };
 
+/** Other requests have their scenario in these members, so "not known" would puzzle the sender. */
+const withoutScenario: BodyShape<Given> = (value, path, issues) => {
+  const name = ["scenario", "parameters"].find((one) => isObject(value) && one in value);
+  if (name === undefined) return submissionShape(value, path, issues);
+  throw new Problem("invalid-body", [{ pointer: `/${name}`, detail: SCENARIO_IN_URL }]);
+};
+
 /** Reads a dump or a hash from JSON. Throws `invalid-body` and `body-too-large`. */
 export async function readSubmissionJson(
   body: Uint8Array,
@@ -38,10 +45,10 @@ export async function readSubmissionJson(
   await runContext.beforeParsing(body);
   const json = new InputText(body).text;
   requireSmallApartFromDump(json);
-  const given = parseJson(json, submissionShape, EXPECTED);
-  if (given.dump === null) return { dump: null, sha256: given.sha256.toLowerCase() };
+  const given = parseJson(json, withoutScenario, EXPECTED);
+  if (given.dump === null) return { dump: null, sha256: given.sha256 };
   const dump = bytesOfBase64(given.dump);
-  if (dump !== null) return { dump, sha256: given.sha256?.toLowerCase() ?? null };
+  if (dump !== null) return { dump, sha256: given.sha256 };
   const detail = "dump is not base64; expected the alphabet of RFC 4648, section 4, with + and /";
   throw new Problem("invalid-body", [{ pointer: "/dump", detail }]);
 }

@@ -1,11 +1,10 @@
 import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { parseJson } from "./json_body.ts";
-import { choiceOf, either, integer, listOf, membersOf, text } from "./json_shape.ts";
+import { choiceOf, either, integer, listOf, membersOf, sentHash, text } from "./json_shape.ts";
 import type { FormPart } from "./multipart.ts";
 
 /** A suite's form as JSON. Generated clients can't fill a form whose parts are named by the cases. */
@@ -17,7 +16,7 @@ const caseShape = membersOf(
   {
     name: text(),
     dump: optionalText,
-    sha256: either(choiceOf(null), text(SHA256_DIGITS)),
+    sha256: either(choiceOf(null), sentHash),
     hash: optionalText,
     digests: optionalText,
     events: optionalText,

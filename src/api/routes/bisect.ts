@@ -1,5 +1,4 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { InputText } from "../../base/text/input_text.ts";
 import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.ts";
@@ -12,7 +11,7 @@ import {
   renderBisectResponse,
 } from "../../report/runs/bisect_response.ts";
 import { parseJson } from "../http/json_body.ts";
-import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
+import { choiceOf, integer, listOf, membersOf, sentHash } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
@@ -89,7 +88,7 @@ function knownLines(given: InputText): KnownLine[] {
 const EXPECTED =
   '{"digests": []}, or with known hashes {"digests": [{"step": 999, "sha256": "<64 hex digits>"}], "of": "dump"}';
 
-const known = membersOf({ step: integer(0), sha256: textOf(SHA256_DIGITS) });
+const known = membersOf({ step: integer(0), sha256: sentHash });
 /** {@link bisectRequestSchema} documents this shape. */
 export const bisectRequestShape = membersOf(
   { digests: listOf(known, LIMITS.bisect_digests), of: choiceOf("dump", "digest") },

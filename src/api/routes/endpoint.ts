@@ -9,6 +9,7 @@ import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { RequestRunContext } from "../http/request_run_context.ts";
+import { NO_SCENARIO } from "../http/scenario_query.ts";
 import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
@@ -160,7 +161,9 @@ async function parseRequest(
   if (body !== null) await runContext.beforeParsing(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
-  const run = takesScenario ? await lab.runOf(given) : null;
+  // The body is still unread, and its sender may have put the scenario there.
+  const missing = requestBody ? `${NO_SCENARIO} in the URL, where it belongs` : NO_SCENARIO;
+  const run = takesScenario ? await lab.runOf(given, missing) : null;
   const bodyType =
     requestBody === undefined
       ? ""

@@ -1,5 +1,4 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -15,6 +14,7 @@ import {
   listOf,
   membersOf,
   recordOf,
+  sentHash,
   text as textOf,
 } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -27,17 +27,16 @@ import { defineEndpoint } from "./endpoint.ts";
 const EXPECTED =
   '{"observations": [{"scenario": "A", "sha256": "<64 hex digits>", "digests_sha256": …, "digests": […]}, …]}';
 
-const hash = textOf(SHA256_DIGITS);
 const nothing = choiceOf(null);
 
 const observationShape = membersOf(
   {
     scenario: either(textOf(), nothing),
     parameters: recordOf(textOf()),
-    sha256: either(hash, nothing),
-    digests_sha256: either(hash, nothing),
-    digests: either(listOf(hash, LIMITS.kept_lines), nothing),
-    events_sha256: either(hash, nothing),
+    sha256: either(sentHash, nothing),
+    digests_sha256: either(sentHash, nothing),
+    digests: either(listOf(sentHash, LIMITS.kept_lines), nothing),
+    events_sha256: either(sentHash, nothing),
   },
   { scenario: null, parameters: {}, digests_sha256: null, digests: null, events_sha256: null },
 );
@@ -168,11 +167,5 @@ function hashesOf(
     const detail = `digests has ${digests.length} entries; expected one for each of the ${steps} ${lab.step_name}s`;
     throw new Problem("invalid-body", [{ detail }]);
   }
-  const lower = (text: string | null): string | null => text?.toLowerCase() ?? null;
-  return {
-    sha256: lower(sha256),
-    digests_sha256: lower(digests_sha256),
-    digests: digests?.map((text) => text.toLowerCase()) ?? null,
-    events_sha256: lower(events_sha256),
-  };
+  return { sha256, digests_sha256, digests, events_sha256 };
 }

@@ -1,7 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
@@ -27,6 +26,7 @@ import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
+import { postedHashInsteadOf } from "../http/submission_body.ts";
 import { readText } from "../http/whole_body.ts";
 import { findOrThrow } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
@@ -101,7 +101,7 @@ export async function offerRecorded(
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
-    runOf: async (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
+    runOf: async (given, missing) => recordedRun(c, lab, caseOf(lab, given, missing), runContext),
   };
 }
 
@@ -128,7 +128,11 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   throw new Problem("lab-file", [{ detail }]);
 }
 
-function caseOf(lab: LabWithSource, given: ReadonlyMap<string, string>): RecordedCase {
+function caseOf(
+  lab: LabWithSource,
+  given: ReadonlyMap<string, string>,
+  missing: string,
+): RecordedCase {
   if (given.has("after")) {
     const detail = `after needs a simulation; ${lab.id} has only final dumps`;
     throw new Problem("needs-simulation", [{ parameter: "after", detail }]);
@@ -143,7 +147,7 @@ function caseOf(lab: LabWithSource, given: ReadonlyMap<string, string>): Recorde
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases;
   if (only !== undefined && others.length === 0) return only;
-  const detail = `no scenario is given; expected scenario= one of ${describeCases(lab.cases)}`;
+  const detail = `${missing}; expected scenario= one of ${describeCases(lab.cases)}`;
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 
@@ -198,7 +202,7 @@ function recordedRun(
       const isBytes = typeof body !== "string";
       if (isBytes) await runContext.queue();
       const expected = await dump();
-      const sha256 = isBytes && !isHash && posted.mayBeHash ? hashInsteadOf(expected, body) : null;
+      const sha256 = isBytes && !isHash ? await postedHashInsteadOf(expected, posted, body) : null;
       const report = await withLabFileErrors(
         id,
         checkServed(served, expected, sha256 ?? body, runContext),

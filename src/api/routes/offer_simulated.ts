@@ -19,6 +19,7 @@ import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
+import { postedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
@@ -71,7 +72,8 @@ export function offerSimulated(
     },
     flagsOf: (id) => scenarioById(lab, id).flags,
     parameters: (what) => scenarioParameters(lab, what),
-    runOf: async (given) => simulatedRun(c, registry, await scenarioOf(lab, given), runContext),
+    runOf: async (given, missing) =>
+      simulatedRun(c, registry, await scenarioOf(lab, given, missing), runContext),
   };
 }
 
@@ -105,8 +107,8 @@ function simulatedRun(
       const given: DumpOrHash = isHash
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
-      const mayBeHash = !isHash && posted.mayBeHash;
-      const context = { ...depth, registry, runContext, origin, mayBeHash };
+      const hashIn = (bytes: Uint8Array) => (isHash ? null : postedHash(posted, bytes));
+      const context = { ...depth, registry, runContext, origin, hashIn };
       const { report, findings } = await verifyWithFindings(expected, given, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;

@@ -43,7 +43,8 @@ export interface OfferedLab {
   flagsOf(id: string): string;
   /** The query parameters that name a run, or a state within one. */
   parameters(what: "run" | "state"): string[];
-  runOf(given: ReadonlyMap<string, string>): Promise<OfferedRun>;
+  /** `missing` begins the error for a query that names no run. */
+  runOf(given: ReadonlyMap<string, string>, missing: string): Promise<OfferedRun>;
 }
 
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { sentHashSchema } from "../../report/schema.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
@@ -10,9 +10,9 @@ import { scoredSuiteSchema } from "./score_schema.ts";
 
 export const hashesSchema = z
   .strictObject({
-    hashes: z.record(z.string(), z.string().regex(SHA256_DIGITS)),
+    hashes: z.record(z.string(), sentHashSchema),
     digests: z
-      .record(z.string(), z.string().regex(SHA256_DIGITS))
+      .record(z.string(), sentHashSchema)
       .default({})
       .describe("The SHA-256 of the whole output of --digests, for any of the scenarios"),
   })

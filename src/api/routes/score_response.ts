@@ -25,7 +25,7 @@ import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
 import { labelled } from "../../report/words/labelled.ts";
 import { parseJson, pointerTo } from "../http/json_body.ts";
-import { membersOf, recordOf, text as textOf } from "../http/json_shape.ts";
+import { membersOf, recordOf, sentHash } from "../http/json_shape.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
@@ -36,7 +36,7 @@ import type { ScoredSuite } from "./score_schema.ts";
 const EXPECTED = '{"hashes": {"ID": "<64 hex digits>", …}}';
 const EXPECTED_LINE = "expected ID HASH, or ID HASH DIGESTS_HASH, with 64 hex digits in each hash";
 
-const hashesOfIds = recordOf(textOf(SHA256_DIGITS));
+const hashesOfIds = recordOf(sentHash);
 /** `hashesSchema` in score.ts documents this shape. */
 export const hashesShape = membersOf(
   { hashes: hashesOfIds, digests: hashesOfIds },

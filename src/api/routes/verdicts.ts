@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
+import type { BatchCase } from "../../front_door/check_batch.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { versionsOf } from "../../labs/version.ts";
 import {
@@ -10,20 +10,37 @@ import {
   verdictsSchema,
 } from "../../report/verdicts_schema.ts";
 import { parseJson } from "../http/json_body.ts";
-import { choiceOf, either, listOf, membersOf, recordOf, text } from "../http/json_shape.ts";
+import {
+  choiceOf,
+  either,
+  integer,
+  listOf,
+  membersOf,
+  recordOf,
+  sentHash,
+  text,
+} from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
+import { wholeScenario } from "../http/scenario_query.ts";
 import { readText } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
-const EXPECTED = '{"cases": [{"parameters": {"seed": "1", …}, "hash": "<64 hex digits>"}, …]}';
+const EXPECTED =
+  '{"cases": [{"scenario": "A", "hash": "<64 hex digits>"}, {"parameters": {"seed": "1", …}, "hash": …}, …]}';
 
-const hash = either(text(SHA256_DIGITS), choiceOf(null));
+const hash = either(sentHash, choiceOf(null));
 const caseShape = membersOf(
-  { parameters: recordOf(text()), hash, dump: hash, digests: hash },
-  { hash: null, dump: null, digests: null },
+  {
+    scenario: either(choiceOf(null), text()),
+    parameters: recordOf(either(text(), integer())),
+    hash,
+    dump: hash,
+    digests: hash,
+  },
+  { scenario: null, parameters: {}, hash: null, dump: null, digests: null },
 );
 /** {@link verdictsRequestSchema} documents this shape. */
 export const verdictsRequestShape = membersOf({ cases: listOf(caseShape, LIMITS.verdict_cases) });
@@ -48,10 +65,11 @@ export const decideVerdicts = defineEndpoint({
     const origin = originOf(c.req.url);
     const body = await readText(c.req.raw, LIMITS.verdict_body_bytes, runContext);
     await runContext.beforeParsing(body.text);
-    const cases = parseJson(body.text, verdictsRequestShape, EXPECTED).cases.map((one, index) => ({
-      ...one,
-      scenario: scenarioOf(lab, one, index),
-    }));
+    const given = parseJson(body.text, verdictsRequestShape, EXPECTED).cases;
+    const cases: BatchCase[] = [];
+    for (const [index, one] of given.entries()) {
+      cases.push({ ...one, scenario: await scenarioOf(lab, one, index) });
+    }
     for (const { scenario } of cases) runContext.declareCost(scenario.weight, scenario.steps);
     const { checkBatch } = await import("../../front_door/check_batch.ts");
     const isSpent = () => runContext.sliceCount >= LIMITS.verdict_slices;
@@ -62,12 +80,21 @@ export const decideVerdicts = defineEndpoint({
 });
 
 /** Throws `invalid-body` with a pointer to the case. */
-function scenarioOf(lab: Lab, { parameters }: HashedCase, index: number): Scenario {
+async function scenarioOf(
+  lab: Lab,
+  { scenario, parameters }: HashedCase,
+  index: number,
+): Promise<Scenario> {
+  const query = new Map(Object.entries(parameters).map(([name, value]) => [name, String(value)]));
+  const pointer = `/cases/${index}/${scenario == null ? "parameters" : "scenario"}`;
+  if (scenario != null && query.size > 0) {
+    const detail = "scenario and parameters are both given; expected one of them";
+    throw new Problem("invalid-body", [{ pointer, detail }]);
+  }
   try {
-    return lab.scenario(new Map(Object.entries(parameters)));
+    return await wholeScenario(lab, scenario == null ? query : query.set("scenario", scenario));
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
-    const pointer = `/cases/${index}/parameters`;
     throw new Problem(
       "invalid-body",
       error.items.map(({ detail }) => ({ pointer, detail })),

@@ -1,8 +1,7 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { describeFileName, hashInFile } from "../../base/text/sent_instead.ts";
+import { describeFileName } from "../../base/text/sent_instead.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
@@ -13,16 +12,17 @@ import {
   describeShownParameters,
   guessOf,
 } from "../../report/runs/scenario_words.ts";
+import { sentHashSchema } from "../../report/schema.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { type PostedSubmission, readPostedSubmission } from "../http/submission_body.ts";
+import { postedHash, readPostedSubmission } from "../http/submission_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
-const hashSchema = z.string().regex(SHA256_DIGITS).describe("The dump's hash");
+const hashSchema = sentHashSchema.describe("The dump's hash");
 const base64Schema = z.string().describe("The dump as base64");
 
 /** Generated clients know the schema by this id. */
@@ -49,7 +49,7 @@ const dumpOrHash = (max: number) => ({
     description:
       `A dump of at most ${max} bytes, or its hash. The dump is the whole body, the one file of a form, or base64 in JSON. ` +
       `A form or JSON has at most ${LIMITS.wrapped_dump_bytes} bytes. A body of any other type but ${BYTES_TYPE} may be a hash as plain text. ` +
-      "Content-Encoding may be gzip.",
+      "A URL-encoded form may have only sha256. Content-Encoding may be gzip.",
     content: {
       [BYTES_TYPE]: { example: null },
       // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
@@ -100,6 +100,8 @@ export const verify = defineEndpoint({
   },
 });
 
+const NAME_THE_LAB = "name the lab and the scenario with POST /v1/labs/{lab}/verify?scenario=ID";
+
 export const verifyAny = defineEndpoint({
   method: "POST",
   path: "/v1/verify",
@@ -116,25 +118,40 @@ export const verifyAny = defineEndpoint({
   async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
     const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
-    const { sha256, dump } = await readDumpOrHash(posted);
     const served = await servedLabs(c);
-    if (served.length > 0) {
+    const verifyOwn = async (submission: Uint8Array | string) => {
+      if (served.length === 0) return null;
       const { verifyInServedLabs } = await import("./verify_served.ts");
-      const own = await verifyInServedLabs(c, registry, served, dump ?? sha256 ?? "", runContext);
-      if (own)
-        return reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program]);
+      const own = await verifyInServedLabs(c, registry, served, submission, runContext);
+      return (
+        own && reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program])
+      );
+    };
+    let given: Uint8Array | string;
+    if (typeof posted === "string") given = posted;
+    else {
+      const body = await posted.readWhole(LIMITS.kept_submission_bytes, NAME_THE_LAB);
+      // A served lab's dump may look like a field of a form.
+      const asDump = posted.hashField?.isIn(body) ? await verifyOwn(body) : null;
+      if (asDump !== null) return asDump;
+      given = postedHash(posted, body) ?? body;
     }
+    const own = await verifyOwn(given);
+    if (own !== null) return own;
     // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognition/recognise.ts");
     const found =
-      dump === null
-        ? await recogniseHash(sha256 ?? "", registry)
-        : await recognise(dump, registry, runContext);
-    const { lab, scenario, guess } = requireRecognised(found, dump);
+      typeof given === "string"
+        ? await recogniseHash(given, registry)
+        : await recognise(given, registry, runContext);
+    const { lab, scenario, guess } = requireRecognised(
+      found,
+      typeof given === "string" ? null : given,
+    );
     runContext.declareCost(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, runContext);
     runContext.release();
-    const report = await verifyDump(expected, dump ?? sha256 ?? "", {
+    const report = await verifyDump(expected, given, {
       registry,
       runContext,
       origin,
@@ -143,13 +160,6 @@ export const verifyAny = defineEndpoint({
     return reportResponse(withGuess(report, guess), query, [name, scenario.command]);
   },
 });
-
-async function readDumpOrHash(posted: PostedSubmission) {
-  if (typeof posted === "string") return { sha256: posted, dump: null };
-  const body = await posted.readWhole(LIMITS.kept_submission_bytes);
-  const sha256 = posted.mayBeHash ? hashInFile(body) : null;
-  return { sha256, dump: sha256 === null ? body : null };
-}
 
 /** The recognised lab and scenario. Throws a Problem if there are none. */
 function requireRecognised(found: Recognition | null, dump: Uint8Array | null) {

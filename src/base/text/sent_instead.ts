@@ -6,7 +6,8 @@ import { InputText } from "./input_text.ts";
 /** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
 const MAX_BYTES = 4_096;
 
-function beginningOf(file: Uint8Array): string {
+/** As much of a file as a hash or a file name may take, as text. */
+export function beginningOf(file: Uint8Array): string {
   return new InputText(file.subarray(0, MAX_BYTES)).text;
 }
 

@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
@@ -19,6 +18,7 @@ import {
   beyondCourseSchema,
   diagnosisSchema,
   schemaVersion,
+  sentHashSchema,
   sha256Schema,
   stepSchema as step,
   subjectFields,
@@ -35,7 +35,7 @@ import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_word
 export const bisectRequestSchema = z
   .strictObject({
     digests: z
-      .array(z.strictObject({ step, sha256: z.string().regex(SHA256_DIGITS) }))
+      .array(z.strictObject({ step, sha256: sentHashSchema }))
       .max(LIMITS.bisect_digests)
       .describe(
         "The hashes of the program's states that are known, in any order; none to begin with",

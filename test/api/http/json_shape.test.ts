@@ -27,7 +27,7 @@ const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
   ["observations for explain", explainRequestShape, explainRequestSchema],
 ];
 
-const HASHES = ["ab".repeat(32), "AB".repeat(32), "ab".repeat(31), "xy".repeat(32), ""];
+const HASHES = ["ab".repeat(32), `${"AB".repeat(32)}\n`, "ab".repeat(31), "xy".repeat(32), ""];
 const leaf = fc.oneof(
   fc.constantFrom<unknown>(...HASHES, "dump", "digest", null, true, 0, -1, 7, 0.5, 2 ** 53, 1e300),
   fc.string({ maxLength: 5 }),
@@ -45,6 +45,13 @@ const body = fc.oneof(
       hashes: fc.oneof(leaf, fc.dictionary(fc.constantFrom("A", "B"), leaf)),
       digests: fc.oneof(leaf, fc.array(entry, { maxLength: 3 })),
       of: leaf,
+      cases: fc.array(
+        fc.record(
+          { scenario: leaf, parameters: fc.record({ seed: leaf }), hash: leaf },
+          { requiredKeys: [] },
+        ),
+        { maxLength: 1 },
+      ),
       paths: fc.oneof(leaf, fc.array(leaf, { maxLength: 3 })),
       seed: leaf,
     },
