@@ -36,3 +36,8 @@ export async function sha256Hex(bytes: Uint8Array): Promise<string> {
 export function textSha256(text: string): Promise<string> {
   return sha256Hex(utf8Bytes(text));
 }
+
+export interface HashedDump {
+  readonly bytes: Uint8Array;
+  readonly sha256: string;
+}

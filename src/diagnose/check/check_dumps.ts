@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import type { HashedDump } from "../../base/sha256.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import {
   type Alignment,
@@ -9,7 +10,6 @@ import {
 } from "../../diff/align/align.ts";
 import { shiftOfAlignment } from "../../diff/align/shift.ts";
 import { type EntryAndShift, findEntryAndShift } from "../../diff/align/wrong_entry.ts";
-import type { HashedDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";

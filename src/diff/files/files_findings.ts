@@ -1,3 +1,4 @@
+import type { HashedDump } from "../../base/sha256.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { BinaryFindings } from "../binary/binary_diff.ts";
@@ -9,11 +10,6 @@ import type { DigestPair, RawObservation } from "../raw/observation.ts";
 import type { RecurringBytes } from "../raw/recurring_bytes.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FormatDiff, FormatSettings } from "./format_diff.ts";
-
-export interface HashedDump {
-  readonly bytes: Uint8Array;
-  readonly sha256: string;
-}
 
 /** An inclusive range of bytes that may differ. */
 export interface ByteSpan {
