@@ -26,9 +26,9 @@ const IN_WORKERD = [
   "test/worker/**/*.test.ts",
   // Code that depends on the runtime: arithmetic, hashing, streams and texts.
   "test/labs/kernel/splitmix64.test.ts",
-  "test/formats/dump/numbers.test.ts",
-  "test/formats/binary/gzip.test.ts",
-  "test/formats/binary/pem.test.ts",
+  "test/dumps/layout/numbers.test.ts",
+  "test/files/formats/binary/gzip.test.ts",
+  "test/files/formats/binary/pem.test.ts",
   "test/base/hash_text.test.ts",
   "test/base/text/*.test.ts",
   "test/api/http/json_body.test.ts",

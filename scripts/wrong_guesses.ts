@@ -2,8 +2,8 @@
  * `node scripts/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two binary files of an unknown format for a known
  * format, and how often it suggests a format. The files of a pair differ in one byte.
  */
-import { compareBinary } from "../src/diff/binary/compare_binary.ts";
-import { detectFormats } from "../src/formats/index.ts";
+import { compareBinary } from "../src/files/diff/binary/compare_binary.ts";
+import { detectFormats } from "../src/files/formats/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 
 const pairs = Number(process.argv[2] ?? 100_000);

@@ -1,4 +1,4 @@
-import type { FilesCause } from "../../src/diff/layout/causes/files_cause.ts";
+import type { FilesCause } from "../../src/files/diff/layout/causes/files_cause.ts";
 import { isOrderCauseTrue } from "./applied_order.ts";
 import type { DumpPair } from "./file_check.ts";
 import { typeName } from "./model.ts";

@@ -1,5 +1,5 @@
-import type { FilesCause } from "../../src/diff/layout/causes/files_cause.ts";
-import type { OrderName } from "../../src/diff/layout/causes/named_orders.ts";
+import type { FilesCause } from "../../src/files/diff/layout/causes/files_cause.ts";
+import type { OrderName } from "../../src/files/diff/layout/causes/named_orders.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
 
 type Key = bigint | string;

@@ -1,4 +1,4 @@
-import type { OrderName } from "../../src/diff/layout/causes/named_orders.ts";
+import type { OrderName } from "../../src/files/diff/layout/causes/named_orders.ts";
 import { isBefore } from "./applied_order.ts";
 import type { Choices } from "./choices.ts";
 import { makeElement, makeValue } from "./make_values.ts";

@@ -1,4 +1,4 @@
-import type { Edit } from "../../src/diff/align/edits.ts";
+import type { Edit } from "../../src/dumps/align/edits.ts";
 import { isWithin } from "./correct_answer.ts";
 import type { ParseResult } from "./read_values.ts";
 

@@ -1,8 +1,8 @@
-import type { Alignment } from "../../src/diff/align/align.ts";
-import type { FilesFindings } from "../../src/diff/files/files_findings.ts";
-import type { KeyedDifference } from "../../src/diff/layout/keyed_differences.ts";
-import type { LayoutFile } from "../../src/formats/kaitai/layout/read_layout.ts";
-import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
+import type { Alignment } from "../../src/dumps/align/align.ts";
+import type { FilesFindings } from "../../src/files/diff/files_findings.ts";
+import type { KeyedDifference } from "../../src/files/diff/layout/keyed_differences.ts";
+import type { LayoutFile } from "../../src/files/formats/kaitai/layout/read_layout.ts";
+import { readLayout } from "../../src/files/formats/kaitai/layout/read_layout.ts";
 import { leadingDifference } from "../../src/report/files/files_summary.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { isCausedBy, matchesPattern } from "./applied_cause.ts";

@@ -1,5 +1,5 @@
-import type { Diff } from "../../src/diff/difference.ts";
-import { pathText } from "../../src/formats/path.ts";
+import type { Diff } from "../../src/trees/difference.ts";
+import { pathText } from "../../src/trees/path.ts";
 import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.ts";
 import { readFirstLine, type Statement } from "./first_line.ts";
 import { compactJson, type Json, type JsonFile, type Member } from "./json_model.ts";

@@ -1,4 +1,4 @@
-import type { Difference } from "../../src/diff/difference.ts";
+import type { Difference } from "../../src/trees/difference.ts";
 import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 import { readFirstLine } from "./first_line.ts";

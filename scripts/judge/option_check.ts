@@ -1,5 +1,5 @@
-import { compareFiles } from "../../src/diff/files/compare_files.ts";
-import { NothingCompared } from "../../src/diff/files/format_diff.ts";
+import { compareFiles } from "../../src/files/diff/compare_files.ts";
+import { NothingCompared } from "../../src/files/diff/format_diff.ts";
 import { type FalseStatement, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 import type { JsonPair } from "./json_check.ts";

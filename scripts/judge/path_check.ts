@@ -1,6 +1,6 @@
-import { compareFiles } from "../../src/diff/files/compare_files.ts";
-import { NothingCompared } from "../../src/diff/files/format_diff.ts";
-import { describeUnknownField } from "../../src/formats/kaitai/naming/named_field.ts";
+import { compareFiles } from "../../src/files/diff/compare_files.ts";
+import { NothingCompared } from "../../src/files/diff/format_diff.ts";
+import { describeUnknownField } from "../../src/files/formats/kaitai/naming/named_field.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";

@@ -1,4 +1,4 @@
-import type { CountedUnit } from "../../src/formats/kaitai/expressions/text_units.ts";
+import type { CountedUnit } from "../../src/files/formats/kaitai/expressions/text_units.ts";
 import type { Extent, Field, Kind, Layout, Structure } from "./model.ts";
 import { unitOf } from "./write_values.ts";
 

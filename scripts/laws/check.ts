@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { FORMS } from "../../src/diff/files/format_diff.ts";
+import { FORMS } from "../../src/files/diff/format_diff.ts";
 import { compare } from "../../src/front_door/compare.ts";
 import type { CompareOptions } from "../../src/front_door/compare_options.ts";
 import { OptionError } from "../../src/front_door/option_error.ts";

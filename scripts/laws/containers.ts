@@ -1,5 +1,5 @@
 import { packTar } from "modern-tar";
-import { pairNames } from "../../src/diff/files/paired_names.ts";
+import { pairNames } from "../../src/files/diff/paired_names.ts";
 import { compare } from "../../src/front_door/compare.ts";
 import { planFolders } from "../../src/front_door/compare_folders.ts";
 import type { CompareOptions } from "../../src/front_door/compare_options.ts";

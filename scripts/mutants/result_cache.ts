@@ -52,7 +52,7 @@ function keyOf({ id }: Lab, inputs: unknown): string {
     [
       "src/base/*.ts",
       "src/labs/kernel/*.ts",
-      "src/formats/dump/*.ts",
+      "src/dumps/layout/*.ts",
       "src/build/*.ts",
       "src/labs/{.,parts,cluster}/*.ts",
       `src/labs/${id}/*.ts`,

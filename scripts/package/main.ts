@@ -131,7 +131,7 @@ function writeDeclarations(): void {
   );
   if (left !== null) throw new Error(`the library's declarations import ${left[0]}`);
   writeFileSync(join(DIST, "library.d.ts"), library);
-  writeFileSync(join(DIST, "compare_options.d.ts"), read("diff/compare_options.d.ts"));
+  writeFileSync(join(DIST, "compare_options.d.ts"), read("files/diff/compare_options.d.ts"));
   writeFileSync(join(DIST, "errors.d.ts"), read("base/errors.d.ts"));
   writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
 }

@@ -145,7 +145,7 @@ export function captureOutput(
 /** The hashes of the expected output, computed by Assay's simulation and cached. */
 export class ExpectedHashes {
   private readonly cache = new FileCache<string>(
-    `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,
+    `right/${keyOfFolders(["src/base", "src/dumps/layout", "src/labs"])}.json`,
   );
 
   get(scenario: Scenario, what: keyof OutputHashes): Promise<string> {

@@ -54,7 +54,7 @@ export async function buildMutants(): Promise<void> {
   const folders = [
     "src/base",
     "src/build",
-    "src/formats/dump",
+    "src/dumps/layout",
     SPECIFICATION,
     PUBLISHED_NAMES,
     PUBLISHED_IDS,

@@ -1,9 +1,9 @@
 import { LIMITS } from "../base/limits.ts";
+import { BASE64, BASE64_PREFIX } from "../base/pasted/base64.ts";
+import { splitAs } from "../base/pasted/encodings.ts";
+import { matchesFraction } from "../base/pasted/notation.ts";
+import { detectNotation, readPasted } from "../base/pasted/read_pasted.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
-import { BASE64, BASE64_PREFIX } from "../formats/pasted/base64.ts";
-import { splitAs } from "../formats/pasted/encodings.ts";
-import { matchesFraction } from "../formats/pasted/notation.ts";
-import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { isDecoding, type NamedFile } from "../front_door/decoded_files.ts";
 import { shorten } from "../report/words/visible.ts";
 import { UsageError } from "./usage.ts";

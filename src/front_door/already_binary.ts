@@ -1,8 +1,8 @@
 import { areEqual } from "../base/bytes.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { recognise } from "../diff/binary/recognise.ts";
-import { TOP } from "../formats/binary/node_table.ts";
-import { type BinaryRow, matchesExtension } from "../formats/index.ts";
+import { recognise } from "../files/diff/binary/recognise.ts";
+import { TOP } from "../files/formats/binary/node_table.ts";
+import { type BinaryRow, matchesExtension } from "../files/formats/index.ts";
 
 /** A file that looks like bytes encoded as text. `decoded` is null if decoding failed. */
 export interface EncodedFile {

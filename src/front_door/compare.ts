@@ -1,13 +1,13 @@
 import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
+import { mayBePasted } from "../base/pasted/quick_check.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { differingLabs, isDumpOf, labOfDumps } from "../diagnose/check/check_dumps.ts";
 import type { LabWithSource } from "../diagnose/served/lab_source.ts";
-import type { CompareSettings } from "../diff/files/files_findings.ts";
-import { NothingCompared } from "../diff/files/format_diff.ts";
-import type { BinaryFormat } from "../formats/binary/binary_format.ts";
-import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { mayBePasted } from "../formats/pasted/quick_check.ts";
+import type { CompareSettings } from "../files/diff/files_findings.ts";
+import { NothingCompared } from "../files/diff/format_diff.ts";
+import type { BinaryFormat } from "../files/formats/binary/binary_format.ts";
+import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabByMagic, findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { describeDecoding } from "../report/files/files_summary.ts";

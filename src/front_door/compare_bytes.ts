@@ -1,11 +1,11 @@
 import { areEqual } from "../base/bytes.ts";
+import { isText } from "../base/pasted/contents.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
-import { compareFiles } from "../diff/files/compare_files.ts";
-import type { CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
-import { isText } from "../formats/contents.ts";
-import { FORMATS } from "../formats/index.ts";
-import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
+import { compareFiles } from "../files/diff/compare_files.ts";
+import type { CompareSettings, TwoFiles } from "../files/diff/files_findings.ts";
+import { FORMATS } from "../files/formats/index.ts";
+import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import { describeDamage } from "../report/files/pasted_words.ts";

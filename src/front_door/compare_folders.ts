@@ -1,7 +1,7 @@
-import type { PairedNames } from "../diff/files/paired_names.ts";
-import { CONTENT } from "../formats/binary/node_type.ts";
-import { entrySteps, type KeyStep, pathText, readPath } from "../formats/path.ts";
-import { fitsKey } from "../formats/selection.ts";
+import type { PairedNames } from "../files/diff/paired_names.ts";
+import { CONTENT } from "../files/formats/binary/node_type.ts";
+import { entrySteps, type KeyStep, pathText, readPath } from "../trees/path.ts";
+import { fitsKey } from "../trees/selection.ts";
 import { type CompareContext, Comparer } from "./compare.ts";
 import { type CompareOptions, listItems } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";

@@ -5,8 +5,8 @@ import {
   type DumpPairFindings,
   UnreadableDumps,
 } from "../diagnose/check/check_dumps.ts";
-import { maskIgnoredSpans, withOriginalBytes } from "../diff/files/compare_files.ts";
-import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
+import { maskIgnoredSpans, withOriginalBytes } from "../files/diff/compare_files.ts";
+import type { ByteSpan, TwoFiles } from "../files/diff/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { reportOfTwoDumps } from "../report/build.ts";

@@ -1,8 +1,8 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
-import { compareFiles } from "../diff/files/compare_files.ts";
-import type { CompareSettings } from "../diff/files/files_findings.ts";
-import { isUnappliedName, LimitReached, NothingCompared } from "../diff/files/format_diff.ts";
+import { compareFiles } from "../files/diff/compare_files.ts";
+import type { CompareSettings } from "../files/diff/files_findings.ts";
+import { isUnappliedName, LimitReached, NothingCompared } from "../files/diff/format_diff.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";

@@ -1,2 +1,2 @@
-// Re-exported for front ends. The table is in diff/ because lab.yaml uses the same options.
-export * from "../diff/compare_options.ts";
+// Re-exported for front ends. The table is in files/diff/ because lab.yaml uses the same options.
+export * from "../files/diff/compare_options.ts";

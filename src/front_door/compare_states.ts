@@ -1,10 +1,10 @@
 import { areEqual } from "../base/bytes.ts";
 import { countLines } from "../base/text/input_text.ts";
-import type { CompareSettings } from "../diff/files/files_findings.ts";
-import type { FormatDiff } from "../diff/files/format_diff.ts";
-import { LINE_ENDS } from "../formats/lines/text_value.ts";
-import { pathText } from "../formats/path.ts";
+import type { CompareSettings } from "../files/diff/files_findings.ts";
+import type { FormatDiff } from "../files/diff/format_diff.ts";
+import { LINE_ENDS } from "../files/formats/lines/text_value.ts";
 import type { RecordedLab } from "../recorded/recorded_lab.ts";
+import { pathText } from "../trees/path.ts";
 import { compareLabDumps } from "./check_recorded.ts";
 import { absentMembers } from "./field_selection.ts";
 

@@ -1,5 +1,5 @@
 import type { DumpPairFindings } from "../diagnose/check/check_dumps.ts";
-import type { FilesFindings } from "../diff/files/files_findings.ts";
+import type { FilesFindings } from "../files/diff/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { LabEntry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";

@@ -1,8 +1,8 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
+import { splitAs } from "../base/pasted/encodings.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { BINARY_FORMATS } from "../formats/index.ts";
-import { splitAs } from "../formats/pasted/encodings.ts";
+import { BINARY_FORMATS } from "../files/formats/index.ts";
 import type { EncodedFile } from "./already_binary.ts";
 
 export interface NamedFile {
@@ -54,7 +54,7 @@ async function decode(
   as: string | undefined,
   runContext: RunContext | undefined,
 ) {
-  const reader = await import("../formats/pasted/read_pasted.ts");
+  const reader = await import("../base/pasted/read_pasted.ts");
   const { encoding } = splitAs(as);
   const maxBytes = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
   const textOf = ({ bytes, isPasted }: NamedFile): string | null => {

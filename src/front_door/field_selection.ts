@@ -1,14 +1,14 @@
+import { ENCODINGS, splitAs } from "../base/pasted/encodings.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { findAbsentNames } from "../diff/files/compare_formats.ts";
-import type { ByteSpan, CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
-import { type FormatNote, type FormatSettings, selectionOf } from "../diff/files/format_diff.ts";
-import { detectFormats, FORMAT_NAMES } from "../formats/index.ts";
-import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { describeUnknownField } from "../formats/kaitai/naming/named_field.ts";
-import { ENCODINGS, splitAs } from "../formats/pasted/encodings.ts";
-import { readPath } from "../formats/path.ts";
-import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
+import { findAbsentNames } from "../files/diff/compare_formats.ts";
+import type { ByteSpan, CompareSettings, TwoFiles } from "../files/diff/files_findings.ts";
+import { type FormatNote, type FormatSettings, selectionOf } from "../files/diff/format_diff.ts";
+import { detectFormats, FORMAT_NAMES } from "../files/formats/index.ts";
+import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
+import { describeUnknownField } from "../files/formats/kaitai/naming/named_field.ts";
 import type { Lab } from "../labs/lab.ts";
+import { readPath } from "../trees/path.ts";
+import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../trees/tolerance.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
@@ -82,7 +82,7 @@ export async function haveFormat(
   const { rows, binary } = detectFormats(files, parts);
   if (!rows().next().done || binary[0]?.sign === "option") return true;
   if (binary.length === 0) return false;
-  const { recognise } = await import("../diff/binary/recognise.ts");
+  const { recognise } = await import("../files/diff/binary/recognise.ts");
   return (await recognise(files, binary, parts.reader, runContext)).read !== null;
 }
 

@@ -1,9 +1,9 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
+import { splitAs } from "../base/pasted/encodings.ts";
 import type { RunContext } from "../base/run_context.ts";
-import type { CompareOptions } from "../diff/compare_options.ts";
-import type { CompareSettings } from "../diff/files/files_findings.ts";
-import { splitAs } from "../formats/pasted/encodings.ts";
+import type { CompareOptions } from "../files/diff/compare_options.ts";
+import type { CompareSettings } from "../files/diff/files_findings.ts";
 import { CONFIG_FILE, LabFileError } from "../recorded/lab_files.ts";
 import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
 import { absentMembers, parseCompareSettings } from "./field_selection.ts";

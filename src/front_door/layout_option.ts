@@ -1,7 +1,7 @@
 import { Problem } from "../base/errors.ts";
 import type { Work } from "../base/work.ts";
-import { LayoutError } from "../formats/kaitai/layout/layout_error.ts";
-import { type LayoutFile, readLayoutInSlices } from "../formats/kaitai/layout/read_layout.ts";
+import { LayoutError } from "../files/formats/kaitai/layout/layout_error.ts";
+import { type LayoutFile, readLayoutInSlices } from "../files/formats/kaitai/layout/read_layout.ts";
 import { LabFileError } from "../recorded/lab_files.ts";
 import { parseLayoutTexts } from "../recorded/load_layout.ts";
 import type { OptionFile } from "./compare_options.ts";

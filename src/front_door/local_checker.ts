@@ -1,6 +1,6 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { Stage } from "../diagnose/check/check_submission.ts";
-import { annotate } from "../formats/dump/annotate.ts";
+import { annotate } from "../dumps/layout/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
 import { digestsOf } from "../labs/digests/digests.ts";

@@ -1,8 +1,8 @@
 import { LIMITS } from "../base/limits.ts";
-import { DIGEST_BYTES } from "../diff/raw/digests.ts";
-import { ENCODINGS } from "../formats/pasted/encodings.ts";
-import type { ByteNotation } from "../formats/pasted/notation.ts";
-import { detectNotation, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
+import { ENCODINGS } from "../base/pasted/encodings.ts";
+import type { ByteNotation } from "../base/pasted/notation.ts";
+import { detectNotation, readPasted, textIn } from "../base/pasted/read_pasted.ts";
+import { DIGEST_BYTES } from "../files/diff/raw/digests.ts";
 import { type DecodedComparison, describePastedHint } from "../report/files/pasted_words.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import type { NamedFile } from "./decoded_files.ts";

@@ -2,20 +2,20 @@ import type { Type } from "protobufjs";
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import type { Work } from "../base/work.ts";
-import type { BinaryFormat } from "../formats/binary/binary_format.ts";
+import type { BinaryFormat } from "../files/formats/binary/binary_format.ts";
 import {
   declaredSchema,
   fullNameOf,
   messagesIn,
-} from "../formats/binary/protobuf/declared_schema.ts";
+} from "../files/formats/binary/protobuf/declared_schema.ts";
 import {
   checkSize,
   importsOf,
   ProtoError,
   type ProtoFile,
   parseWithImports,
-} from "../formats/binary/protobuf/proto_files.ts";
-import { protobufFormat } from "../formats/binary/protobuf.ts";
+} from "../files/formats/binary/protobuf/proto_files.ts";
+import { protobufFormat } from "../files/formats/binary/protobuf.ts";
 import type { OptionFile } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 

@@ -1,11 +1,11 @@
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import type { LabWithSource } from "../diagnose/served/lab_source.ts";
-import { fieldsOf, isReadable } from "../formats/dump/fields.ts";
-import { FieldKinds } from "../formats/kaitai/layout/field_kinds.ts";
-import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { readDumpInSlices } from "../formats/kaitai/read_dump.ts";
-import type { ParsedDump } from "../formats/kaitai/walk/parsed_dump.ts";
+import { fieldsOf, isReadable } from "../dumps/layout/fields.ts";
+import { FieldKinds } from "../files/formats/kaitai/layout/field_kinds.ts";
+import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
+import { readDumpInSlices } from "../files/formats/kaitai/read_dump.ts";
+import type { ParsedDump } from "../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../labs/lab_entry.ts";
 

@@ -1,5 +1,5 @@
 import { Problem } from "../base/errors.ts";
-import { magicOf } from "../formats/dump/layout.ts";
+import { magicOf } from "../dumps/layout/layout.ts";
 import type { Lab } from "./lab.ts";
 
 /** A lab that is loaded when it is needed. Most requests need only one. */

@@ -5,15 +5,15 @@ import {
   type OptionsBy,
   type OptionValues,
   optionsFrom,
-} from "../diff/compare_options.ts";
-import { LayoutError, refuse } from "../formats/kaitai/layout/layout_error.ts";
+} from "../files/diff/compare_options.ts";
+import { LayoutError, refuse } from "../files/formats/kaitai/layout/layout_error.ts";
 import {
   flagOf,
   membersOf,
   readYaml,
   textOf,
   type YamlNode,
-} from "../formats/kaitai/layout/yaml_node.ts";
+} from "../files/formats/kaitai/layout/yaml_node.ts";
 import type { OutputTraits } from "./case_output.ts";
 import { FilePattern } from "./file_pattern.ts";
 import { CONFIG_FILE, LabFileError } from "./lab_files.ts";

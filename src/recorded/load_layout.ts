@@ -1,18 +1,18 @@
 import { LIMITS } from "../base/limits.ts";
 import type { Work } from "../base/work.ts";
-import { LayoutError } from "../formats/kaitai/layout/layout_error.ts";
+import { LayoutError } from "../files/formats/kaitai/layout/layout_error.ts";
 import {
   importsIn,
   type LayoutText,
   mainLayout,
   importedFile as nameOfImport,
-} from "../formats/kaitai/layout/main_layout.ts";
+} from "../files/formats/kaitai/layout/main_layout.ts";
 import {
   type LayoutFile,
   readLayout,
   readLayoutInSlices,
-} from "../formats/kaitai/layout/read_layout.ts";
-import { readYaml, textOf } from "../formats/kaitai/layout/yaml_node.ts";
+} from "../files/formats/kaitai/layout/read_layout.ts";
+import { readYaml, textOf } from "../files/formats/kaitai/layout/yaml_node.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** A lab's layout, and the texts of all its files. */

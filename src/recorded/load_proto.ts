@@ -1,5 +1,5 @@
-import type { OptionFile } from "../diff/compare_options.ts";
-import { importsOf, ProtoError } from "../formats/binary/protobuf/proto_files.ts";
+import type { OptionFile } from "../files/diff/compare_options.ts";
+import { importsOf, ProtoError } from "../files/formats/binary/protobuf/proto_files.ts";
 import { CONFIG_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** Reads a lab's .proto file, and those of its imports that are in the lab's folder. The parser reports missing ones. */

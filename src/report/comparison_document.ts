@@ -1,8 +1,8 @@
 import { hex, hexOffset } from "../base/hex.ts";
 import { LIMITS } from "../base/limits.ts";
-import type { EntryAndShift } from "../diff/align/wrong_entry.ts";
-import type { Comparison } from "../diff/stream/comparator.ts";
-import { ascii, decodeValue } from "../formats/dump/value.ts";
+import type { EntryAndShift } from "../dumps/align/wrong_entry.ts";
+import type { Comparison } from "../dumps/compare/comparator.ts";
+import { ascii, decodeValue } from "../dumps/layout/value.ts";
 import type { RunbookRow } from "../labs/lab.ts";
 import type { Report } from "./schema.ts";
 

@@ -4,7 +4,7 @@ import { type RunContext, runInSlices } from "../../src/base/run_context.ts";
 import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/work.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { alignFields } from "../../src/diff/align/align.ts";
+import { alignFields } from "../../src/dumps/align/align.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { checkStates } from "../../src/labs/digests/search.ts";
 import { runOf, simulate, simulateInSlices, toExpected } from "../../src/labs/expected.ts";

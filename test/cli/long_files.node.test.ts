@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { longText } from "../../src/cli/long_files.ts";
-import type { ByteSpan } from "../../src/diff/files/files_findings.ts";
+import type { ByteSpan } from "../../src/files/diff/files_findings.ts";
 import { Comparer } from "../../src/front_door/compare.ts";
 import { compareLong, readBlocks } from "../../src/front_door/compare_long.ts";
 import { absentMembers } from "../../src/front_door/field_selection.ts";

@@ -4,7 +4,7 @@ import { finished } from "../../src/base/work.ts";
 import { findDumpOfHash } from "../../src/diagnose/dump/dump_of_hash.ts";
 import { observeStep } from "../../src/diagnose/events/observed_step.ts";
 import { caseEvidence } from "../../src/diagnose/program/evidence.ts";
-import { fieldsOf } from "../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import { chooseRuns } from "../../src/front_door/shorter_runs/choose_runs.ts";
 import { findUnbegunRun } from "../../src/front_door/shorter_runs/unbegun_run.ts";
 import { findWrongLength } from "../../src/front_door/shorter_runs/wrong_length.ts";

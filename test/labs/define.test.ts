@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ENDPOINTS } from "../../src/api/routes/index.ts";
-import { magicOf } from "../../src/formats/dump/layout.ts";
+import { magicOf } from "../../src/dumps/layout/layout.ts";
 import { findLabIssues } from "../../src/labs/check.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { hex } from "../../src/base/hex.ts";
-import { encode } from "../../src/formats/dump/encode.ts";
+import { encode } from "../../src/dumps/layout/encode.ts";
 import { MisreadLoop } from "../../src/labs/cluster/cluster_misreadings.ts";
 import {
   type ClusterParameters,

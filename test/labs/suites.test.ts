@@ -7,7 +7,7 @@ import {
 } from "../../scripts/suites/bug_kills.ts";
 import { digestsSha256 } from "../../scripts/suites/digests_hash.ts";
 import { areEqual } from "../../src/base/bytes.ts";
-import { magic } from "../../src/formats/dump/layout.ts";
+import { magic } from "../../src/dumps/layout/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
 import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";

@@ -8,7 +8,7 @@ import {
   endsEarly,
   type FieldBytes,
   fieldsOf,
-} from "../../src/formats/dump/fields.ts";
+} from "../../src/dumps/layout/fields.ts";
 import { findStateContext } from "../../src/front_door/divergence_context.ts";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";

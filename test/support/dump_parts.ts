@@ -1,4 +1,4 @@
-import { fieldsOf } from "../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /** A field of a dump, or a list. A list or a text has its count or length in the part before it. */

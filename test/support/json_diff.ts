@@ -1,9 +1,9 @@
 import { finished, YieldCounter } from "../../src/base/work.ts";
-import { diff } from "../../src/diff/differ.ts";
-import type { Diff } from "../../src/diff/difference.ts";
-import { type FormatSettings, selectionOf } from "../../src/diff/files/format_diff.ts";
-import { JSON_FORMAT } from "../../src/formats/json/open_json.ts";
-import { pathText } from "../../src/formats/path.ts";
+import { type FormatSettings, selectionOf } from "../../src/files/diff/format_diff.ts";
+import { JSON_FORMAT } from "../../src/files/formats/json/open_json.ts";
+import { diff } from "../../src/trees/differ.ts";
+import type { Diff } from "../../src/trees/difference.ts";
+import { pathText } from "../../src/trees/path.ts";
 
 /** Parses two JSON texts. Throws if either is invalid. */
 export function jsonTrees(expected: string, actual: string, names: Partial<FormatSettings> = {}) {

@@ -1,5 +1,5 @@
-import { compareFiles } from "../../src/diff/files/compare_files.ts";
-import type { CompareSettings } from "../../src/diff/files/files_findings.ts";
+import { compareFiles } from "../../src/files/diff/compare_files.ts";
+import type { CompareSettings } from "../../src/files/diff/files_findings.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 

@@ -1,4 +1,4 @@
-import type { FieldMap, Leaf } from "../../src/formats/dump/field_map.ts";
+import type { FieldMap, Leaf } from "../../src/dumps/layout/field_map.ts";
 
 /** A field of a dump that may be written differently. */
 export interface WrittenField {

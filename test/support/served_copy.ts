@@ -1,5 +1,5 @@
 import { runbookHints } from "../../src/cli/export/runbook_hints.ts";
-import { kaitaiText } from "../../src/formats/dump/kaitai_text.ts";
+import { kaitaiText } from "../../src/dumps/layout/kaitai_text.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { fieldsOf } from "../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
-import { alignDumps } from "../../src/diff/align/align.ts";
+import { alignDumps } from "../../src/dumps/align/align.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";

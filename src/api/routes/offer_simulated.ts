@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { annotate } from "../../formats/dump/annotate.ts";
+import { annotate } from "../../dumps/layout/annotate.ts";
 import { type DumpOrHash, verifyWithFindings } from "../../front_door/verify.ts";
 import { scenarioById, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";

@@ -1,7 +1,7 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
-import { readDump } from "../../formats/kaitai/read_dump.ts";
+import { readDump } from "../../files/formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { commandOf } from "../../front_door/check_served.ts";
 import { givenValues } from "../../front_door/compare_options.ts";

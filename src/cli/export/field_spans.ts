@@ -1,9 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
-import { isText } from "../../formats/contents.ts";
-import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
-import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import type { ParsedField } from "../../formats/kaitai/walk/parsed_field.ts";
-import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
+import { isText } from "../../base/pasted/contents.ts";
+import { DumpParseError } from "../../files/formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
+import type { ParsedField } from "../../files/formats/kaitai/walk/parsed_field.ts";
+import { DumpWalk } from "../../files/formats/kaitai/walk/walk_dump.ts";
 
 /** The bytes from `start` up to `end`, and what an exported test says if they differ. */
 export interface FieldSpan {

@@ -1,5 +1,5 @@
-import { INTEGERS, isIntegerType } from "../../formats/dump/numbers.ts";
-import type { Leaf } from "../../formats/dump/walk.ts";
+import { INTEGERS, isIntegerType } from "../../dumps/layout/numbers.ts";
+import type { Leaf } from "../../dumps/layout/walk.ts";
 import type { DivergenceSite, Lab, RunbookRow } from "../../labs/lab.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 

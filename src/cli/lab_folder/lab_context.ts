@@ -1,7 +1,7 @@
 import { basename, resolve } from "node:path";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
-import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
 import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../front_door/lab_settings.ts";
 import { REGISTRY } from "../../labs/registry.ts";

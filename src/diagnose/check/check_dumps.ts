@@ -7,11 +7,11 @@ import {
   alignDumps,
   alignmentLimits,
   type NoAlignment,
-} from "../../diff/align/align.ts";
-import { shiftOfAlignment } from "../../diff/align/shift.ts";
-import { type EntryAndShift, findEntryAndShift } from "../../diff/align/wrong_entry.ts";
-import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
-import { dumpParseError } from "../../formats/dump/fields.ts";
+} from "../../dumps/align/align.ts";
+import { shiftOfAlignment } from "../../dumps/align/shift.ts";
+import { type EntryAndShift, findEntryAndShift } from "../../dumps/align/wrong_entry.ts";
+import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
+import { dumpParseError } from "../../dumps/layout/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, type LabEntry, type Registry } from "../../labs/lab_entry.ts";

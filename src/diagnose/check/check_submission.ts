@@ -1,14 +1,14 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
-import { type ComparedDumps, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
+import type { Alignment, NoAlignment } from "../../dumps/align/align.ts";
+import { type ComparedDumps, type Shift, shiftOfAlignment } from "../../dumps/align/shift.ts";
 import {
   type EntryAndShift,
   findEntry,
   findEntryAndShift,
   type WrongEntry,
-} from "../../diff/align/wrong_entry.ts";
-import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
-import { isReadable } from "../../formats/dump/fields.ts";
+} from "../../dumps/align/wrong_entry.ts";
+import type { Comparison, Verdict } from "../../dumps/compare/comparator.ts";
+import { isReadable } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import {
@@ -207,7 +207,7 @@ async function addAlignment(
   if (verdict === "match" || submission.kind === "hash") return { ...findings, stage };
   const { bytes } = submission;
   if (bytes === null) return { ...findings, stage, alignment: { skipped: "not-kept" } };
-  const { alignDumps, alignmentLimits } = await import("../../diff/align/align.ts");
+  const { alignDumps, alignmentLimits } = await import("../../dumps/align/align.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const work = alignDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
   const alignment = await runInSlices(work, runContext);

@@ -1,9 +1,9 @@
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Comparison } from "../../diff/stream/comparator.ts";
-import type { Leaf } from "../../formats/dump/field_map.ts";
-import { fieldsOf } from "../../formats/dump/fields.ts";
-import { isIntegerType, readInteger } from "../../formats/dump/numbers.ts";
+import type { Comparison } from "../../dumps/compare/comparator.ts";
+import type { Leaf } from "../../dumps/layout/field_map.ts";
+import { fieldsOf } from "../../dumps/layout/fields.ts";
+import { isIntegerType, readInteger } from "../../dumps/layout/numbers.ts";
 import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
 import type { LabEntry } from "../../labs/lab_entry.ts";
 

@@ -5,7 +5,7 @@ import { enlarged, releaseLarge } from "../../base/memory.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
+import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Feed } from "../digests/feed.ts";
 

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { readDump } from "../../formats/dump/read_dump.ts";
+import { readDump } from "../../dumps/layout/read_dump.ts";
 import type { Lab } from "../../labs/lab.ts";
 
 /** An invariant that a submitted dump breaks. */

@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { ascii } from "../../formats/dump/value.ts";
+import { ascii } from "../../dumps/layout/value.ts";
 import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";

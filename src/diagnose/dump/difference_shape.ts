@@ -1,10 +1,10 @@
 import { hex } from "../../base/hex.ts";
-import type { Alignment } from "../../diff/align/align.ts";
-import type { Comparison } from "../../diff/stream/comparator.ts";
-import type { FieldMap, Leaf } from "../../formats/dump/field_map.ts";
-import { dumpParseError } from "../../formats/dump/fields.ts";
-import { type IntegerType, isIntegerType, readInteger } from "../../formats/dump/numbers.ts";
-import { isTextType } from "../../formats/dump/value.ts";
+import type { Alignment } from "../../dumps/align/align.ts";
+import type { Comparison } from "../../dumps/compare/comparator.ts";
+import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
+import { dumpParseError } from "../../dumps/layout/fields.ts";
+import { type IntegerType, isIntegerType, readInteger } from "../../dumps/layout/numbers.ts";
+import { isTextType } from "../../dumps/layout/value.ts";
 import type { KindDifferences, RunbookRow, Scenario } from "../../labs/lab.ts";
 
 /** A pattern in the differences. */

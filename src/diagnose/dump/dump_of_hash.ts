@@ -1,7 +1,7 @@
 import { areEqual, mixHash } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import type { FieldMap, Leaf } from "../../formats/dump/field_map.ts";
+import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 import type { ObservedStep } from "../events/observed_step.ts";
 
 /** Finds the dump behind a hash that turned wrong in one step, among dumps close to the correct one. Only an equal hash counts. */

@@ -1,6 +1,6 @@
 import { firstDifference } from "../../base/bytes.ts";
-import type { FieldMap } from "../../formats/dump/field_map.ts";
-import { type FieldBytes, fieldsOf } from "../../formats/dump/fields.ts";
+import type { FieldMap } from "../../dumps/layout/field_map.ts";
+import { type FieldBytes, fieldsOf } from "../../dumps/layout/fields.ts";
 
 /** How well a suspected dump explains a submission that differs from it. */
 export interface PartialMatch {

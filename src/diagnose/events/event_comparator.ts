@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
-import { ascii } from "../../formats/dump/value.ts";
+import { ascii } from "../../dumps/layout/value.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { CauseTracker, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";

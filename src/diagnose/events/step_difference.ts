@@ -1,7 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
-import { LayoutMismatch } from "../../formats/dump/field_map.ts";
+import { LayoutMismatch } from "../../dumps/layout/field_map.ts";
 import { advance } from "../../labs/expected.ts";
 import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { changesBetween } from "../../labs/trace/changes.ts";

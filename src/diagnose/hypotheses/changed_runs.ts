@@ -1,8 +1,8 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { byteChangesOf } from "../../formats/dump/byte_changes.ts";
-import type { ByteChange, Layout } from "../../formats/dump/layout.ts";
+import { byteChangesOf } from "../../dumps/layout/byte_changes.ts";
+import type { ByteChange, Layout } from "../../dumps/layout/layout.ts";
 import type {
   BrokenInvariant,
   DigestPart,

@@ -1,5 +1,5 @@
 import type { RunContext } from "../../base/run_context.ts";
-import type { ByteChange } from "../../formats/dump/layout.ts";
+import type { ByteChange } from "../../dumps/layout/layout.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { MutationClass, Mutations } from "../../labs/mutations/index.ts";
 import { layoutChangesOf } from "../../labs/mutations/layout_mutations.ts";

@@ -1,4 +1,4 @@
-import { dumpParseError } from "../../formats/dump/fields.ts";
+import { dumpParseError } from "../../dumps/layout/fields.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";

@@ -4,7 +4,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
+import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
 import { basicScenarios, listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { runScenario, simulateInSlices } from "../../labs/expected.ts";
 import type { Lab, Run } from "../../labs/lab.ts";

@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { isText } from "../../formats/contents.ts";
+import { isText } from "../../base/pasted/contents.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { CURL_FORM_DATA, STRAY_TEXT } from "./corruption_bugs.ts";
 import { possibleCorruptions } from "./transport_corruption.ts";

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
-import { ENCODINGS } from "../../formats/pasted/encodings.ts";
-import type { ByteNotation } from "../../formats/pasted/notation.ts";
-import { detectNotation, readPasted } from "../../formats/pasted/read_pasted.ts";
-import { STRING_LITERAL } from "../../formats/pasted/string_literal.ts";
+import { ENCODINGS } from "../../base/pasted/encodings.ts";
+import type { ByteNotation } from "../../base/pasted/notation.ts";
+import { detectNotation, readPasted } from "../../base/pasted/read_pasted.ts";
+import { STRING_LITERAL } from "../../base/pasted/string_literal.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./corruption_bugs.ts";
 import { type CorruptedDump, HEX_TEXT } from "./transports.ts";

@@ -1,5 +1,5 @@
 import { textSha256 } from "../../base/sha256.ts";
-import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { askingFor, needsDumpFlag, requiredOutput } from "../../recorded/case_output.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";

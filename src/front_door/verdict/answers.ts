@@ -1,6 +1,6 @@
+import { isText } from "../../base/pasted/contents.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
-import { isText } from "../../formats/contents.ts";
 import { describeEnd, isErrorExit } from "./ending.ts";
 import { HEAD_BYTES, type Start, sizeOfOutput } from "./outputs.ts";
 

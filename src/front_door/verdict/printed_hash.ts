@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
-import { dumpParseError } from "../../formats/dump/fields.ts";
+import { dumpParseError } from "../../dumps/layout/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
 

@@ -1,8 +1,8 @@
 import { areEqual } from "../../base/bytes.ts";
+import { isText } from "../../base/pasted/contents.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { encodingOf, InputText } from "../../base/text/input_text.ts";
-import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";

@@ -1,11 +1,11 @@
-import type { IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
+import type { IntegerField, Layout, RepeatField } from "../../dumps/layout/layout.ts";
 import {
   bigEndian,
   constantText,
   layoutEditor,
   mapFieldValue,
   withType,
-} from "../../formats/dump/layout_bugs.ts";
+} from "../../dumps/layout/layout_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
 import { joinList } from "../parts/narration.ts";
 

@@ -6,8 +6,8 @@ import {
   type RepeatField,
   text,
   u32le,
-} from "../../formats/dump/layout.ts";
-import { bigEndian, constantText, layoutEditor, withType } from "../../formats/dump/layout_bugs.ts";
+} from "../../dumps/layout/layout.ts";
+import { bigEndian, constantText, layoutEditor, withType } from "../../dumps/layout/layout_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";

@@ -8,7 +8,7 @@ import {
   text,
   u32le,
   u64le,
-} from "../../formats/dump/layout.ts";
+} from "../../dumps/layout/layout.ts";
 import { type KeySlots, keyText } from "./key_slots.ts";
 import type { OperationLog } from "./operation_log.ts";
 import type { StateMachine } from "./state_machine.ts";

@@ -1,5 +1,5 @@
-import type { ByteChange, Layout, RepeatField } from "../../formats/dump/layout.ts";
-import { layoutEditor } from "../../formats/dump/layout_bugs.ts";
+import type { ByteChange, Layout, RepeatField } from "../../dumps/layout/layout.ts";
+import { layoutEditor } from "../../dumps/layout/layout_bugs.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
 
 /** The orders of keys in the maps of some languages. */

@@ -1,5 +1,5 @@
 import { formatU64, type U64 } from "../../base/u64.ts";
-import type { Layout } from "../../formats/dump/layout.ts";
+import type { Layout } from "../../dumps/layout/layout.ts";
 import { HI, LO } from "../kernel/splitmix64.ts";
 import type { Observer } from "../parts/events.ts";
 import { Cluster, LEADER, VALUES } from "./cluster.ts";

@@ -1,7 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { byteChangesOf } from "../../formats/dump/byte_changes.ts";
-import type { ByteChange } from "../../formats/dump/layout.ts";
+import { byteChangesOf } from "../../dumps/layout/byte_changes.ts";
+import type { ByteChange } from "../../dumps/layout/layout.ts";
 import { listedScenarios, scenarioOfSuite } from "../define.ts";
 import { runOf } from "../expected.ts";
 import type { Lab, Run } from "../lab.ts";

@@ -1,4 +1,4 @@
-import type { ByteChange, Layout } from "../../formats/dump/layout.ts";
+import type { ByteChange, Layout } from "../../dumps/layout/layout.ts";
 
 /** The description of a bug. */
 export interface BugText {

@@ -1,5 +1,5 @@
-import type { DumpObject } from "../../formats/dump/read_dump.ts";
-import { ascii } from "../../formats/dump/value.ts";
+import type { DumpObject } from "../../dumps/layout/read_dump.ts";
+import { ascii } from "../../dumps/layout/value.ts";
 import type { DumpInvariant, Invariant } from "../lab.ts";
 
 /**

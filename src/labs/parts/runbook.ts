@@ -1,6 +1,6 @@
 import { describeFileName } from "../../base/text/sent_instead.ts";
-import { isIntegerType } from "../../formats/dump/numbers.ts";
-import { ascii } from "../../formats/dump/value.ts";
+import { isIntegerType } from "../../dumps/layout/numbers.ts";
+import { ascii } from "../../dumps/layout/value.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
 /** Runbook rows that precede each lab's own: for submissions that aren't dumps, and integers in the wrong byte order. */

@@ -6,13 +6,13 @@ import {
   type Sequence,
   type TextField,
   text,
-} from "../../formats/dump/layout.ts";
+} from "../../dumps/layout/layout.ts";
 import {
   layoutEditor,
   mapFieldValue,
   swapFields,
   withType,
-} from "../../formats/dump/layout_bugs.ts";
+} from "../../dumps/layout/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";

@@ -1,10 +1,10 @@
-import type { AnyField, IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
+import type { AnyField, IntegerField, Layout, RepeatField } from "../../dumps/layout/layout.ts";
 import {
   constantText,
   layoutEditor,
   mapFieldValue,
   withType,
-} from "../../formats/dump/layout_bugs.ts";
+} from "../../dumps/layout/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";

@@ -9,9 +9,9 @@ import {
   text,
   u32le,
   u64le,
-} from "../../formats/dump/layout.ts";
-import { columnGetter, sharedViewSequence } from "../../formats/dump/number_columns.ts";
-import { lengthOfNumbered, numberedText } from "../../formats/dump/numbered_text.ts";
+} from "../../dumps/layout/layout.ts";
+import { columnGetter, sharedViewSequence } from "../../dumps/layout/number_columns.ts";
+import { lengthOfNumbered, numberedText } from "../../dumps/layout/numbered_text.ts";
 import { storeAndDiff } from "../cluster/dumped_state.ts";
 import type { Cluster } from "./cluster.ts";
 import type { EntryId } from "./log.ts";

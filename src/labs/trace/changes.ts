@@ -1,5 +1,5 @@
-import type { FieldCursor, FieldMap, Leaf } from "../../formats/dump/field_map.ts";
-import { compareKeys, decodeValue, type FieldValue } from "../../formats/dump/value.ts";
+import type { FieldCursor, FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
+import { compareKeys, decodeValue, type FieldValue } from "../../dumps/layout/value.ts";
 import type { DigestPart } from "../lab.ts";
 
 /** A field that a step changes. */

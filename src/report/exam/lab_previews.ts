@@ -1,4 +1,4 @@
-import { magicOf } from "../../formats/dump/layout.ts";
+import { magicOf } from "../../dumps/layout/layout.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";

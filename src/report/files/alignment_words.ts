@@ -3,16 +3,16 @@ import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { NotBuffered } from "../../diagnose/check/check_submission.ts";
-import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
-import { type Edit, type EditPattern, similarityKey } from "../../diff/align/edits.ts";
+import type { Alignment, NoAlignment } from "../../dumps/align/align.ts";
+import { type Edit, type EditPattern, similarityKey } from "../../dumps/align/edits.ts";
 import type {
   ElementNames,
   FieldSample,
   Reordering,
   Swap,
-} from "../../diff/align/order_findings.ts";
-import type { Leaf } from "../../formats/dump/field_map.ts";
-import { decodeValue, isNumberType, isTextType } from "../../formats/dump/value.ts";
+} from "../../dumps/align/order_findings.ts";
+import type { Leaf } from "../../dumps/layout/field_map.ts";
+import { decodeValue, isNumberType, isTextType } from "../../dumps/layout/value.ts";
 import type { Report } from "../schema.ts";
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;

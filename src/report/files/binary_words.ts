@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
-import type { BinaryDiff, FileParseError } from "../../diff/binary/binary_diff.ts";
-import type { Difference } from "../../diff/difference.ts";
-import { pathText } from "../../formats/path.ts";
+import type { BinaryDiff, FileParseError } from "../../files/diff/binary/binary_diff.ts";
+import type { Difference } from "../../trees/difference.ts";
+import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
 import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_words.ts";

@@ -1,5 +1,5 @@
-import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
-import { pathText } from "../../formats/path.ts";
+import type { Diff, Difference, FloatSummary } from "../../trees/difference.ts";
+import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
 import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_words.ts";
 

@@ -1,5 +1,5 @@
-import type { Diff, Difference } from "../../diff/difference.ts";
-import { isSameStep, pathText, wildcardPath } from "../../formats/path.ts";
+import type { Diff, Difference } from "../../trees/difference.ts";
+import { isSameStep, pathText, wildcardPath } from "../../trees/path.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {

@@ -1,11 +1,11 @@
 import { plural } from "../../base/text/plural.ts";
-import type { Diff, Difference, FloatSummary, OrderDifference } from "../../diff/difference.ts";
-import { NO_BYTES } from "../../formats/binary/binary_tree.ts";
-import { isMaskName } from "../../formats/lines/line_mask.ts";
-import { LINE_ENDS } from "../../formats/lines/text_value.ts";
-import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { ALL_LINES, type Path, pathText, type Step, wildcardPath } from "../../formats/path.ts";
-import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
+import { NO_BYTES } from "../../files/formats/binary/binary_tree.ts";
+import { isMaskName } from "../../files/formats/lines/line_mask.ts";
+import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
+import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
+import type { Diff, Difference, FloatSummary, OrderDifference } from "../../trees/difference.ts";
+import { ALL_LINES, type Path, pathText, type Step, wildcardPath } from "../../trees/path.ts";
+import { MEMBER_ORDER, VALUE_SPELLING } from "../../trees/selection.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";

@@ -1,9 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
-import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import type { MiscountedLengths } from "../../diff/layout/causes/counted_characters.ts";
-import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
-import type { OrderName } from "../../diff/layout/causes/named_orders.ts";
-import type { KeyedDifference } from "../../diff/layout/keyed_differences.ts";
+import type { FilesFindings } from "../../files/diff/files_findings.ts";
+import type { MiscountedLengths } from "../../files/diff/layout/causes/counted_characters.ts";
+import type { FilesCause } from "../../files/diff/layout/causes/files_cause.ts";
+import type { OrderName } from "../../files/diff/layout/causes/named_orders.ts";
+import type { KeyedDifference } from "../../files/diff/layout/keyed_differences.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 

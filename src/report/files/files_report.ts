@@ -1,7 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
-import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import type { KeyedDifferences } from "../../diff/layout/keyed_differences.ts";
-import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
+import type { FilesFindings } from "../../files/diff/files_findings.ts";
+import type { KeyedDifferences } from "../../files/diff/layout/keyed_differences.ts";
+import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";

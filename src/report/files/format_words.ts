@@ -1,9 +1,9 @@
+import type { Content } from "../../base/pasted/contents.ts";
 import { quoted } from "../../base/text/quoted.ts";
-import type { Diff } from "../../diff/difference.ts";
-import type { FormatDiff, FormatNote } from "../../diff/files/format_diff.ts";
-import type { Content } from "../../formats/contents.ts";
-import type { BrokenJson } from "../../formats/json/json_parse_error.ts";
-import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import type { FormatDiff, FormatNote } from "../../files/diff/format_diff.ts";
+import type { BrokenJson } from "../../files/formats/json/json_parse_error.ts";
+import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
+import type { Diff } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument, orderOfDiff } from "./diff_document.ts";
 import { describeDiff, floatNotes, formNotes } from "./difference_words.ts";

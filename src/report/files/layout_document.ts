@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { Difference } from "../../diff/difference.ts";
-import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
-import type { ResizedField } from "../../diff/layout/resized_field.ts";
+import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts";
+import type { ResizedField } from "../../files/diff/layout/resized_field.ts";
+import type { Difference } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
 import { describeDifference, floatNotes } from "./difference_words.ts";

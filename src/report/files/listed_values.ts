@@ -1,16 +1,16 @@
 import { hex, hexOffset } from "../../base/hex.ts";
+import { isText } from "../../base/pasted/contents.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { wrappedContentKind } from "../../diff/binary/inner_names.ts";
-import type { OpenedFile } from "../../diff/binary/opened_file.ts";
-import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
-import { DecodeError } from "../../formats/binary/decode_error.ts";
-import { CONTENT } from "../../formats/binary/node_type.ts";
-import { isText } from "../../formats/contents.ts";
-import { FieldLines } from "../../formats/dump/annotate.ts";
-import { type Path, pathText, type Step } from "../../formats/path.ts";
-import { memberOf } from "../../formats/selection.ts";
-import { NONE } from "../../formats/tree.ts";
+import { FieldLines } from "../../dumps/layout/annotate.ts";
+import { wrappedContentKind } from "../../files/diff/binary/inner_names.ts";
+import type { OpenedFile } from "../../files/diff/binary/opened_file.ts";
+import type { BinaryTree } from "../../files/formats/binary/binary_tree.ts";
+import { DecodeError } from "../../files/formats/binary/decode_error.ts";
+import { CONTENT } from "../../files/formats/binary/node_type.ts";
+import { type Path, pathText, type Step } from "../../trees/path.ts";
+import { memberOf } from "../../trees/selection.ts";
+import { NONE } from "../../trees/tree.ts";
 import { visible } from "../words/visible.ts";
 
 /** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */

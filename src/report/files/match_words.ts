@@ -1,5 +1,5 @@
-import type { Guess } from "../../diff/binary/binary_diff.ts";
-import { pathText } from "../../formats/path.ts";
+import type { Guess } from "../../files/diff/binary/binary_diff.ts";
+import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
 
 const NAMED_GUESSES = 3;

@@ -1,6 +1,6 @@
-import type { FormatDiff } from "../../diff/files/format_diff.ts";
-import { type WrongValue, wrongWords } from "../../diff/files/wrong_values.ts";
-import { distanceOf, type NumberType } from "../../formats/tolerance.ts";
+import type { FormatDiff } from "../../files/diff/format_diff.ts";
+import { type WrongValue, wrongWords } from "../../files/diff/wrong_values.ts";
+import { distanceOf, type NumberType } from "../../trees/tolerance.ts";
 import type { Report } from "../schema.ts";
 
 /** The largest distance that rounding may explain, in units in the last place. */

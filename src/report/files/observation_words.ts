@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
-import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
+import { unnamedPath } from "../../dumps/layout/unnamed_bytes.ts";
+import type { FilesFindings } from "../../files/diff/files_findings.ts";
 
 type Observation = NonNullable<FilesFindings["observation"]>;
 

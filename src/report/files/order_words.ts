@@ -1,5 +1,5 @@
-import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
+import type { FilesFindings } from "../../files/diff/files_findings.ts";
+import type { FilesCause } from "../../files/diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { describeOrder, HASH_MAP_ADVICE, SORT_RULE_ADVICE } from "./difference_words.ts";

@@ -1,4 +1,4 @@
-import { isTextType } from "../../formats/dump/value.ts";
+import { isTextType } from "../../dumps/layout/value.ts";
 import { visible } from "./visible.ts";
 
 /** Formats a field's value for display. Text is quoted, and a missing or incomplete value is described. */

@@ -1,8 +1,8 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
-import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
-import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
+import { DumpParseError } from "../../files/formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
+import { DumpWalk } from "../../files/formats/kaitai/walk/walk_dump.ts";
 
 /** How many time slices are run in advance, to estimate the bytes parsed per slice. */
 const SAMPLE_SLICES = 8;

@@ -4,7 +4,7 @@ import {
   recognise,
   recogniseHash,
 } from "../../diagnose/recognition/recognise.ts";
-import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
+import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";

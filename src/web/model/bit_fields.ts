@@ -1,5 +1,5 @@
-import { leafAtBit } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import { leafAtBit } from "../../files/formats/kaitai/layout/field_kinds.ts";
+import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";

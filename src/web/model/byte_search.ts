@@ -1,6 +1,6 @@
 import { bytesOfHex } from "../../base/hex.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { decodeValue, isNumberType, isTextType } from "../../formats/dump/value.ts";
+import { decodeValue, isNumberType, isTextType } from "../../dumps/layout/value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { cellOf, cellsOf, runAt, spanOf } from "./columns.ts";
 import { cellsOfField } from "./differences.ts";

@@ -1,4 +1,4 @@
-import { PAIRED, UNNAMED } from "../../diff/align/field_partners.ts";
+import { PAIRED, UNNAMED } from "../../dumps/align/field_partners.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside, cellOf, cellsOf, wrongBytes } from "./columns.ts";
 import { endOf, fieldAt, fieldCount, sizeOfField, startOf } from "./dump_fields.ts";

@@ -1,7 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
-import type { FieldSource } from "../../formats/dump/field_source.ts";
-import { isUnnamed, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
-import type { Leaf } from "../../formats/dump/walk.ts";
+import type { FieldSource } from "../../dumps/layout/field_source.ts";
+import { isUnnamed, unnamedPath } from "../../dumps/layout/unnamed_bytes.ts";
+import type { Leaf } from "../../dumps/layout/walk.ts";
 import { lastWhere } from "./last_where.ts";
 
 /**

@@ -1,10 +1,10 @@
 import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
-import { INTEGERS, isIntegerType } from "../../formats/dump/numbers.ts";
-import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
-import { decodeValue } from "../../formats/dump/value.ts";
-import type { Leaf } from "../../formats/dump/walk.ts";
+import { INTEGERS, isIntegerType } from "../../dumps/layout/numbers.ts";
+import { isUnnamed } from "../../dumps/layout/unnamed_bytes.ts";
+import { decodeValue } from "../../dumps/layout/value.ts";
+import type { Leaf } from "../../dumps/layout/walk.ts";
 import { shownValue } from "../../report/words/shown_value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";

@@ -1,8 +1,8 @@
-import { keyInPath } from "../../diff/layout/field_paths.ts";
-import type { FieldSource } from "../../formats/dump/field_source.ts";
-import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
-import type { Leaf } from "../../formats/dump/walk.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import type { FieldSource } from "../../dumps/layout/field_source.ts";
+import { rowEnd, unnamedLeaf } from "../../dumps/layout/unnamed_bytes.ts";
+import type { Leaf } from "../../dumps/layout/walk.ts";
+import { keyInPath } from "../../files/diff/layout/field_paths.ts";
+import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { type Columns, spanOf, wrongBytes } from "./columns.ts";
 import { type CloneableLeaf, type Fields, fieldsOfDump, pathOf } from "./dump_fields.ts";

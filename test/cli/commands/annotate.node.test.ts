@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { fieldsOf } from "../../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { published, runCli, temporaryFolder, write } from "../support.ts";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../../src/diagnose/check/submission.ts";
-import { fieldsOf } from "../../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { versionsOf } from "../../../src/labs/version.ts";

@@ -5,7 +5,7 @@ import { sha256Hex } from "../../../src/base/sha256.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../../src/diagnose/check/submission.ts";
 import { violationsOf } from "../../../src/diagnose/check/violations.ts";
-import { fieldsOf } from "../../../src/formats/dump/fields.ts";
+import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { runOf, simulate, toExpected } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";

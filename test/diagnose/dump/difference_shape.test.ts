@@ -3,7 +3,7 @@ import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts
 import { differencesByKind } from "../../../src/diagnose/check/runbook_row.ts";
 import { submissionOf } from "../../../src/diagnose/check/submission.ts";
 import { type DifferenceShape, shapeOf } from "../../../src/diagnose/dump/difference_shape.ts";
-import { Comparator } from "../../../src/diff/stream/comparator.ts";
+import { Comparator } from "../../../src/dumps/compare/comparator.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";

@@ -1,5 +1,5 @@
-import { editLayout, type Layout } from "../../../src/formats/dump/layout.ts";
-import { bigEndian } from "../../../src/formats/dump/layout_bugs.ts";
+import { editLayout, type Layout } from "../../../src/dumps/layout/layout.ts";
+import { bigEndian } from "../../../src/dumps/layout/layout_bugs.ts";
 import type { BugDefinition } from "../../../src/labs/parts/bug.ts";
 import { layout } from "./layout.ts";
 import { RIGHT, type Ring, type Rules } from "./ring.ts";

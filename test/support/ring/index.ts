@@ -1,4 +1,4 @@
-import { encode } from "../../../src/formats/dump/encode.ts";
+import { encode } from "../../../src/dumps/layout/encode.ts";
 import { defineLab } from "../../../src/labs/define.ts";
 import type { BrokenInvariant, Run, RunOptions, Scope } from "../../../src/labs/lab.ts";
 import { type Encoding, knownBugs, layoutOf, rulesWith } from "../../../src/labs/parts/bug.ts";

@@ -14,7 +14,7 @@ import {
   u8,
   u16be,
   utf8,
-} from "../../../src/formats/dump/layout.ts";
+} from "../../../src/dumps/layout/layout.ts";
 import { MOODS, type Ring, type Station } from "./ring.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
-import { isUnnamed } from "../../../formats/dump/unnamed_bytes.ts";
+import { isUnnamed } from "../../../dumps/layout/unnamed_bytes.ts";
 import type { Sides } from "../../engine/protocol.ts";
 import { cellOf, cellsOf } from "../../model/columns.ts";
 import {

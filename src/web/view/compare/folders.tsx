@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import { pairNames } from "../../../diff/files/paired_names.ts";
+import { pairNames } from "../../../files/diff/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { runJob } from "../../engine/client.ts";
 import type { InputLayout } from "../../engine/protocol.ts";

@@ -1,7 +1,7 @@
 import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
-import { decodeValue } from "../../../formats/dump/value.ts";
+import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_words.ts";
 import { describeLaterEntry } from "../../../report/diagnosis/entry_words.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";

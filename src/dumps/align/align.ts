@@ -1,0 +1,173 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import type { AlignmentLimits, Change } from "../../trees/edit_script.ts";
+import type { StepMeter } from "../../trees/wavefront.ts";
+import type { FieldMap } from "../layout/field_map.ts";
+import { type FieldSource, UNITS_PER_FIELD } from "../layout/field_source.ts";
+import { isReadable } from "../layout/fields.ts";
+import { type Edit, type EditPattern, recurringPatterns } from "./edits.ts";
+import {
+  explainChanges,
+  type Interpretation,
+  interpret,
+  type UnalignedReason,
+} from "./interpretation.ts";
+import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
+
+/**
+ * How a submission differs from the expected dump: what was inserted, removed, replaced or put in another order. If fields
+ * are reordered or swapped, that is undone first, and the edits compare the expected dump with the result.
+ */
+export interface Alignment {
+  /**
+   * The bytes that differ, in order; both dumps are equal in between. Null if something is in another order, because such a
+   * list can't show that.
+   */
+  readonly changes: readonly Change[] | null;
+  /** The changes as edits of fields, in order. A field that is merely shifted has no edit. */
+  readonly edits: readonly Edit[];
+  /** Edits that occur several times, the most frequent first. */
+  readonly patterns: readonly EditPattern[];
+  readonly reordered: readonly Reordering[];
+  readonly swapped: readonly Swap[];
+  /** The number of bytes that both dumps share, and the number left over in each. */
+  readonly equal_bytes: number;
+  readonly unaligned_expected_bytes: number;
+  readonly unaligned_actual_bytes: number;
+  /** How many expected fields contain an edit. */
+  readonly root_fields: number;
+  /** How many other fields are complete but at another offset. */
+  readonly knock_on_fields: number;
+}
+
+/** Why there is no alignment. */
+export interface NoAlignment {
+  readonly skipped: UnalignedReason;
+}
+
+const DEFAULT_LIMITS: AlignmentLimits = {
+  bytes: LIMITS.align_bytes,
+  ordered_bytes: LIMITS.ordered_bytes,
+  paired_bytes: LIMITS.shown_dump_bytes,
+  cost: LIMITS.align_cost,
+  steps: LIMITS.align_steps,
+};
+
+/** The alignment limits for a diagnosis. The step limit shrinks in proportion to a reduced `work` budget. */
+export function alignmentLimits(work: number = LIMITS.diagnosis_work): AlignmentLimits {
+  const share = Math.min(1, work / LIMITS.diagnosis_work);
+  return { ...DEFAULT_LIMITS, steps: Math.floor(LIMITS.align_steps * share) };
+}
+
+/**
+ * Aligns a submission with the fields of the expected dump. The submission is treated as plain bytes unless `fitsLayout` accepts it.
+ * Takes linear time, plus a search between the common prefix and suffix, which `limits` bounds.
+ */
+export function* alignFields(
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  limits: AlignmentLimits = DEFAULT_LIMITS,
+  meter: StepMeter = { steps: 0 },
+  fitsLayout: (dump: Uint8Array) => boolean = () => false,
+): Work<Alignment | NoAlignment> {
+  const interpretation = yield* interpret({
+    map,
+    expected,
+    actual,
+    limits,
+    meter,
+    isReadable: fitsLayout,
+  });
+  if (typeof interpretation === "string") return { skipped: interpretation };
+  return yield* buildAlignment(interpretation, map, expected, actual);
+}
+
+/** Builds an alignment from known changes, without a search. They must turn the expected dump into the actual one. */
+export function* alignByChanges(
+  found: readonly Change[],
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Work<Alignment> {
+  const explained = yield* explainChanges({ map, expected, actual }, found, true);
+  return yield* buildAlignment({ ...explained, order: null }, map, expected, actual);
+}
+
+function* buildAlignment(
+  { table, order, changes, edits, patterns }: Interpretation,
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Work<Alignment> {
+  let removed = 0;
+  let inserted = 0;
+  for (const { expected_size, actual_size } of changes) {
+    removed += expected_size;
+    inserted += actual_size;
+  }
+  const roots = edits.flatMap(({ root: { fields } }) =>
+    fields === null ? [] : { first: table.number(fields.first), last: table.number(fields.last) },
+  );
+  return {
+    changes: order === null ? changes : null,
+    edits,
+    patterns: recurringPatterns(patterns),
+    reordered: order === null ? [] : reorderingsOf(order.whole, order.repeats),
+    swapped: order === null ? [] : swapsOf(order.whole, order.swaps),
+    equal_bytes: expected.length - removed,
+    unaligned_expected_bytes: removed,
+    unaligned_actual_bytes: inserted,
+    root_fields: roots.reduce((sum, { first, last }) => sum + last - first + 1, 0),
+    knock_on_fields: yield* countShifted(map, expected, actual, roots),
+  };
+}
+
+/** Aligns a dump of a lab. If the submission can be read too, each field is compared with the field of the same name. */
+export function alignDumps(
+  map: FieldMap,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  limits?: AlignmentLimits,
+): Work<Alignment | NoAlignment> {
+  const fitsLayout = (dump: Uint8Array) => isReadable(map, dump);
+  return alignFields(map, expected, actual, limits, undefined, fitsLayout);
+}
+
+/** Fields by their number in the dump, both ends included. */
+interface FieldRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** How many fields outside of `roots` are at another offset in the submission. `roots` must be in order. */
+function* countShifted(
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  roots: readonly FieldRange[],
+): Work<number> {
+  const counter = new YieldCounter();
+  let shifted = 0;
+  let [root, field] = [0, 0];
+  const cursor = map.cursor(expected);
+  while (cursor.next()) {
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
+    while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
+    const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
+    if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;
+    field++;
+  }
+  return shifted;
+}
+
+function isAtOffset(
+  expected: Uint8Array,
+  actual: Uint8Array,
+  offset: number,
+  size: number,
+): boolean {
+  let i = offset;
+  while (i < offset + size && expected[i] === actual[i]) i++;
+  return i === offset + size;
+}

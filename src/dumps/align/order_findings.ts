@@ -1,0 +1,111 @@
+import { hex } from "../../base/hex.ts";
+import type { Leaf } from "../layout/field_map.ts";
+import type { Repeat } from "./element_table.ts";
+import type { FieldTable } from "./field_table.ts";
+import type { LeafRange, ReorderedRepeat, SwappedSiblings } from "./order.ts";
+
+/** Elements of a repeat that are all there, but in another order. */
+export interface Reordering {
+  /** The path of the repeat without indexes, `nodes[].history`, and with them, `nodes[0].history`. */
+  readonly kind: string;
+  readonly path: string;
+  /** The indexes of the expected elements, in the submission's order. */
+  readonly order: readonly number[] | Uint32Array;
+  /** The first field whose value is unique to each element, for naming them; null if there is none. */
+  readonly names: ElementNames | null;
+  /** How many repeats of this kind are in another order. The others aren't listed. */
+  readonly places: number;
+}
+
+/** The field that tells the elements of a repeat apart. */
+export interface ElementNames {
+  readonly leaf: Leaf;
+  /** Its path in the element: `zxid.counter`. */
+  readonly label: string;
+  /** Its bytes in each expected element. */
+  readonly values: readonly Uint8Array[];
+}
+
+/** Two neighbouring fields or groups that are swapped everywhere. */
+export interface Swap {
+  /** Their kinds, and the kind of the group around them; empty at the top level. */
+  readonly first: string;
+  readonly second: string;
+  readonly group: string;
+  /** In how many places the swap is visible, because the two hold different bytes, and how many places there are. */
+  readonly count: number;
+  readonly total: number;
+  /** The first occurrence where the swap is visible: the path of its group, and the expected fields of both siblings. */
+  readonly owner: string;
+  readonly first_values: readonly FieldSample[];
+  readonly second_values: readonly FieldSample[];
+}
+
+/** A field of the expected dump with its bytes. */
+export interface FieldSample {
+  readonly leaf: Leaf;
+  readonly bytes: Uint8Array;
+}
+
+/** One reordering for each kind of repeat. */
+export function reorderingsOf(table: FieldTable, found: readonly ReorderedRepeat[]): Reordering[] {
+  const kinds = Map.groupBy(found, ({ repeat }) => repeat.kind);
+  return [...kinds.values()].map((all) => {
+    const { repeat, order } = all[0] as ReorderedRepeat;
+    const { kind, path } = repeat;
+    return { kind, path, order, names: namesOf(table, repeat), places: all.length };
+  });
+}
+
+/** Texts that differ only after this many bytes count as equal, because sentences show no more. */
+const NAME_BYTES = 40;
+
+/** The first field with a different value in each element. */
+function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
+  const { kind, depth } = repeat;
+  const elements = table.elements.of(repeat);
+  for (const leaf of table.leaves) {
+    const isDirect = leaf.kind.startsWith(`${kind}[].`) && leaf.repeats.length === depth + 1;
+    if (!isDirect) continue;
+    const values = elements.map(({ first_field, end_field }) => {
+      let field = first_field;
+      while (field < end_field && table.leaf(field) !== leaf) field++;
+      return table.bytes(field);
+    });
+    const different = new Set(values.map((bytes) => hex(bytes.subarray(0, NAME_BYTES))));
+    if (different.size < values.length) continue;
+    return { leaf, label: leaf.kind.slice(kind.length + "[].".length), values };
+  }
+  return null;
+}
+
+export function swapsOf(table: FieldTable, found: readonly SwappedSiblings[]): Swap[] {
+  return found.map(({ first, second, visibleAt, total }) => {
+    const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
+    const field = visibleAt[0] as number;
+    const inGroup = table.leaf(field).kind.length - group.length;
+    const middle = field + sizeOf(first);
+    return {
+      first: first.kind,
+      second: second.kind,
+      group,
+      count: visibleAt.length,
+      total,
+      owner: group === "" ? "" : table.path(field).slice(0, -inGroup),
+      first_values: samples(table, field, middle),
+      second_values: samples(table, middle, middle + sizeOf(second)),
+    };
+  });
+}
+
+function sizeOf({ from, to }: LeafRange): number {
+  return to - from;
+}
+
+/** The fields `from` .. `to` - 1. */
+function samples(table: FieldTable, from: number, to: number): FieldSample[] {
+  return Array.from({ length: to - from }, (_, i) => ({
+    leaf: table.leaf(from + i),
+    bytes: table.bytes(from + i),
+  }));
+}

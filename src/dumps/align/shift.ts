@@ -1,0 +1,261 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import type { Comparison } from "../compare/comparator.ts";
+import { FieldCursor, type FieldMap, LayoutMismatch, type Leaf } from "../layout/field_map.ts";
+import { UNITS_PER_FIELD } from "../layout/field_source.ts";
+import { isWellFormed } from "../layout/fields.ts";
+import type { WalkProgram } from "../layout/walk.ts";
+import type { Alignment, NoAlignment } from "./align.ts";
+import {
+  GAP_INDEX,
+  groupOf,
+  kindAfter,
+  type LayoutGap,
+  possibleGaps,
+  withGap,
+} from "./layout_gaps.ts";
+import { areZeros, isExtensible, WIDTHS } from "./widths.ts";
+
+/** Inserted or lost bytes that cause a dump's first difference. The report's schema describes the members. */
+export interface Shift {
+  readonly kind: "inserted" | "removed";
+  readonly size_bytes: number;
+  readonly places: ShiftPlace[];
+  readonly widened: { readonly field: string; readonly size_expected: number } | null;
+  readonly has_wrong_values: boolean;
+}
+
+export interface ShiftPlace {
+  readonly relation: "before" | "after" | "at" | "end";
+  readonly field: string;
+  readonly each: string | null;
+  readonly lost: string[];
+}
+
+export interface ComparedDumps {
+  readonly map: FieldMap;
+  readonly expected: Uint8Array;
+  readonly actual: Uint8Array;
+  readonly comparison: Comparison;
+}
+
+/** The largest dump that is searched, in bytes per unit of the diagnosis's work budget. */
+const BYTES_PER_WORK = 2;
+
+export function maxSearchedBytes(work: number = LIMITS.diagnosis_work): number {
+  return Math.min(LIMITS.kept_submission_bytes, work * BYTES_PER_WORK);
+}
+
+/** How many elements of each list are compared to choose between candidate gaps. */
+const SAMPLED_ELEMENTS = 32;
+
+/**
+ * Finds a new or lost field by reading the dump with each layout that has one. An alignment of bytes can't do that: among zeros and small
+ * numbers it puts the gap elsewhere in each node, and it fails if the values are wrong too.
+ */
+export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | null> {
+  const { map, expected, actual, comparison } = dumps;
+  const { first, verdict } = comparison;
+  if (first === null || verdict !== "mismatch") return null;
+  if (Math.max(expected.length, actual.length) > maxSearchedBytes(work)) return null;
+  const isSmall = actual.length <= LIMITS.weighed_dump_bytes;
+  // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
+  const mustBeExact = isWellFormed(map, actual);
+  if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
+  const all = yield* new GapSearch(dumps).findFits(isSmall && !mustBeExact);
+  const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
+  const minWrong = Math.min(...fits.map(({ wrong }) => wrong.size));
+  const closest = fits.filter(({ wrong }) => wrong.size === minWrong);
+  // A large gap may fit by swallowing whole elements.
+  const smallest = Math.min(...closest.map(({ gap }) => gap.size));
+  const best = closest.filter(({ gap }) => gap.size === smallest);
+  // The first difference may be a wrong value, with a gap further on.
+  if (best.some(({ offset }) => offset > first.offset)) return null;
+  // If the fields beside a gap are still wrong, its size only happens to equal the sum of several other mistakes.
+  const likely = best.filter(({ wrong, next }) => !wrong.has(first.path) && !wrong.has(next));
+  // The place nearest to the first difference comes first, but programs seldom split a group.
+  const splitsGroup = ({ place }: GapFit) => Number(groupOf(place.field) !== null);
+  const sorted = likely.toReversed().sort((a, b) => splitsGroup(a) - splitsGroup(b));
+  const gap = sorted[0]?.gap;
+  if (gap === undefined) return null;
+  const alike = sorted.filter((fit) => (fit.gap.lost.length === 0) === (gap.lost.length === 0));
+  return {
+    kind: gap.lost.length === 0 ? "inserted" : "removed",
+    size_bytes: gap.size,
+    places: alike.map(({ place }) => place),
+    widened: alike.findLast(({ widened }) => widened !== null)?.widened ?? null,
+    has_wrong_values: minWrong > 0,
+  };
+}
+
+/** Reports the first edit as a shift. This covers what {@link findShift} can't: extra bytes in one node only, or several new fields. */
+export function shiftOfAlignment(
+  dumps: ComparedDumps,
+  alignment: Alignment | NoAlignment,
+): Shift | null {
+  if ("skipped" in alignment || alignment.changes === null) return null;
+  const [first] = alignment.edits;
+  if (first === undefined) return null;
+  const { root, site, detail } = first;
+  if (root.kind !== "inserted" && root.kind !== "removed") return null;
+  // The lengths and counts of a well-formed dump account for the bytes.
+  if (dumps.comparison.verdict !== "mismatch" || isWellFormed(dumps.map, dumps.actual)) return null;
+  // If most of the dump is missing, the few remaining bytes align somewhere by chance.
+  if (2 * dumps.actual.length < dumps.expected.length) return null;
+  const growth = root.actual_size - root.expected_size;
+  const alike = alignment.edits.filter(
+    (edit) => edit.site.kind === site.kind && edit.actual.length - edit.expected.length === growth,
+  );
+  const isInEach = alike.length > 1 && alike.length === site.total;
+  const each = isInEach ? site.kind.slice(0, site.kind.lastIndexOf("[]")) : null;
+  const relation = detail.what === "inserted-beside" ? detail.relation : "at";
+  return {
+    kind: root.kind,
+    size_bytes: Math.max(root.actual_size, root.expected_size),
+    places: [{ relation, field: site.field, each, lost: [] }],
+    widened: null,
+    has_wrong_values: alignment.edits.some((edit) => edit.root.kind === "replaced"),
+  };
+}
+
+/** A gap with which the actual dump can be read to its last byte. */
+interface GapFit {
+  readonly gap: LayoutGap;
+  /** The offset of the gap's first occurrence. `next` is the path of the field after it. */
+  readonly offset: number;
+  readonly place: ShiftPlace;
+  readonly next: string;
+  /** The paths of the sampled fields that still differ. */
+  readonly wrong: ReadonlySet<string>;
+  readonly widened: Shift["widened"];
+}
+
+class GapSearch {
+  private readonly dumps: ComparedDumps;
+  private readonly counter = new YieldCounter();
+  /** Sampled fields of the expected dump, by path. */
+  private readonly sample = new Map<string, { leaf: Leaf; bytes: Uint8Array }>();
+
+  constructor(dumps: ComparedDumps) {
+    this.dumps = dumps;
+  }
+
+  /**
+   * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless list lengths differ too. For that
+   * case `mayGuess` also tries other sizes, at the cost of one walk each.
+   */
+  *findFits(mayGuess: boolean): Work<GapFit[]> {
+    const { map, expected, actual } = this.dumps;
+    const totals = map.leaves.map(() => 0);
+    yield* this.read(map.walk, expected, (cursor, leaf) => {
+      totals[leaf.index] = (totals[leaf.index] as number) + 1;
+      if (isSampled(cursor, leaf))
+        this.sample.set(cursor.path(), { leaf, bytes: bytesAt(cursor, expected) });
+    });
+    const growthIn = (list: string | null): number => {
+      const leaf = map.leaves.findIndex(({ repeats }) => (repeats.at(-1) ?? null) === list);
+      return (actual.length - expected.length) / (totals[leaf] ?? 1);
+    };
+    const sizesIn = (list: string | null) =>
+      new Set([growthIn(list), ...WIDTHS].filter((size) => Number.isInteger(size) && size > 0));
+    const fits: GapFit[] = [];
+    for (const gap of possibleGaps(map.walk, sizesIn)) {
+      const isRightSize = growthIn(gap.list) === (gap.lost.length === 0 ? gap.size : -gap.size);
+      const walk = withGap(map.walk, gap);
+      if (!isRightSize && (walk === null || !mayGuess)) continue;
+      const fit = walk === null ? yield* this.fitByBytes(gap) : yield* this.fitByFields(gap, walk);
+      if (fit !== null) fits.push(fit);
+    }
+    return fits;
+  }
+
+  private *fitByFields(gap: LayoutGap, walk: WalkProgram): Work<GapFit | null> {
+    const { actual } = this.dumps;
+    if (!(yield* this.read(walk, actual))) return null;
+    const wrong = new Set<string>();
+    for (const [path, { leaf }] of this.sample) if (!gap.lost.includes(leaf)) wrong.add(path);
+    let start = null as GapStart | null;
+    let next = "";
+    let isZero = true;
+    yield* this.read(walk, actual, (cursor, leaf) => {
+      if (leaf.index === GAP_INDEX) {
+        start ??= this.startOf(gap, cursor);
+        isZero &&= areZeros(bytesAt(cursor, actual));
+      } else if (isSampled(cursor, leaf)) {
+        const path = cursor.path();
+        const expectedField = this.sample.get(path);
+        if (start !== null) next ||= path;
+        if (expectedField && areEqual(expectedField.bytes, bytesAt(cursor, actual)))
+          wrong.delete(path);
+      }
+    });
+    return start && { ...start, gap, next, wrong, widened: isZero ? start.widened : null };
+  }
+
+  /** A dump that has lost a length only fits if all of its other bytes are right. */
+  private *fitByBytes(gap: LayoutGap): Work<GapFit | null> {
+    const { map, expected, actual } = this.dumps;
+    let start = null as GapStart | null;
+    let at = 0;
+    const isEqual = yield* this.read(map.walk, expected, (cursor, leaf) => {
+      if (gap.lost.includes(leaf)) {
+        start ??= this.startOf(gap, cursor);
+        return;
+      }
+      for (let i = 0; i < cursor.size; i++) {
+        if (actual[at++] !== expected[cursor.offset + i]) throw new LayoutMismatch();
+      }
+    });
+    return isEqual && start !== null ? { ...start, gap, next: "", wrong: new Set() } : null;
+  }
+
+  /** Describes the gap at `cursor`, assuming that its bytes are zeros. */
+  private startOf(gap: LayoutGap, cursor: FieldCursor): GapStart {
+    const { walk } = this.dumps.map;
+    const after = kindAfter(walk, gap);
+    const place: ShiftPlace = {
+      relation: after === null ? "end" : "before",
+      field: cursor.pathOf(after ?? (gap.list === null ? "" : `${gap.list}[]`)),
+      each: gap.list,
+      lost: gap.lost.map(({ kind }) => cursor.pathOf(kind)),
+    };
+    const step = walk.program[gap.at - 1];
+    const before = step?.op === "leaf" && gap.lost.length === 0 ? step.leaf : null;
+    const widened =
+      before?.size && isExtensible(before.type) && WIDTHS.includes(before.size + gap.size)
+        ? { field: cursor.pathOf(before.kind), size_expected: before.size }
+        : null;
+    return { offset: cursor.offset, place, widened };
+  }
+
+  /** Visits the fields of a dump, and returns whether it fits the layout. */
+  private *read(
+    walk: WalkProgram,
+    dump: Uint8Array,
+    visit?: (cursor: FieldCursor, leaf: Leaf) => void,
+  ): Work<boolean> {
+    const cursor = new FieldCursor(walk, dump);
+    try {
+      // Elements that have lost all fields take no bytes, so a wrong count of them would never reach the end.
+      for (let left = dump.length + walk.program.length; left > 0; left--) {
+        if (!cursor.next()) return true;
+        if (this.counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
+        visit?.(cursor, cursor.leaf as Leaf);
+      }
+    } catch (error) {
+      if (!(error instanceof LayoutMismatch)) throw error;
+    }
+    return false;
+  }
+}
+
+type GapStart = Pick<GapFit, "offset" | "place" | "widened">;
+
+function isSampled(cursor: FieldCursor, { repeats }: Leaf): boolean {
+  return repeats.every((_, depth) => cursor.indexAt(depth) < SAMPLED_ELEMENTS);
+}
+
+function bytesAt({ offset, size }: FieldCursor, dump: Uint8Array): Uint8Array {
+  return dump.subarray(offset, offset + size);
+}

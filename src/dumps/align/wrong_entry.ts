@@ -1,0 +1,158 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import type { Divergence } from "../compare/comparator.ts";
+import { type Entry, type EntryList, readEntries, readLists } from "../layout/entry_lists.ts";
+import { isReadable } from "../layout/fields.ts";
+import { compareEntries, type EntryChange, firstDifferentEntry } from "./entry_change.ts";
+import { type ComparedDumps, findShift, maxSearchedBytes, type Shift } from "./shift.ts";
+
+/** A wrong entry in the node of the first difference. The report's schema describes the members. */
+export interface WrongEntry extends EntryChange {
+  readonly list: string;
+  readonly noun: string;
+  readonly is_first: boolean;
+}
+
+/** Both are set if entries were lost or added, but their list's count stayed. */
+export interface EntryAndShift {
+  readonly entry: WrongEntry | null;
+  readonly shift: Shift | null;
+}
+
+/** Finds the entry, or the new or lost field, behind the first difference. It needs no alignment, so every report can have it. */
+export function* findEntryAndShift(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
+  const found = yield* findEntry(dumps, work);
+  const shift = found.shift === null ? yield* findShift(dumps, work) : null;
+  return shift === null || hasOtherCount(dumps, found.entry) ? found : { entry: null, shift };
+}
+
+/** Whether a well-formed dump first differs by an extra or missing entry. That entry's bytes may also look like a shift. */
+function hasOtherCount({ map, actual }: ComparedDumps, entry: WrongEntry | null): boolean {
+  const isWhole = entry?.kind === "extra" || entry?.kind === "missing";
+  return isWhole && entry.is_first && isReadable(map, actual);
+}
+
+/** Like {@link findEntryAndShift}, for a dump that is known to have the right fields. */
+export function* findEntry(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
+  const { expected, actual, comparison } = dumps;
+  const maxBytes = Math.max(LIMITS.weighed_dump_bytes, maxSearchedBytes(work));
+  const isSearched =
+    comparison.first !== null && Math.max(expected.length, actual.length) <= maxBytes;
+  const found = isSearched ? yield* new EntrySearch(dumps, comparison.first, work).run() : null;
+  return found ?? { entry: null, shift: null };
+}
+
+class EntrySearch {
+  private readonly dumps: ComparedDumps;
+  private readonly first: Divergence;
+  /** Entries take far more time and memory than their bytes, so longer lists aren't read. */
+  private readonly maxListBytes: number;
+  private readonly counter = new YieldCounter();
+
+  constructor(dumps: ComparedDumps, first: Divergence, work?: number) {
+    this.maxListBytes = Math.min(LIMITS.diagnosed_dump_bytes, maxSearchedBytes(work));
+    this.dumps = dumps;
+    this.first = first;
+  }
+
+  *run(): Work<EntryAndShift | null> {
+    const { dumps, first, counter } = this;
+    const lists = (yield* readLists(dumps.map, dumps.expected, counter)) ?? [];
+    const actualLists = yield* readLists(dumps.map, dumps.actual, counter);
+    if (actualLists !== null) return yield* this.compareLists(lists, actualLists);
+    // An entry too many at the end of a list makes the next list's count the first wrong field.
+    for (const list of lists.filter(({ countOffset }) => countOffset <= first.offset).slice(-2)) {
+      const found = yield* this.compareUncounted(list, lists[lists.indexOf(list) + 1]);
+      if (found !== null) return found;
+    }
+    return null;
+  }
+
+  private *compareLists(
+    lists: readonly EntryList[],
+    actualLists: readonly EntryList[],
+  ): Work<EntryAndShift | null> {
+    const { dumps, first, counter } = this;
+    for (const [i, list] of lists.entries()) {
+      const other = actualLists[i];
+      if (list.node !== first.node || other?.path !== list.path) continue;
+      const bytes = dumps.expected.subarray(list.start, list.end);
+      if (areEqual(bytes, dumps.actual.subarray(other.start, other.end))) continue;
+      if (Math.max(bytes.length, other.end - other.start) > this.maxListBytes) return null;
+      const expected = yield* readEntries(list, dumps.expected, counter);
+      const actual = yield* readEntries(other, dumps.actual, counter);
+      return { entry: this.wrongEntry(list, expected, actual), shift: null };
+    }
+    return null;
+  }
+
+  /** In a dump that can't be read by its counts, a list ends where the expected bytes after it follow. */
+  private *compareUncounted(list: EntryList, next?: EntryList): Work<EntryAndShift | null> {
+    const { dumps, first, counter } = this;
+    const limit = list.start + this.maxListBytes;
+    if (list.end > limit) return null;
+    /** Whether the expected bytes from the list's end to `until`, or to the dump's end, follow at `end`. */
+    const isFollowed = (end: number, until?: number) =>
+      areEqual(
+        dumps.expected.subarray(list.end, until),
+        dumps.actual.subarray(end, until && end + until - list.end),
+      );
+    const isEnd = (end: number) => isFollowed(end, next?.start);
+    const read = yield* readEntries({ ...list, end: limit }, dumps.actual, counter);
+    const actual = read.slice(0, read.findLastIndex(({ end }) => isEnd(end)) + 1);
+    const end = actual.at(-1)?.end ?? list.start;
+    if (end === list.end || end > dumps.actual.length || !isEnd(end)) return null;
+    const expected = yield* readEntries(list, dumps.expected, counter);
+    if (!differByWholeEntries(expected, actual)) return null;
+    const entry = this.wrongEntry(list, expected, actual);
+    // A new field may read as an unknown entry by chance, but then the next list isn't intact.
+    if (entry?.kind === "extra" && !isFollowed(end, next?.end)) return null;
+    if (dumps.comparison.verdict !== "mismatch" || first.offset < list.start) {
+      return { entry, shift: null };
+    }
+    const field = `${list.path}[${firstDifferentEntry(expected, actual)}]`;
+    const shift: Shift = {
+      kind: end > list.end ? "inserted" : "removed",
+      size_bytes: Math.max(end - list.end, list.end - end),
+      places: [{ relation: "at", field, each: null, lost: [] }],
+      widened: null,
+      has_wrong_values: false,
+    };
+    return { entry, shift };
+  }
+
+  private wrongEntry(
+    { type, path, countOffset }: EntryList,
+    expected: readonly Entry[],
+    actual: readonly Entry[],
+  ): WrongEntry | null {
+    const change = compareEntries(type, expected, actual);
+    if (change === null) return null;
+    const id =
+      change.id.length > MAX_ID_LENGTH ? `${change.id.slice(0, MAX_ID_LENGTH)}...` : change.id;
+    return {
+      ...change,
+      id,
+      list: path,
+      noun: type.noun,
+      is_first: countOffset <= this.first.offset,
+    };
+  }
+}
+
+/** A submitted key may be as long as the dump. */
+const MAX_ID_LENGTH = 40;
+
+/** Whether the longer list has every entry of the shorter one. Padding or a wrong length may read as entries too, but not as these. */
+function differByWholeEntries(expected: readonly Entry[], actual: readonly Entry[]): boolean {
+  const [shorter, longer] =
+    actual.length < expected.length ? [actual, expected] : [expected, actual];
+  const contents = new Set(longer.map(({ fields }) => fields.join()));
+  const isPadding = ({ fields }: Entry) => /^0*$/.test(fields.join(""));
+  return (
+    shorter.length < longer.length &&
+    shorter.every(({ fields }) => contents.has(fields.join())) &&
+    actual.filter(isPadding).length <= expected.filter(isPadding).length
+  );
+}

@@ -1,0 +1,12 @@
+import { type Diff, mapPaths } from "../../../trees/difference.ts";
+import type { Step } from "../../../trees/path.ts";
+
+/** Marks the names in a diff of protobuf that are only numbers, so that sentences don't read like "2 is 7". */
+export function withFieldNumbers(diff: Diff): Diff {
+  const mark = (step: Step): Step =>
+    "name" in step && /^\d+$/.test(step.name) ? { ...step, isFieldNumber: true } : step;
+  const differences = diff.differences.map((one) =>
+    one.order === null ? one : { ...one, order: { ...one.order, hasFieldNumbers: true } },
+  );
+  return mapPaths({ ...diff, differences }, (path) => path.map(mark));
+}

@@ -1,0 +1,342 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../base/pasted/contents.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { countLines } from "../../base/text/input_text.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import { diff } from "../../trees/differ.ts";
+import {
+  type Diff,
+  type DiffEvent,
+  type Difference,
+  type IgnoredDifference,
+  mapPaths,
+} from "../../trees/difference.ts";
+import type { Rule, Selection } from "../../trees/selection.ts";
+import { suggestPath } from "../../trees/suggest_path.ts";
+import type { Tree } from "../../trees/tree.ts";
+import { areAllIgnored } from "../../trees/walk/all_ignored.ts";
+import type { Format, OpenResult, ParseOptions, TreePair } from "../formats/format.ts";
+import { type DetectedFormats, detectFormats, type FormatRow, TEXT_ROW } from "../formats/index.ts";
+import { isMaskName } from "../formats/lines/line_mask.ts";
+import { showFormattingDifference } from "../formats/lines/text_value.ts";
+import { TIMESTAMPS } from "../formats/lines/timestamps.ts";
+import type { TwoFiles } from "./files_findings.ts";
+import {
+  type DiffPass,
+  FORMS,
+  type FormatDiff,
+  type FormatNote,
+  type FormatSettings,
+  isUnappliedName,
+  LimitReached,
+  NothingCompared,
+  selectionOf,
+} from "./format_diff.ts";
+import { LineTracker, MAX_CHANGES } from "./line_tracker.ts";
+import { groupVaryingParts } from "./varying_parts.ts";
+import { WrongValues } from "./wrong_values.ts";
+
+/** Two files that parsed in one format. */
+interface ParsedFiles extends OpenResult {
+  readonly trees: TreePair;
+  readonly row: FormatRow;
+  readonly format: Format;
+}
+
+/**
+ * Compares two different files in the first format that parses both; null if none does. Throws {@link NothingCompared} and {@link
+ * LimitReached}.
+ */
+export async function compareFormats(
+  files: TwoFiles,
+  kind: DetectedFormats,
+  settings: FormatSettings,
+  runContext: RunContext | undefined,
+): Promise<FormatDiff | null> {
+  const { ignoredPaths, listed, start } = settings;
+  const { contents } = kind;
+  const counter = runContext?.counter ?? new YieldCounter();
+  const both = [contents[0].bytes, contents[1].bytes] as const;
+  const masks = ignoredPaths.filter(isMaskName);
+  const selection = selectionOf(settings);
+  const options = {
+    selection,
+    masks,
+    linesBefore: start?.line,
+    isNamed: !!settings.as,
+    fileNames: settings.fileNames,
+    counter,
+  };
+  const { read, refusals } = await parseInFirstFormat(contents, kind.rows(), options, runContext);
+  if (read === null) return null;
+  const { row, format } = read;
+  const plain = read;
+  function* compare(grouped: readonly string[]): Work<DiffPass> {
+    const again = { ...options, masks: [...masks, ...grouped] };
+    const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
+    return yield* runDiffPass({ ...(opened as ParsedFiles), row }, grouped, listed, counter);
+  }
+  const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
+  const comparing = row.hasLines ? groupVaryingParts(compare, masks, lineCount) : compare([]);
+  const pass = await runInSlices(comparing, runContext);
+  const encodingsDiffer = !haveSameEncoding(contents);
+  const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
+  const ignored = [
+    ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
+    ...(encodingsDiffer && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
+  ];
+  const notes: FormatNote[] = [
+    ...(settings.as !== undefined && settings.as !== row.name
+      ? [{ why: "other-format", name: settings.as } as const]
+      : []),
+    ...(await runInSlices(noteUnappliedNames(read, options), runContext)),
+    ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
+    ...refusals.flatMap(({ separators }) =>
+      separators ? [{ why: "ambiguous-table", separators } as const] : [],
+    ),
+    ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
+  ];
+  // Without options, white space in JSON counts too.
+  const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
+  if (!isSame && refusals.some(({ isLog }) => isLog)) {
+    const asJson = await matchAsJson(files, settings, runContext);
+    if (asJson !== null) return asJson;
+  }
+  // As text, JSON has no members or forms that the options could apply to.
+  const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
+  if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
+    throw new LimitReached(
+      `options only apply to values that are nested up to ${LIMITS.nested_values} deep`,
+    );
+  }
+  const { limit } = refusals.find((one) => one.limit) ?? {};
+  if (limit && !isSame && notes.some(isUnappliedName)) throw new LimitReached(limit);
+  const isPlainLineDiff =
+    row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
+  const lines = isPlainLineDiff
+    ? pass
+    : isSame
+      ? null
+      : await diffLines(files, contents, counter, runContext);
+  return {
+    ...pass,
+    diff: prepareForDisplay(pass, read, contents),
+    format: row.name,
+    contents,
+    masks,
+    changes: lines?.diff.hasSkippedEvents ? null : (lines?.places?.changes ?? null),
+    // An excerpt of a valid JSON file need not be valid JSON.
+    broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
+    hasText: read.hasText === true,
+    isSame,
+    isAllIgnored:
+      isSame &&
+      (await runInSlices(areAllIgnored(read.trees, read.selection.root, counter), runContext)),
+    hasOtherEncoding,
+    ignored,
+    notes,
+    start: start ?? null,
+  };
+}
+
+/**
+ * Retries without line masks. With `--ignore timestamps`, JSON Lines with a banner are read as a text log, which must not undo a
+ * match that the other options give.
+ */
+async function matchAsJson(
+  files: TwoFiles,
+  given: FormatSettings,
+  runContext: RunContext | undefined,
+) {
+  const settings = {
+    ...given,
+    ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)),
+  };
+  if (selectionOf(settings).isEmpty) return null;
+  const found = await compareFormats(files, detectFormats(files, settings), settings, runContext);
+  return found?.isSame ? found : null;
+}
+
+/** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
+export async function findAbsentNames(
+  bytes: Uint8Array,
+  settings: FormatSettings,
+  runContext?: RunContext,
+): Promise<readonly string[]> {
+  const counter = runContext?.counter ?? new YieldCounter();
+  const { contents, rows } = detectFormats([bytes, bytes], settings);
+  const options = {
+    selection: selectionOf(settings),
+    masks: [],
+    fileNames: settings.fileNames,
+    linesBefore: settings.start?.line,
+    counter,
+  };
+  const named = [...rows()].filter((row) => row !== TEXT_ROW);
+  const { read } = await parseInFirstFormat([contents[0], contents[0]], named, options, runContext);
+  if (read === null) return settings.only ?? [];
+  const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
+  return absent.map(({ text }) => text);
+}
+
+/** Tries the formats in order. `refusals` has the results of the formats that didn't parse both files. */
+async function parseInFirstFormat(
+  contents: Contents,
+  rows: Iterable<FormatRow>,
+  options: ParseOptions,
+  runContext: RunContext | undefined,
+): Promise<{ read: ParsedFiles | null; refusals: OpenResult[] }> {
+  const both = [contents[0].bytes, contents[1].bytes] as const;
+  const refusals: OpenResult[] = [];
+  for (const row of rows) {
+    const format = await row.load();
+    const opened = await runInSlices(format.open(both, options), runContext);
+    const { trees } = opened;
+    if (trees !== null) return { read: { ...opened, trees, row, format }, refusals };
+    refusals.push(opened);
+  }
+  return { read: null, refusals };
+}
+
+function* runDiffPass(
+  { trees, selection, row }: Pick<ParsedFiles, "trees" | "selection" | "row">,
+  grouped: readonly string[],
+  listed: number | undefined,
+  counter: YieldCounter,
+): Work<DiffPass> {
+  const isPlain = row === TEXT_ROW;
+  const values = new WrongValues();
+  const collect = values.collector(...trees, isPlain);
+  const places = row.hasLines ? new LineTracker(trees, grouped, isPlain) : null;
+  const each = (found: DiffEvent) => {
+    collect(found);
+    places?.take(found);
+  };
+  // The tracker gives up on more changes anyway.
+  const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
+  const group = isPlain ? "places" : "kinds";
+  return {
+    diff: yield* diff(...trees, selection, {
+      listed,
+      group,
+      each,
+      counter,
+      maxIgnoredEvents,
+    }),
+    values,
+    places,
+  };
+}
+
+/**
+ * Diffs the files as plain lines, to get byte edits. Returns null unless they are UTF-8, and for large files, where the differing
+ * values are enough.
+ */
+async function diffLines(
+  files: TwoFiles,
+  contents: Contents,
+  counter: YieldCounter,
+  runContext?: RunContext,
+) {
+  const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
+  if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
+  const options = { selection: selectionOf({ ignoredPaths: [] }), masks: [], counter };
+  const opened = await runInSlices((await TEXT_ROW.load()).open(files, options), runContext);
+  return runInSlices(
+    runDiffPass({ ...(opened as ParsedFiles), row: TEXT_ROW }, [], 0, counter),
+    runContext,
+  );
+}
+
+/** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
+function* noteUnappliedNames(
+  { trees, selection, row }: ParsedFiles,
+  given: ParseOptions,
+): Work<FormatNote[]> {
+  if (row === TEXT_ROW) {
+    const { ignored, only } = given.selection;
+    const isApplied = (name: string) =>
+      selection.ignored.some((one) => one.text === name && one.path);
+    return [
+      ...ignored
+        .filter((rule) => isPath(rule, true) && !isApplied(rule.text))
+        .map(({ text }) => ({ why: "no-names", name: text }) as const),
+      ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
+    ];
+  }
+  const uncompared = yield* selection.uncompared(trees, given.counter);
+  return yield* noteMissingPaths(trees, selection, uncompared, row.hasLines, given.counter);
+}
+
+/** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */
+function isPath({ text }: Rule, hasLines: boolean): boolean {
+  return !FORMS.includes(text) && !(hasLines && isMaskName(text));
+}
+
+/** Notes on the paths that neither tree has. Throws if that leaves `--only` nothing to compare. */
+export function* noteMissingPaths(
+  trees: readonly Tree[],
+  selection: Selection,
+  uncompared: readonly Rule[],
+  hasLines: boolean,
+  counter: YieldCounter,
+): Work<FormatNote[]> {
+  if (uncompared.length > 0 && uncompared.length === selection.only.length) {
+    const names = uncompared.map(({ text }) => text);
+    const orIgnored = selection.ignored.some((one) => isPath(one, hasLines))
+      ? ", or it is ignored"
+      : "";
+    throw new NothingCompared(names, `neither file has ${names.join(" or ")}${orIgnored}`);
+  }
+  const absent = (yield* selection.absent(trees, counter)).filter((one) => isPath(one, hasLines));
+  return [...absent, ...uncompared].map((rule) => ({
+    why: "not-found",
+    name: rule.text,
+    near: suggestPath(trees, rule),
+  }));
+}
+
+/** Replaces the name of a line mask with its description for reports. */
+function describeMask(ignored: IgnoredDifference): IgnoredDifference {
+  const { name } = ignored;
+  if (!isMaskName(name)) return ignored;
+  return {
+    ...ignored,
+    name: name === TIMESTAMPS ? "the time in timestamps" : `the value after ${name}`,
+  };
+}
+
+/**
+ * Prepares a diff for display: offsets in the original files, paths as users write them, and, where lines differ in form, only the
+ * differing part.
+ */
+function prepareForDisplay(
+  { diff: found, places }: DiffPass,
+  { row, shownPath = (path) => path }: ParsedFiles,
+  contents: Contents,
+): Diff {
+  const shown = (difference: Difference): Difference => {
+    const { offsets, holder, form, expected, actual, order } = difference;
+    const [inExpected, inActual] = contents;
+    const texts =
+      row.hasLines && form !== null && expected && actual
+        ? showFormattingDifference(
+            difference,
+            inExpected.bytes.subarray(expected.start, expected.end),
+            inActual.bytes.subarray(actual.start, actual.end),
+          )
+        : null;
+    return {
+      ...difference,
+      order:
+        order?.of === "elements" && places?.moved
+          ? { ...order, firstLine: places.moved.line }
+          : order,
+      offsets: [inExpected.fileOffset(offsets[0]), inActual.fileOffset(offsets[1])],
+      holder: holder === null ? null : inActual.fileOffset(holder),
+      expected: expected && { ...expected, text: texts?.[0] ?? expected.text },
+      actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
+    };
+  };
+  return mapPaths({ ...found, differences: found.differences.map(shown) }, shownPath);
+}

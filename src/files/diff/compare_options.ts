@@ -1,0 +1,230 @@
+import { LIMITS } from "../../base/limits.ts";
+import { ENCODINGS } from "../../base/pasted/encodings.ts";
+import { TOLERANCE_FORMS } from "../../trees/tolerance.ts";
+import { FORMAT_NAMES } from "../formats/index.ts";
+
+/**
+ * The options of a comparison. The flag and its help, the form part and its OpenAPI, the MCP argument, the library's option, the
+ * web UI's control and link, and the rerun command all follow from a row. A new option is a row here, and the code that reads it.
+ */
+
+/** A file that an option names, such as a layout. */
+export interface OptionFile {
+  readonly name: string;
+  readonly text: string;
+  /** Opens a file that `from` imports; null if there is none. Without it, the imports are the option's other files. */
+  readonly open?: (path: string, from: string) => OptionFile | null;
+}
+
+/** The value of an option, by its kind. */
+export interface OptionValues {
+  readonly flag: boolean;
+  readonly text: string;
+  /** Repeatable. A text may hold several items, with commas between them. */
+  readonly list: readonly string[];
+  /** A file and its imports. */
+  readonly file: readonly OptionFile[];
+}
+
+type Declaration = {
+  /** The label of the option's control in the web UI. */
+  readonly label: string;
+  /** Describes a valid value, for the error about an empty one. */
+  readonly expected: string;
+  /** Each form of its value, and what that does. */
+  readonly forms: readonly (readonly [value: string, meaning: string])[];
+  /** Values that a control offers. */
+  readonly choices?: readonly string[];
+  /** The option only sets how much of the result is listed, so rerun commands and the web UI leave it out. */
+  readonly isOfOutput?: true;
+  /** The option is part of the selection, so it needs files whose values have names and types. */
+  readonly selects?: true;
+  /** The commands for recorded labs don't accept the option. */
+  readonly isOnlyForDiff?: true;
+} & (
+  | { readonly kind: "flag" | "text" | "list" }
+  /** `fileName` is the default name for content that is passed without one. */
+  | { readonly kind: "file"; readonly fileName: string }
+);
+
+const OPTIONS = {
+  layout: {
+    kind: "file",
+    fileName: "layout.ksy",
+    isOnlyForDiff: true,
+    label: "Layout",
+    expected: "a layout, such as layout.ksy",
+    forms: [["LAYOUT.ksy", "names the fields, in the language of Kaitai Struct"]],
+  },
+  as: {
+    kind: "text",
+    label: "Read as",
+    expected: "a format, such as json or protobuf",
+    choices: [...FORMAT_NAMES, ...ENCODINGS],
+    forms: [
+      [
+        "FORMAT",
+        `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or lab takes precedence`,
+      ],
+      [
+        "ENCODING",
+        "hex, base64 or numbers: decodes the texts and compares their bytes. Naming a binary format also decodes them. A format may follow: base64,json",
+      ],
+    ],
+  },
+  proto: {
+    kind: "file",
+    fileName: "schema.proto",
+    label: "Protobuf schema",
+    expected: "a schema, such as order.proto",
+    forms: [
+      ["FILE.proto", "reads both files as protobuf, with the names and types of this schema"],
+    ],
+  },
+  message: {
+    kind: "text",
+    label: "Protobuf message",
+    expected: "a message, such as shop.Order",
+    forms: [["NAME", "the message of the schema that the files hold (default: its only one)"]],
+  },
+  ignore: {
+    kind: "list",
+    selects: true,
+    label: "Ignore",
+    expected: "a field, or bytes as FROM..TO",
+    forms: [
+      [
+        "FIELD",
+        "this field of a layout, or member of JSON or of a binary format, may differ: units[2].x, or units[].x for all units. In JSON Lines, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
+      ],
+      [
+        "member order",
+        "the members of objects and maps, and the entries of archives, may be in any order",
+      ],
+      [
+        "value spelling",
+        "the same value may be written in another way: 1.0 for 1, another width, another compression, a default value of protobuf",
+      ],
+      ["line ends", "lines may end in LF or CR LF, and the final newline is optional"],
+      ["text encoding", "a text may be UTF-8 or UTF-16, with or without a byte order mark"],
+      ["timestamps", "times such as 2026-01-31T10:00:00Z or 10:00:00.123 may differ in text"],
+      ["NAME=", "the value of a word may differ in text: pid= for pid=4033"],
+      ["FROM..TO", "these bytes may differ, both included"],
+    ],
+  },
+  only: {
+    kind: "list",
+    selects: true,
+    isOnlyForDiff: true,
+    label: "Compare only",
+    expected: "a field, or a member of JSON",
+    forms: [
+      [
+        "FIELD",
+        "compares only this field of a layout, member of JSON or column of CSV, such as units[].hp. Bytes that the layout doesn't name or can't read are still compared",
+      ],
+    ],
+  },
+  tolerance: {
+    kind: "list",
+    selects: true,
+    label: "Tolerance",
+    expected: TOLERANCE_FORMS,
+    forms: [
+      ["rel=NUMBER", "floats may differ by this fraction of the larger value, such as rel=1e-9"],
+      ["abs=NUMBER", "floats may differ by this much"],
+      [
+        "ulp=NUMBER",
+        "floats may differ by this many units in the last place. With several bounds, meeting one is enough",
+      ],
+    ],
+  },
+  lab: {
+    kind: "text",
+    isOnlyForDiff: true,
+    label: "Lab",
+    expected: "the id of a lab",
+    forms: [
+      [
+        "LAB",
+        "the lab that the dumps are from (default: recognised by their first bytes). It names the fields. If only the second file is a valid dump, it is used as the expected file",
+      ],
+    ],
+  },
+  details: {
+    kind: "flag",
+    isOfOutput: true,
+    label: "List all differences",
+    expected: "1 or 0",
+    forms: [
+      [
+        "",
+        `lists up to ${LIMITS.listed_details} lines or values that differ, not just the first, and adds hashes and versions`,
+      ],
+    ],
+  },
+} as const satisfies Record<string, Declaration>;
+
+export type CompareOptionName = keyof typeof OPTIONS;
+
+/** The options, with the type that `Values` has for each kind. */
+export type OptionsBy<Values extends Record<keyof OptionValues, unknown>> = {
+  readonly [Name in CompareOptionName]?: Values[(typeof OPTIONS)[Name]["kind"]] | undefined;
+};
+
+export type CompareOptions = OptionsBy<OptionValues>;
+export type CompareOption = Declaration & { readonly name: CompareOptionName };
+export type OptionValue = OptionValues[keyof OptionValues];
+
+export const COMPARE_OPTIONS = Object.entries(OPTIONS).map(([name, row]) => ({
+  ...row,
+  name,
+})) as readonly CompareOption[];
+
+/** Collects the options from a front end. `read` returns a value of the option's kind, or undefined if it isn't given. */
+export function optionsFrom(
+  read: (option: CompareOption) => OptionValue | undefined,
+): CompareOptions {
+  const given = COMPARE_OPTIONS.map((option) => [option.name, read(option)]);
+  return Object.fromEntries(given.filter(([, value]) => value !== undefined));
+}
+
+/** Each given value, for a rerun command: a file by its name, a flag as 1. */
+export function givenValues(options: CompareOptions): (readonly [CompareOption, string])[] {
+  return COMPARE_OPTIONS.flatMap((option) => {
+    if (option.isOfOutput) return [];
+    const value: OptionValue = options[option.name] ?? false;
+    if (typeof value === "boolean") return value ? [[option, "1"] as const] : [];
+    const values = typeof value === "string" ? [value] : value;
+    return values.map((one) => [option, typeof one === "string" ? one : one.name] as const);
+  });
+}
+
+/** The option's help text, as one paragraph. */
+export function describeOption({ forms }: CompareOption): string {
+  return forms
+    .map(([value, meaning]) => (forms.length > 1 ? `\`${value}\`: ${meaning}` : meaning))
+    .map((text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`)
+    .join(" ");
+}
+
+/** Splits a list at its commas. A comma in brackets belongs to a path, as in `["a,b"]`. */
+export function listItems(text: string): string[] {
+  const items: string[] = [];
+  let [start, isInBrackets, isQuoted] = [0, false, false];
+  for (let i = 0; i < text.length; i++) {
+    const character = text[i];
+    if (isQuoted) {
+      if (character === "\\") i++;
+      isQuoted = character !== '"';
+    } else if (isInBrackets) {
+      isQuoted = character === '"';
+      isInBrackets = character !== "]";
+    } else if (character === "[") isInBrackets = true;
+    else if (character === ",") {
+      items.push(text.slice(start, i));
+      start = i + 1;
+    }
+  }
+  return [...items, text.slice(start)];
+}

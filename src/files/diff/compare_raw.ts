@@ -1,0 +1,196 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { countLines } from "../../base/text/input_text.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import {
+  type Alignment,
+  alignByChanges,
+  alignFields,
+  alignmentLimits,
+  type NoAlignment,
+} from "../../dumps/align/align.ts";
+import type { AlignmentInput } from "../../dumps/align/interpretation.ts";
+import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
+import { lineAt, RawFields } from "../../dumps/compare/raw_fields.ts";
+import { type Change, endOf, equalEnds } from "../../trees/edit_script.ts";
+import { compareFormats } from "./compare_formats.ts";
+import type { CompareSettings, RawFindings, TwoFiles } from "./files_findings.ts";
+import { type FormatDiff, mustCompareAsText } from "./format_diff.ts";
+import { findDigestLines, findDigests } from "./raw/digests.ts";
+import { findMovedBytes } from "./raw/moved_bytes.ts";
+import type { DigestPair, RawObservation } from "./raw/observation.ts";
+import { observeRaw } from "./raw/observe_raw.ts";
+import { findRecurringBytes } from "./raw/recurring_bytes.ts";
+import { recogniseFiles } from "./recognise_files.ts";
+
+/** The number of bytes around the difference that a report shows. */
+const SHOWN_BYTES = 64;
+/** How far to look back for the beginning of a line. */
+const MAX_LOOKBACK_BYTES = 1024;
+
+/** Compares two files without a layout: in a format of the table, or as bytes. */
+export async function compareRaw(
+  [expected, given]: TwoFiles,
+  settings: CompareSettings,
+  runContext: RunContext | undefined,
+): Promise<RawFindings> {
+  const ends = equalEnds(expected, given);
+  const isEqual = ends.prefix === Math.max(expected.length, given.length);
+  const kind = await recogniseFiles([expected, given], settings, runContext);
+  const areTexts = kind.contents[0].encoding !== null;
+  const text = isEqual ? null : await compareFormats([expected, given], kind, settings, runContext);
+  // A part of a file has no binary format.
+  const isPlain =
+    isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
+  const { binary, doubts } = isPlain
+    ? { binary: null, doubts: [] }
+    : await import("./binary/compare_binary.ts").then(({ compareBinary }) =>
+        compareBinary([expected, given], kind.binary, settings, runContext),
+      );
+  // If only ignored parts differ, treat the files as equal.
+  const isSame = (binary ?? text)?.isSame === true;
+  const actual = isSame ? expected : given;
+  const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
+  const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
+  const isUnexplained = !isEqual && !isSame && binary === null && settings.start === undefined;
+  const observation = isUnexplained
+    ? await findBytePattern([expected, actual], text, runContext)
+    : null;
+  const observed = observation !== null && "changes" in observation ? observation.changes : null;
+  // Changes of whole lines or prefixes may reach into the equal ends.
+  const known = isSame ? null : (text?.changes ?? observed);
+  const [earliest, latest] = [known?.[0], known?.at(-1)];
+  const begin = Math.min(
+    Math.max(line, prefix - MAX_LOOKBACK_BYTES),
+    earliest?.expected_offset ?? Infinity,
+  );
+  const after = latest === undefined ? suffix : Math.min(suffix, expected.length - endOf(latest));
+  const from = begin - SHOWN_BYTES;
+  // Rows of bytes begin at multiples of 16.
+  const base = Math.max(0, 16 * Math.floor(from / 16));
+  const cut = Math.max(0, after - SHOWN_BYTES);
+  const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
+  const [expectedBytes, actualBytes] = parts as [Uint8Array, Uint8Array];
+  const { start = { line: 0, offset: 0 } } = settings;
+  const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
+  const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
+  const comparison = await compareInChunks(fields, expectedBytes, actualBytes, runContext);
+  const { first } = comparison;
+  const changes = known?.map((change) => ({
+    ...change,
+    expected_offset: change.expected_offset - base,
+    actual_offset: change.actual_offset - base,
+  }));
+  const aligning = alignRaw(
+    text,
+    changes,
+    { map: fields, expected: expectedBytes, actual: actualBytes },
+    runContext,
+  );
+  // The zeros of reversed numbers would look like a shift.
+  const isInPlace = observation?.kind === "byte-order";
+  const skipped = isSame ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
+  const mayBeMoved = text === null && first !== null && observation === null;
+  return {
+    read_as: areTexts ? "text" : "bytes",
+    base: start.offset + base,
+    left_out: start.offset + base + cut,
+    // The other line may be longer or shorter.
+    comparison:
+      areTexts && first !== null
+        ? { ...comparison, first: { ...first, actual: lineAt(actualBytes, first.field_offset) } }
+        : comparison,
+    alignment: skipped === null ? await runInSlices(aligning, runContext) : { skipped },
+    changes: changes ?? null,
+    moved: mayBeMoved ? findMovedBytes(expected, actual, { prefix, suffix }) : null,
+    // An excerpt can't show that a pattern holds for the whole file.
+    recurring:
+      text === null && settings.start === undefined
+        ? findRecurringBytes(expected, actual, ends)
+        : null,
+    observation,
+    ...(!areTexts && { differing_runs: countDifferingRuns(expectedBytes, actualBytes) }),
+    text,
+    binary,
+    doubts,
+    layout: null,
+  };
+}
+
+async function findBytePattern(
+  files: TwoFiles,
+  text: FormatDiff | null,
+  runContext: RunContext | undefined,
+): Promise<RawObservation | DigestPair | null> {
+  if (text === null) {
+    return (
+      (await runInSlices(
+        observeRaw(files, runContext?.counter ?? new YieldCounter()),
+        runContext,
+      )) ?? findDigests(files)
+    );
+  }
+  const [first] = text.diff.differences;
+  const isLine = text.format === "text" && first?.what === "changed";
+  return isLine ? findDigestLines(files, first.offsets) : null;
+}
+
+/** The comparator's count won't do, because it splits a run at each row of 16 bytes. */
+function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
+  const end = Math.min(expected.length, actual.length);
+  let runs = 0;
+  for (let at = 0; at < end; at++) {
+    if (expected[at] !== actual[at] && (at === 0 || expected[at - 1] === actual[at - 1])) runs++;
+  }
+  return runs;
+}
+
+/** The whole search can take seconds, which is too long for files that a format has already explained. */
+const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
+
+/** Takes the `changes` if they are known. Otherwise it searches the bytes, unless the format has found another order. */
+function* alignRaw(
+  text: FormatDiff | null,
+  changes: readonly Change[] | undefined,
+  { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
+  runContext: RunContext | undefined,
+): Work<Alignment | NoAlignment> {
+  const limits = alignmentLimits(runContext?.diagnosis_work);
+  if (text === null) {
+    return yield* changes === undefined
+      ? alignFields(map, expected, actual, limits)
+      : alignByChanges(changes, map, expected, actual);
+  }
+  // The format has already explained the differences, so a long search would add little.
+  const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
+  const search = alignFields(map, expected, actual, { ...limits, steps });
+  const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
+  if (changes === undefined) {
+    const isOrder = text.diff.differences.some(({ order }) => order !== null);
+    return isShort && !isOrder ? yield* search : { skipped: "too-different" };
+  }
+  if (expected.length === 0) return { skipped: "too-different" };
+  // No line has moved, but bytes may have within their lines.
+  if (isShort && changes.every((one) => one.expected_size === one.actual_size)) {
+    const found = yield* search;
+    if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
+  }
+  return yield* alignByChanges(changes, map, expected, actual);
+}
+
+/** How many bytes are compared before checking whether to yield. */
+const CHUNK_BYTES = 64 * 1024;
+
+async function compareInChunks(
+  fields: RawFields,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  runContext: RunContext | undefined,
+): Promise<Comparison> {
+  const comparator = new Comparator(fields, expected);
+  for (let at = 0; at < actual.length; at += CHUNK_BYTES) {
+    comparator.push(actual.subarray(at, at + CHUNK_BYTES));
+    if (runContext?.counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) await runContext.pause();
+  }
+  return comparator.finish();
+}

@@ -1,0 +1,64 @@
+import type { HashedDump } from "../../base/sha256.ts";
+import type { Alignment, NoAlignment } from "../../dumps/align/align.ts";
+import type { Comparison } from "../../dumps/compare/comparator.ts";
+import type { Change } from "../../trees/edit_script.ts";
+import type { BinaryFindings } from "./binary/binary_diff.ts";
+import type { FormatDiff, FormatSettings } from "./format_diff.ts";
+import type { IgnoredField } from "./layout/layout_differences.ts";
+import type { LayoutFindings } from "./layout/layout_findings.ts";
+import type { ReorderedList } from "./layout/layout_orders.ts";
+import type { MovedBytes } from "./raw/moved_bytes.ts";
+import type { DigestPair, RawObservation } from "./raw/observation.ts";
+import type { RecurringBytes } from "./raw/recurring_bytes.ts";
+
+/** An inclusive range of bytes that may differ. */
+export interface ByteSpan {
+  readonly from: number;
+  readonly until: number;
+}
+
+/** The options of a comparison, with the ignored byte ranges. They add to what a layout ignores. */
+export interface CompareSettings extends FormatSettings {
+  readonly spans: readonly ByteSpan[];
+}
+
+/** The findings about two files of any program. */
+export interface FilesFindings extends Partial<BinaryFindings> {
+  readonly expected: HashedDump;
+  readonly actual: HashedDump;
+  /** How places are named: by the layout's fields, by lines, or by offsets. */
+  readonly read_as: "layout" | "text" | "bytes";
+  /** Offsets of `comparison` and `alignment` count from here: equal beginnings of large files are left out. */
+  readonly base: number;
+  /** Equal bytes that were left out, at both ends. */
+  readonly left_out: number;
+  readonly comparison: Comparison;
+  readonly alignment: Alignment | NoAlignment;
+  /** All byte changes found by layout or by line, ignored ones too. Applied to the expected file, they give the actual one. */
+  readonly changes?: readonly Change[] | null;
+  /** The reordered elements or bytes at the first difference; null if that difference isn't a reordering. */
+  readonly moved: ReorderedList | MovedBytes | null;
+  /** Without a layout: the fixed distance at which bytes differ, if there is one. */
+  readonly recurring?: RecurringBytes | null;
+  /** Without a layout: what the differing bytes have in common. */
+  readonly observation?: RawObservation | DigestPair | null;
+  /** For plain bytes: how many runs of them differ, compared offset by offset. */
+  readonly differing_runs?: number;
+  /** The first ignored fields that differ. */
+  readonly ignored: readonly IgnoredField[];
+  readonly ignored_total: number;
+  /** Whether the files agree only because every value is ignored. */
+  readonly isAllIgnored: boolean;
+  /** The diff in a text format; null if the files are equal, have no text format, or have a layout. */
+  readonly text: FormatDiff | null;
+  /** Null without a layout, and for equal files. */
+  readonly layout: LayoutFindings | null;
+}
+
+export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
+
+/** The findings without the files and the ignored fields. */
+export type RawFindings = Omit<
+  FilesFindings,
+  "expected" | "actual" | "ignored" | "ignored_total" | "isAllIgnored"
+>;

@@ -1,0 +1,227 @@
+import { type Work, YieldCounter } from "../../../../base/work.ts";
+import { UNITS_PER_FIELD } from "../../../../dumps/layout/field_source.ts";
+import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import type { ParsedStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import {
+  COUNTED_UNITS,
+  type CountedUnit,
+  unitsIn,
+} from "../../../formats/kaitai/expressions/text_units.ts";
+import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
+import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
+import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
+import type { LayoutDifferences } from "../layout_differences.ts";
+import { countTypes } from "./counted_types.ts";
+import type { FilesCause } from "./files_cause.ts";
+
+/**
+ * Explains a dump of the expected size whose text lengths count characters instead of bytes. Returns null unless that explains
+ * every byte.
+ */
+export function* findCharacterCountCause(
+  fields: ParsedDump,
+  actual: Uint8Array,
+): Work<FilesCause | null> {
+  if (fields.dump.length !== actual.length || !hasLengths(fields)) return null;
+  for (const unit of COUNTED_UNITS) {
+    const places = yield* findMiscountedLengths(fields, actual, unit);
+    if (places !== null) return { kind: "length", fields: places, unit };
+  }
+  return null;
+}
+
+/** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
+export function mayBeMiscounted({ expected, stored, total, kinds }: LayoutDifferences): boolean {
+  const isLonger = (at: number) => {
+    const { type } = expected.kind(at);
+    if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
+      return false;
+    if (isAscii(expected, at, type.encoding)) return false;
+    const [text, { length }] = [String(expected.value(at)), expected.bytes(at)];
+    return COUNTED_UNITS.some((unit) => unitsIn(text, unit) !== length);
+  };
+  for (const difference of stored) {
+    for (let [at, until] = difference.expected; at < until; at++) if (isLonger(at)) return true;
+  }
+  // Beyond the stored differences, only the field kinds are known. A switch may resolve to a text.
+  const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
+  if (total === stored.length || ![...kinds.keys()].some(mayBeText)) return false;
+  for (let at = 0; at < expected.size; at++) if (isLonger(at)) return true;
+  return false;
+}
+
+/** Whether a text has one byte per character, checked without decoding it. */
+function isAscii(fields: ParsedDump, at: number, encoding: string): boolean {
+  if (encoding !== "UTF-8" && encoding !== "ASCII") return false;
+  for (let i = fields.start(at) >>> 3, end = fields.start(at + 1) >>> 3; i < end; i++) {
+    if ((fields.dump[i] as number) > 0x7f) return false;
+  }
+  return true;
+}
+
+/** Whether a field gives the size of a text. */
+function hasLengths(fields: ParsedDump): boolean {
+  return countTypes(fields).some(
+    ({ type }) => type.kind === "text" && type.extent.size?.kind === "name",
+  );
+}
+
+/** The length fields that count `unit`; null if any other byte differs. */
+function* findMiscountedLengths(
+  fields: ParsedDump,
+  actual: Uint8Array,
+  unit: CountedUnit,
+): Work<string[] | null> {
+  const counter = new YieldCounter();
+  const { dump } = fields;
+  const changed = new Set<string>();
+  /** The integers of the current structures that differ, or that may be lengths. */
+  const integers = new Map<string, number>();
+  const wrong = new Set<number>();
+  for (let at = 0; at < fields.size; at++) {
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
+    const { leaf, ignored, type, field } = fields.kind(at);
+    if (leaf === null || ignored !== null || field === null || !("kind" in type)) continue;
+    const [start, end] = [fields.start(at) >>> 3, (fields.start(at + 1) + 7) >>> 3];
+    let same = start;
+    while (same < end && dump[same] === actual[same]) same++;
+    if (type.kind === "integer") {
+      integers.set(field.id, at);
+      if (same < end) wrong.add(at);
+      continue;
+    }
+    if (same < end) return null;
+    if (type.kind !== "text" || type.extent.size?.kind !== "name") continue;
+    const length = integers.get(type.extent.size.name);
+    if (length === undefined) continue;
+    const count = unitsIn(String(fields.value(at)), unit);
+    if (count === end - start) continue;
+    // The guess is refuted unless this length differs and equals the character count.
+    if (!wrong.delete(length) || !hasActualValue(fields, length, actual, count)) return null;
+    changed.add(fields.kind(length).path);
+  }
+  return wrong.size === 0 && changed.size > 0 ? [...changed] : null;
+}
+
+/** Whether integer field `at`, read from `actual`, equals `count`. */
+function hasActualValue(
+  fields: ParsedDump,
+  at: number,
+  actual: Uint8Array,
+  count: number,
+): boolean {
+  const start = fields.start(at) >>> 3;
+  const bytes = actual.subarray(start, fields.start(at + 1) >>> 3);
+  return fields.leaf(at).read(bytes, 0)?.value() === count;
+}
+
+/** A dump that can only be read if its text lengths are taken as counts of characters. */
+export interface MiscountedLengths {
+  readonly unit: CountedUnit;
+  /** How many lengths are wrong, by field: `units[].len_name`. */
+  readonly counts: ReadonlyMap<string, number>;
+  /** The dump with its lengths changed to bytes. */
+  readonly corrected: ParsedDump;
+}
+
+/**
+ * Reads a dump as if its text lengths counted characters. Returns null if it still can't be read to its end, or if it has texts
+ * that the expected dump lacks.
+ */
+export function* readByCharacters(
+  expected: ParsedDump,
+  { kinds, written: dump }: ParsedDump,
+): Work<MiscountedLengths | null> {
+  const counter = new YieldCounter();
+  if (!hasLengths(expected)) return null;
+  for (const unit of COUNTED_UNITS) {
+    const written = new Uint8Array(dump);
+    const counts = new Map<string, number>();
+    const texts = new Set<string>();
+    const lengths = new TextLengths();
+    const walk = new DumpWalk(kinds.layout, dump, unit);
+    try {
+      while (walk.next()) {
+        if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
+        const { found } = walk;
+        const length = lengths.of(found);
+        if (length === null) continue;
+        const bytes = found.valueEnd - found.valueStart;
+        if (unitsIn(String(found.value()), unit) === bytes) continue;
+        writeLength(written, length, bytes);
+        const kind = lengthPath(found, length.field);
+        texts.add(`${kind} ${found.value()}`);
+        counts.set(kind, (counts.get(kind) ?? 0) + 1);
+      }
+    } catch (error) {
+      if (!(error instanceof DumpParseError)) throw error;
+      continue;
+    }
+    if (counts.size === 0 || !(yield* hasTexts(expected, texts))) continue;
+    const corrected = yield* readDumpInSlices(kinds, written);
+    if (corrected.parseError === null) return { unit, counts, corrected };
+  }
+  return null;
+}
+
+/** Whether a dump has all `texts`. Each is a length field and its text: `units[].len_name Ada`. */
+function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Work<boolean> {
+  const counter = new YieldCounter();
+  const missing = new Set(texts);
+  const lengths = new TextLengths();
+  const walk = new DumpWalk(kinds.layout, dump);
+  while (missing.size > 0 && walk.next()) {
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
+    const { found } = walk;
+    const length = lengths.of(found);
+    if (length !== null) missing.delete(`${lengthPath(found, length.field)} ${found.value()}`);
+  }
+  return missing.size === 0;
+}
+
+/** A length field, remembered until its text comes. */
+interface PendingLength {
+  readonly field: LayoutField;
+  readonly holder: ParsedStruct;
+  readonly start: number;
+  readonly end: number;
+  readonly isLittleEndian: boolean;
+}
+
+/** Finds the length field of each text. Must be given every field, in the order of the dump. */
+class TextLengths {
+  private readonly lengths = new Map<string, PendingLength>();
+
+  /** The field that gives the size of a text, in the same structure; null if there is none. */
+  of({ type, field, holder, start, end }: ParsedField): PendingLength | null {
+    if (field === null || holder === null) return null;
+    if (type.kind === "integer") {
+      const { isLittleEndian } = type;
+      this.lengths.set(field.id, { field, holder, start, end, isLittleEndian });
+    }
+    if (type.kind !== "text" || type.extent.size?.kind !== "name") return null;
+    const length = this.lengths.get(type.extent.size.name);
+    return length?.holder === holder ? length : null;
+  }
+}
+
+function writeLength(
+  dump: Uint8Array,
+  { start, end, isLittleEndian }: PendingLength,
+  count: number,
+): void {
+  let rest = count;
+  for (let i = 0; i < end - start; i++) {
+    dump[isLittleEndian ? start + i : end - 1 - i] = rest % 256;
+    rest = Math.floor(rest / 256);
+  }
+}
+
+/** The path of a text's length field without indexes: `birds[].len_name`. */
+function lengthPath(text: ParsedField, { id }: LayoutField): string {
+  const path = text.path().replaceAll(/\[\d+\]/g, "[]");
+  return path.replace(/[^.]*$/, id);
+}

@@ -1,0 +1,105 @@
+import { areEqual } from "../../../../base/bytes.ts";
+import type { ParsedField, PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
+import { type CountedType, pathsOf } from "./counted_types.ts";
+import type { Guess } from "./guess.ts";
+
+export type NumberType = Extract<PlainType, { kind: "integer" | "float" }>;
+
+const WIDTHS = { integer: [1, 2, 4, 8], float: [4, 8] } as const;
+
+/** Numbers that may have another width: those of one field, or all of one type. */
+interface WidthCandidate {
+  readonly group: readonly CountedType[];
+  readonly type: NumberType;
+  readonly width: number;
+}
+
+/** The widths that make a dump `more` bytes longer. */
+export function candidateWidths(types: readonly CountedType[], more: number): WidthCandidate[] {
+  const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
+  const groups = [
+    ...numbers.map((one) => [one]),
+    ...[...Map.groupBy(numbers, ({ type }) => type.label).values()].filter((all) => all.length > 1),
+  ];
+  return groups.flatMap((group) => {
+    const type = group[0]?.type as NumberType;
+    const count = group.reduce((sum, one) => sum + one.count, 0);
+    const width = WIDTHS[type.kind].find((one) => count * (one - type.bytes) === more);
+    return width === undefined ? [] : [{ group, type, width }];
+  });
+}
+
+/** Guesses that numbers have another width. `more` is how many bytes longer the actual dump is. */
+export function guessWidths(types: readonly CountedType[], more: number): Guess[] {
+  return candidateWidths(types, more).map(guessWidth);
+}
+
+/** The type's label at another width: `u4le` for `u2le` and width 4. */
+export function labelOf({ label, isLittleEndian }: NumberType, width: number): string {
+  return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
+}
+
+function guessWidth({ group, type, width }: WidthCandidate): Guess {
+  const types = new Set<PlainType>(group.map((one) => one.type));
+  // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
+  let anyValueFits = type.kind === "float" || width > type.bytes;
+  return {
+    cause: () =>
+      anyValueFits
+        ? {
+            kind: "width",
+            fields: pathsOf(group),
+            expected: type.label,
+            actual: labelOf(type, width),
+          }
+        : null,
+    written: ({ type: found }: ParsedField, bytes) => {
+      if (!types.has(found)) return null;
+      const other = resizeNumber(bytes, type, width);
+      anyValueFits ||= areEqual(resizeNumber(other, type, type.bytes), bytes);
+      return other;
+    },
+  };
+}
+
+/** Re-encodes a number with another width. */
+export function resizeNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
+  return type.kind === "float" ? resizeFloat(bytes, type) : resizeInteger(bytes, type, width);
+}
+
+/** Widens an integer, or keeps its lowest bytes. */
+function resizeInteger(
+  bytes: Uint8Array,
+  { isSigned, isLittleEndian }: NumberType,
+  width: number,
+): Uint8Array {
+  const lowFirst = isLittleEndian ? bytes : bytes.toReversed();
+  const isNegative = isSigned && (lowFirst.at(-1) ?? 0) >= 0x80;
+  const other = new Uint8Array(width).fill(isNegative ? 0xff : 0);
+  other.set(lowFirst.subarray(0, width));
+  return isLittleEndian ? other : other.reverse();
+}
+
+function resizeFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Array {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const other = new DataView(new ArrayBuffer(12 - bytes.length));
+  if (bytes.length === 4) other.setFloat64(0, view.getFloat32(0, isLittleEndian), isLittleEndian);
+  else other.setFloat32(0, view.getFloat64(0, isLittleEndian), isLittleEndian);
+  return new Uint8Array(other.buffer);
+}
+
+/** Adds 1 or -1 to an integer; null if it overflows. */
+export function addToInteger(
+  bytes: Uint8Array,
+  isLittleEndian: boolean,
+  more: 1 | -1,
+): Uint8Array | null {
+  const other = new Uint8Array(bytes);
+  for (let i = 0; i < other.length; i++) {
+    const at = isLittleEndian ? i : other.length - 1 - i;
+    const value = (other[at] as number) + more;
+    other[at] = value;
+    if (value >= 0 && value < 256) return other;
+  }
+  return null;
+}

@@ -1,0 +1,341 @@
+import { hex } from "../../../base/hex.ts";
+import { LIMITS } from "../../../base/limits.ts";
+import type { Work } from "../../../base/work.ts";
+import { diff } from "../../../trees/differ.ts";
+import type { DiffEvent } from "../../../trees/difference.ts";
+import { NONE } from "../../../trees/tree.ts";
+import type { TreePosition } from "../../../trees/walk/tree_position.ts";
+import { NO_MATCHING_CASE } from "../../formats/kaitai/layout/field_kinds.ts";
+import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
+import { type Ancestor, findChildField } from "./field_paths.ts";
+import {
+  type LayoutDifference,
+  LayoutDifferences,
+  type MovedList,
+  rowsOf,
+} from "./layout_differences.ts";
+
+/** Compares two dumps of one layout. */
+export function* compareFields(expected: ParsedDump, actual: ParsedDump): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(expected, actual, []).run(false);
+}
+
+/**
+ * Finds the ignored elements whose removal makes the lists of two dumps agree. Only this pass gives the selection's rules to the
+ * differ.
+ */
+export function* findExcusedElements(
+  expected: ParsedDump,
+  actual: ParsedDump,
+): Work<LayoutDifference[]> {
+  return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
+}
+
+/**
+ * Compares with elements paired by index, skipping the `excused` ones. It stops soon after the first difference, so the result is
+ * only complete for matching dumps.
+ */
+export function* compareByIndex(
+  expected: ParsedDump,
+  actual: ParsedDump,
+  excused: readonly LayoutDifference[] = [],
+): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(expected, actual, excused).run(true);
+}
+
+/** Fields that only one dump has. */
+type UnmatchedRun = LayoutDifference & { readonly list: TreePosition | null };
+
+/** Runs the differ on two dumps, and translates its nodes into their fields. */
+class LayoutDiff {
+  private readonly expected: LayoutTree;
+  private readonly actual: LayoutTree;
+  private readonly namesElements: boolean;
+  private readonly found: LayoutDifferences;
+  /** The pending run of missing or added elements, which the next difference may extend. */
+  private unmatched: UnmatchedRun | null = null;
+  /** The lists in another order, by their places. */
+  private readonly moved = new Map<TreePosition, MovedList>();
+  /** The last structure that differs or is ignored as a whole. Differences inside it aren't reported. */
+  private replaced: TreePosition | null = null;
+
+  constructor(expected: ParsedDump, actual: ParsedDump, excused: readonly LayoutDifference[]) {
+    const hidden = rowsOf(excused);
+    this.expected = new LayoutTree(expected, hidden[0]);
+    this.actual = new LayoutTree(actual, hidden[1]);
+    this.found = new LayoutDifferences(expected, actual);
+    this.namesElements = expected.kinds.selection.root.namesElements;
+    for (const one of excused) this.excuse(one);
+  }
+
+  *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
+    const { expected, actual, found } = this;
+    // A server lacks the memory to search long lists for inserted or moved elements.
+    const isServed = expected.fields.kinds.layout.max_steps !== undefined;
+    // The kinds of the fields already say what the selection leaves out.
+    const { selection } = expected.fields.kinds;
+    const work = diff(expected, actual, hasRules ? selection : selection.withRules([], []), {
+      listed: 0,
+      each: (one) => this.take(one),
+      isByIndex:
+        isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
+      // Each structure may be in a list.
+      maxDepth: 2 * LIMITS.layout_levels + 3,
+      ...(isServed && { maxPaired: LIMITS.waiting_elements }),
+    });
+    let step = work.next();
+    for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;
+    this.flush();
+    if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
+    for (const tree of [expected, actual]) tree.release();
+    return found;
+  }
+
+  private take(found: DiffEvent): void {
+    const { what, place, expected, actual, ignoredBy } = found;
+    if (this.replaced !== null && isInside(place, this.replaced)) return;
+    const isUnmatched = expected === NONE || actual === NONE;
+    if (!isUnmatched || this.unmatched?.list !== place.above || this.unmatched.what !== what)
+      this.flush();
+    this.noteByIndex(place);
+    const leftOut = this.namesElements ? this.leftOutAround(place) : null;
+    if (leftOut !== null) {
+      this.flush();
+      this.replaced = leftOut;
+      const [one, other] = [this.expected.rows(leftOut.one), this.actual.rows(leftOut.other)];
+      this.found.ignore(this.ancestorsOf(leftOut), one, other);
+    } else if (isUnmatched) this.takeUnmatched(found);
+    else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(found);
+    else if (what === "moved") {
+      // The cases of a switch have the same names in another order.
+      this.replaced = place;
+      this.replace(place);
+    } else this.takePair(place, ignoredBy);
+  }
+
+  /** The outermost position, at or above `place`, that a rule for specific elements excludes in both dumps; null if there is none. */
+  private leftOutAround(place: TreePosition): TreePosition | null {
+    const { expected, actual } = this.found;
+    let found: TreePosition | null = null;
+    for (let at = place; at.above !== null; at = at.above) {
+      if (at.one === NONE || at.other === NONE) continue;
+      const [one, other] = [this.expected.rows(at.one), this.actual.rows(at.other)];
+      const [kind, otherKind] = [expected.kind(one[0]), actual.kind(other[0])];
+      if (kind.origin === kind || otherKind.origin === otherKind) continue;
+      // The rule may exclude only a list's first element, not the whole list.
+      if (
+        at.one < 0 &&
+        (at !== place || hasComparedField(expected, one) || hasComparedField(actual, other))
+      )
+        continue;
+      found = at;
+    }
+    return found;
+  }
+
+  private takePair(place: TreePosition, ignoredBy: string | null): void {
+    const { expected, actual } = this.found;
+    const one = this.expected.rows(place.one);
+    const other = this.actual.rows(place.other);
+    const i = one[0];
+    const j = other[0];
+    const kind = expected.kind(i);
+    const otherKind = actual.kind(j);
+    const areLists = place.one < 0 || place.other < 0;
+    const isAlike = !areLists && areComparable(expected, i, actual, j);
+    if (kind.isUnused && otherKind.isUnused && !isAlike) return;
+    const ancestors = this.ancestorsOf(place);
+    if (ignoredBy !== null && kind.pathId === otherKind.pathId) {
+      if (!haveSameBytes(expected, i, actual, j))
+        this.found.ignore(ancestors, one, other, ignoredBy);
+      return;
+    }
+    // A field whose index is ignored in only one of the dumps is still compared.
+    const isNothing = kind.ignored === NO_MATCHING_CASE || otherKind.ignored === NO_MATCHING_CASE;
+    const areCompared =
+      (kind.field === otherKind.field && !isNothing) ||
+      (kind.ignored ?? otherKind.ignored) === null;
+    if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
+    else if (kind === otherKind || !haveSameBytes(expected, i, actual, j)) {
+      const { key } = place;
+      this.add(
+        { what: "different", ancestors, expected: one, actual: other, key, before: -1 },
+        place,
+      );
+    }
+  }
+
+  /** Nodes of different types are different fields: one is missing, and the other was added. */
+  private replace(place: TreePosition): void {
+    const [expected, actual] = [this.expected.rows(place.one), this.actual.rows(place.other)];
+    const both = { ancestors: this.ancestorsOf(place), key: place.key, before: -1 };
+    this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
+    this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
+  }
+
+  private takeUnmatched({ place, expected, actual, beside: [before, after] }: DiffEvent): void {
+    const isMissing = actual === NONE;
+    const above = place.above as TreePosition;
+    const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
+    const [lacking, around] = isMissing ? [this.actual, above.other] : [this.expected, above.one];
+    const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
+    const side = isMissing ? "expected" : "actual";
+    const key = node < 0 ? uniqueKey(tree, node) : place.key;
+    // A rule may leave out some elements of a list that one dump lacks.
+    const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
+    for (const one of nodes) {
+      const rows = tree.rows(one);
+      const isExcused = one >= 0 && tree.fields.kind(one).isOptional;
+      const { unmatched } = this;
+      if (!isExcused && unmatched !== null && unmatched[side][1] === rows[0]) {
+        this.unmatched = { ...unmatched, [side]: [unmatched[side][0], rows[1]] };
+        continue;
+      }
+      this.flush();
+      const difference: LayoutDifference = {
+        what: isMissing ? "missing" : "added",
+        ancestors: this.ancestorsOf(place),
+        expected: isMissing ? rows : [at, at],
+        actual: isMissing ? [at, at] : rows,
+        key,
+        before: isMissing ? -1 : this.lastField(before),
+      };
+      if (isExcused) {
+        this.excuse(difference);
+        this.markChanged(above);
+      } else this.unmatched = { ...difference, list: above };
+    }
+    if (!place.isElement) this.flush();
+  }
+
+  private excuse(unmatched: LayoutDifference): void {
+    this.found.excused.push(unmatched);
+    this.found.ignore(unmatched.ancestors, unmatched.expected, unmatched.actual);
+  }
+
+  private flush(): void {
+    if (this.unmatched === null) return;
+    const { list, ...difference } = this.unmatched;
+    this.unmatched = null;
+    this.add(difference, list);
+  }
+
+  private takeOrder({ place, expected, actual, partners, from, key }: DiffEvent): void {
+    const [expectedRows, actualRows] = [this.expected.rows(expected), this.actual.rows(actual)];
+    const order = new Uint32Array(partners?.length ?? 0);
+    partners?.forEach((j, i) => {
+      order[j] = from + i;
+    });
+    this.markChanged(place);
+    const list = {
+      ...{
+        ancestors: this.ancestorsOf(place),
+        expected: expectedRows,
+        actual: actualRows,
+        order,
+        from,
+        before: this.found.total,
+      },
+      ...{ key, isSame: true, isKeyed: key !== null && key === this.expected.about(expected).key },
+    };
+    this.moved.set(place, list);
+    this.found.moved.push(list);
+  }
+
+  /** Notes that more than the order differs in the lists around a place. */
+  private markChanged(place: TreePosition | null): void {
+    for (let at = place; at !== null && this.moved.size > 0; at = at.above) {
+      const list = this.moved.get(at);
+      if (list === undefined) continue;
+      list.isSame = false;
+      list.isKeyed = list.key !== null;
+    }
+  }
+
+  private add(difference: LayoutDifference, place: TreePosition | null): void {
+    const { found } = this;
+    const { what, ancestors, expected, actual } = difference;
+    const isUnmatched = what !== "different";
+    if (isUnmatched && (isNothing(found.expected, expected) || isNothing(found.actual, actual)))
+      return;
+    const isCompared =
+      !isUnmatched ||
+      hasComparedField(found.expected, expected) ||
+      hasComparedField(found.actual, actual);
+    if (isCompared) found.first ??= difference;
+    // Fields after a parse error are unknown, not missing.
+    if (what === "missing" && found.actual.isUnread(actual[0])) return;
+    if (what === "added" && found.expected.isUnread(expected[0])) return;
+    if (isCompared) {
+      found.add(difference);
+      this.markChanged(place);
+    } else found.ignore(ancestors, expected, actual);
+  }
+
+  private noteByIndex(place: TreePosition): void {
+    for (let at = place; at.above !== null; at = at.above) {
+      if (!at.isTooLong) continue;
+      const { path } = this.found.expected.kind(this.expected.rows(at.above.one)[0]);
+      this.found.byIndex.add(path.replace(/\[\]$/, ""));
+    }
+  }
+
+  /** The structures around a place, the outermost first. */
+  private ancestorsOf(place: TreePosition): Ancestor[] {
+    const ancestors: Ancestor[] = [];
+    for (let at = place.above; at !== null; at = at.above) {
+      if (at.one >= 0) ancestors.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
+    }
+    return ancestors.reverse();
+  }
+
+  /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */
+  private keyOf({ key, one, other }: TreePosition): string | null {
+    const { expected, actual } = this.found;
+    if (key === null || key === expected.kind(one).field?.key) return key;
+    const [i, j] = [findChildField(expected, one, key), findChildField(actual, other, key)];
+    return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
+  }
+
+  /** The row of an expected field, or of a list's last element; -1 for NONE. Unused bits map to the bit field before them. */
+  private lastField(node: number): number {
+    if (node === NONE) return -1;
+    if (node >= 0) return this.found.expected.kind(node).isUnused ? node - 1 : node;
+    const elements = this.expected.parts(node);
+    return elements[elements.length - 1] as number;
+  }
+}
+
+function isInside(place: TreePosition, outer: TreePosition): boolean {
+  let at: TreePosition | null = place;
+  while (at !== null && at.depth > outer.depth) at = at.above;
+  return at === outer;
+}
+
+/** Whether any of these fields must be equal. */
+function hasComparedField(fields: ParsedDump, [from, until]: FieldRange): boolean {
+  return fields.firstCompared(from, until) < until;
+}
+
+/** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */
+function isNothing(fields: ParsedDump, [from, until]: FieldRange): boolean {
+  if (from + 1 !== until) return false;
+  const { ignored, isUnused } = fields.kind(from);
+  return isUnused || ignored === NO_MATCHING_CASE;
+}
+
+/** The layout's key for a list that only one dump has; null if it doesn't tell the elements apart. */
+function uniqueKey(tree: LayoutTree, list: number): string | null {
+  const { key } = tree.about(list);
+  if (key === undefined) return null;
+  const elements = tree.parts(list);
+  const seen = new Set<string>();
+  // Only the first elements are named, so a sample is enough.
+  for (let i = 0; i < Math.min(elements.length, LIMITS.waiting_elements); i++) {
+    const part = findChildField(tree.fields, elements[i] as number, key);
+    if (part < 0 || seen.add(hex(tree.fields.bytes(part))).size === i) return null;
+  }
+  return key;
+}

@@ -1,0 +1,113 @@
+import { areEqual } from "../../../base/bytes.ts";
+import { finished, type Work } from "../../../base/work.ts";
+import { isSpecificElement } from "../../../trees/path.ts";
+import type { Span } from "../../../trees/tree.ts";
+import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { readDumpInSlices } from "../../formats/kaitai/read_dump.ts";
+import { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
+import type { TwoFiles } from "../files_findings.ts";
+import { findEqualRanges } from "./equal_ranges.ts";
+import { needsAllFields } from "./explain_files.ts";
+import { type FirstDifference, findFirstDifference } from "./first_wrong_field.ts";
+import { compareByIndex, compareFields, findExcusedElements } from "./layout_diff.ts";
+import type { LayoutDifferences } from "./layout_differences.ts";
+
+interface ComparisonPass {
+  /** null if the dumps agree. */
+  readonly difference: FirstDifference | null;
+  readonly differences: LayoutDifferences;
+  /** Whether the layout names the fields of both dumps. */
+  readonly isFit: boolean;
+}
+
+/**
+ * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
+ * reads everything.
+ */
+export function* readAndCompare(
+  kinds: FieldKinds,
+  files: TwoFiles,
+  blockBytes: number,
+): Work<ComparisonPass> {
+  // A server's step limit covers one parse, so it can't risk a second.
+  const isServed = kinds.layout.max_steps !== undefined;
+  // The element that --only names must be found.
+  const isChosen = kinds.selection.only.some(({ path }) => path?.some(isSpecificElement));
+  const none: [Span[], Span[]] = [[], []];
+  for (
+    let equal = isServed || isChosen ? none : findEqualRanges(files, blockBytes);
+    ;
+    equal = none
+  ) {
+    const expected = (yield* readDumpInSlices(kinds, files[0], {
+      ranges: equal[0],
+    })).withoutLeftovers();
+    const same = { ranges: equal[1], runs: expected.skipped.map(({ run }) => run) };
+    const actual = (yield* readDumpInSlices(kinds, files[1], same)).withoutLeftovers();
+    const isWhole = expected.skipped.length === 0;
+    const isFit = layoutFitsBoth(expected, actual);
+    if (isWhole || (isFit && expected.skipped.length === actual.skipped.length)) {
+      let inOrder = yield* compareByIndex(expected, actual);
+      let difference = findFirstDifference(inOrder);
+      const paired = difference && (yield* compareFields(expected, actual));
+      if (isFit && paired !== null && kinds.selection.root.namesElements) {
+        inOrder = yield* compareByIndex(
+          expected,
+          actual,
+          yield* findExcusedElements(expected, actual),
+        );
+        // A mismatch is reported by the likeliest pairing, so its first difference must be too.
+        if (findFirstDifference(inOrder))
+          inOrder = yield* compareByIndex(expected, actual, paired.excused);
+        difference = findFirstDifference(inOrder);
+      }
+      const differences = (difference && paired) ?? inOrder;
+      const isEnough =
+        isWhole ||
+        (areSkippedRunsAligned(inOrder, difference) &&
+          !differences.hasSkipped &&
+          !(yield* needsAllFields(differences)));
+      if (isEnough) return { difference, differences, isFit };
+    }
+    for (const fields of [expected, actual]) fields.release();
+  }
+}
+
+/** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
+function areSkippedRunsAligned(
+  { expected, actual, first }: LayoutDifferences,
+  named: FirstDifference | null,
+): boolean {
+  return expected.skipped.every(({ row }, i) => {
+    const other = actual.skipped[i]?.row as number;
+    if (row === named?.expected || other === named?.actual) return false;
+    const isAfter = first !== null && row > first.expected[0] && other > first.actual[0];
+    return isAfter || (row === other && expected.index(row) === actual.index(other));
+  });
+}
+
+/** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
+function layoutFitsBoth(expected: ParsedDump, actual: ParsedDump): boolean {
+  // Two unreadable parts of the same size hide no inserted or lost bytes.
+  const areCut = expected.parseError !== null && actual.parseError !== null;
+  if (areCut)
+    return expected.dump.length === actual.dump.length && expected.unread === actual.unread;
+  if (expected.parseError !== null || actual.parseError !== null) return false;
+  if (actual.violations.length > expected.violations.length) return false;
+  const [end, other] = [expected, actual].map(({ dump, unnamed_end }) =>
+    dump.subarray(dump.length - unnamed_end),
+  ) as [Uint8Array, Uint8Array];
+  return areEqual(end, other);
+}
+
+/** Whether two dumps are equal, apart from what the layout lets differ. */
+export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
+  const kinds = new FieldKinds(layout);
+  const read = (dump: Uint8Array) => finished(ParsedDump.of(kinds, dump)).withoutLeftovers();
+  const [expected, actual] = [read(one), read(other)];
+  return (
+    finished(compareByIndex(expected, actual)).first === null && haveSameUnread(expected, actual)
+  );
+}

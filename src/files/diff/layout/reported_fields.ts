@@ -1,0 +1,91 @@
+import { excerptValues } from "../../../dumps/compare/block_parts.ts";
+import type { Difference, DifferenceSide } from "../../../trees/difference.ts";
+import type { Path } from "../../../trees/path.ts";
+import { derivedFieldTest } from "../../formats/kaitai/layout/derived_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import { keyStep } from "./field_paths.ts";
+import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
+
+/** The differences of two dumps in the order in which a reader needs them. */
+export interface ReportedFields {
+  readonly differences: readonly Difference[];
+  readonly total: number;
+  /** Whether the list starts with the cause of the first wrong field, rather than with that field. */
+  readonly isReordered: boolean;
+}
+
+/** Longer values are cut around their first difference. */
+const REPORTED_CHARACTERS = 256;
+
+/** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
+export function reportedFields(found: LayoutDifferences, max: number): ReportedFields {
+  const { expected, stored, total, moved } = found;
+  const isFollowing = derivedFieldTest(expected.kinds.layout);
+  const follows = (one: LayoutDifference) =>
+    one.what === "different" && isFollowing(expected.kind(one.expected[0]));
+  const [results, causes] = [stored.filter(follows), stored.filter((one) => !follows(one))];
+  // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
+  const isShifted = total > stored.length && stored[0]?.what !== "different";
+  const isReordered =
+    causes.length > 0 && moved.length === 0 && (causes[0] !== stored[0] || isShifted);
+  // The first wrong field stays in the list.
+  const maxCauses = isReordered && results.length > 0 ? max - 1 : max;
+  const listed = [...causes.slice(0, maxCauses), ...results].slice(0, max);
+  const differences = listed.map((one) => differenceOf(found, one, follows(one)));
+  return { differences, total, isReordered };
+}
+
+function differenceOf(
+  { expected: expectedFields, actual: actualFields }: LayoutDifferences,
+  { what, ancestors, key, ...ranges }: LayoutDifference,
+  follows: boolean,
+): Difference {
+  const side = what === "missing" ? "expected" : "actual";
+  const fields = side === "expected" ? expectedFields : actualFields;
+  const [from] = ranges[side];
+  const [expected, actual] = [
+    sideOf(expectedFields, ranges.expected),
+    sideOf(actualFields, ranges.actual),
+  ];
+  const texts = excerptValues(expected?.text ?? null, actual?.text ?? null, REPORTED_CHARACTERS);
+  return {
+    what: what === "different" ? "changed" : what,
+    path: [
+      ...ancestors.slice(1).flatMap((step) => stepsTo(fields, step[side], step.key)),
+      ...stepsTo(fields, from, key),
+    ],
+    expected: expected && { ...expected, text: texts.expected_value ?? "" },
+    actual: actual && { ...actual, text: texts.actual_value ?? "" },
+    offsets: [
+      expectedFields.start(ranges.expected[0]) >>> 3,
+      actualFields.start(ranges.actual[0]) >>> 3,
+    ],
+    holder: null,
+    form: null,
+    follows,
+    count: fields.neighbourCount(ranges[side]),
+    isUniform: true,
+    others: [],
+    listSize: null,
+    order: null,
+    region: null,
+  };
+}
+
+/** The first of some fields; null if there are none. */
+function sideOf(fields: ParsedDump, [node, until]: FieldRange): DifferenceSide | null {
+  if (node === until) return null;
+  const { type, leaf } = fields.kind(node);
+  const shown = fields.shownValues([node, fields.next(node)]);
+  const kind = leaf !== null && "kind" in type ? type.kind : null;
+  // Bytes and texts must not be taken for numbers.
+  const isBytes = (kind === "bytes" || kind === "contents") && shown !== "";
+  const text = kind === "text" ? `"${shown}"` : isBytes ? `0x${shown}` : shown || "empty";
+  return { node, start: fields.start(node) / 8, end: fields.start(fields.next(node)) / 8, text };
+}
+
+function stepsTo(fields: ParsedDump, at: number, key: string | null): Path {
+  const { field } = fields.kind(at);
+  const [name, index] = [field?.id ?? fields.name(at), fields.index(at)];
+  return index < 0 ? [{ name }] : [{ name }, keyStep(fields, at, key) ?? { index }];
+}

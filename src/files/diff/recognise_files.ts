@@ -1,0 +1,23 @@
+import type { RunContext } from "../../base/run_context.ts";
+import { type DetectedFormats, detectFormats } from "../formats/index.ts";
+import type { TwoFiles } from "./files_findings.ts";
+import type { FormatSettings } from "./format_diff.ts";
+
+/**
+ * The kind of two files. Small binary files often have no control bytes and look like text, so their magic or name comes first. If
+ * that format reads neither file, they are text after all, like a `.pb` in protobuf's text format.
+ */
+export async function recogniseFiles(
+  files: TwoFiles,
+  settings: Pick<FormatSettings, "as" | "fileNames" | "start">,
+  runContext?: RunContext,
+): Promise<DetectedFormats> {
+  const kind = detectFormats(files, settings);
+  const { contents, binary } = kind;
+  const [first] = binary;
+  if (contents[0].encoding === null || !first || first.row.isText || settings.start) return kind;
+  const { recognise } = await import("./binary/recognise.ts");
+  const { read } = await recognise(files, binary, undefined, runContext);
+  if (read === null) return { ...kind, binary: [] };
+  return { ...detectFormats(files, { as: "bytes" }), binary };
+}

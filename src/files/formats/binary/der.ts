@@ -1,0 +1,228 @@
+import { concatenated } from "../../../base/bytes.ts";
+import { plural } from "../../../base/text/plural.ts";
+import type { BinaryFormat } from "./binary_format.ts";
+import { Cursor } from "./cursor.ts";
+import { DecodeError, DecodeLimitError } from "./decode_error.ts";
+import { TYPE_NAMES, valueOfType } from "./der_values.ts";
+import type { NodeTable } from "./node_table.ts";
+
+/**
+ * ASN.1 in DER, and in the other forms that BER allows (X.690). Nodes can't span the chunks of a constructed string, so if any file
+ * has such a string, DER inside strings is left unparsed in all files.
+ */
+export const DER: BinaryFormat<boolean> = {
+  prepare: (files) => files.some(hasChunkedString),
+  read(input, out, hasChunks) {
+    // The dashes of PEM would be read as a tag and a length.
+    if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
+      throw new DecodeError(0, "it begins like PEM");
+    do readItem(input, out, !hasChunks);
+    while (!input.isAtEnd);
+    out.evidence += FITTING_LENGTH;
+  },
+};
+
+const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE, SET] = [2, 3, 4, 16, 17];
+const [CONSTRUCTED, LONG_TAG, INDEFINITE] = [0x20, 0x1f, 0x80];
+const CLASSES = ["UNIVERSAL ", "APPLICATION ", "", "PRIVATE "];
+/** Scores for {@link NodeTable.evidence}, in bits. */
+const [FITTING_LENGTH, KNOWN_TAG] = [7, 3];
+
+interface Head {
+  readonly start: number;
+  /** The number of a universal type that we know; otherwise -1. */
+  readonly type: number;
+  /** `INTEGER`, `[0]`. */
+  readonly name: string;
+  readonly isConstructed: boolean;
+  /** null if it is indefinite. */
+  readonly size: number | null;
+  /** How the length is written; empty for its shortest form. */
+  readonly form: string;
+}
+
+function readHead(input: Cursor): Head {
+  const start = input.at;
+  const first = input.byte();
+  if (first === 0) throw new DecodeError(start, "no value begins with 0x00");
+  const number = (first & LONG_TAG) === LONG_TAG ? readLongTag(input, start) : first & LONG_TAG;
+  const known = first >> 6 === 0 ? TYPE_NAMES[number] : undefined;
+  const isConstructed = (first & CONSTRUCTED) !== 0;
+  const [type, name] = known ? [number, known] : [-1, `[${CLASSES[first >> 6]}${number}]`];
+  const length = input.byte();
+  if (length < INDEFINITE) return { start, type, name, isConstructed, size: length, form: "" };
+  if (length === INDEFINITE) {
+    if (!isConstructed) throw new DecodeError(start, "a primitive value has an indefinite length");
+    return { start, type, name, isConstructed, size: null, form: " of indefinite length" };
+  }
+  const digits = input.take(length - INDEFINITE);
+  const size = digits.reduce((sum, byte) => 256 * sum + byte, 0);
+  if (!Number.isSafeInteger(size))
+    throw new DecodeError(start, "the length is larger than any file");
+  const isShortest = size >= INDEFINITE && digits[0] !== 0;
+  const form = isShortest ? "" : ` with its length in ${1 + digits.length} bytes`;
+  return { start, type, name, isConstructed, size, form };
+}
+
+function readLongTag(input: Cursor, start: number): number {
+  let number = 0;
+  for (let byte = 0x80; byte & 0x80; ) {
+    byte = input.byte();
+    number = 128 * number + (byte & 0x7f);
+    if (number === 0 || number > 2 ** 32)
+      throw new DecodeError(start, "the tag is not a valid number");
+  }
+  if (number < LONG_TAG) throw new DecodeError(start, "a small tag has several bytes");
+  return number;
+}
+
+function isChunked({ type, isConstructed }: Head): boolean {
+  return (
+    isConstructed && (type === BIT_STRING || type === OCTET_STRING || type === 12 || type > SET)
+  );
+}
+
+/** Scans all headers for a constructed (chunked) string. */
+function hasChunkedString(bytes: Uint8Array): boolean {
+  try {
+    for (const input = new Cursor(bytes); !input.isAtEnd; ) {
+      if (consumeEndMarker(input)) continue;
+      const head = readHead(input);
+      if (isChunked(head)) return true;
+      if (!head.isConstructed) input.skip(head.size as number);
+    }
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+  }
+  return false;
+}
+
+/** Two zeros end a value of indefinite length. */
+function consumeEndMarker(input: Cursor): boolean {
+  const isEnd = input.bytes[input.at] === 0 && input.bytes[input.at + 1] === 0;
+  if (isEnd) input.skip(2);
+  return isEnd;
+}
+
+/**
+ * DER inside a string (`isInString`) is only a guess, and the real value is the string's bytes. A different encoding or order
+ * therefore counts as a different value there.
+ */
+function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInString = false): void {
+  const head = readHead(input);
+  const { start, type, name, size, form } = head;
+  if (type >= 0) out.evidence += KNOWN_TAG;
+  if (head.isConstructed && !isChunked(head)) {
+    const style = `${withArticle(name)}${form || " of definite length"}`;
+    const kind = isInString ? name + form : name;
+    const variant = kind === "SEQUENCE" ? {} : { variant: kind };
+    out.open(
+      {
+        shape: "list",
+        style,
+        ...variant,
+        ...(type === SET && !isInString && { isUnordered: true }),
+      },
+      start,
+    );
+    readParts(input, size, () => readItem(input, out, parseNested, isInString));
+    out.close(input.at);
+    if (size !== 0) out.evidence += FITTING_LENGTH;
+    return;
+  }
+  const content = head.isConstructed ? readChunks(input, head) : input.take(size as number);
+  if (parseNested && !(isInString && form) && tryReadNested(input, out, head, content)) return;
+  const { value, spelling = "", ...about } = valueOfType(type, name, content);
+  const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
+  out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
+}
+
+/** A truncated value is read up to the end of the file, so that its intact parts can be compared. */
+function readParts(input: Cursor, size: number | null, readPart: () => void): void {
+  if (size === null) {
+    while (!consumeEndMarker(input)) readPart();
+    return;
+  }
+  const { at, end, bytes } = input;
+  if (at + size > end && end < bytes.length) input.skip(size);
+  input.end = Math.min(end, at + size);
+  while (!input.isAtEnd) readPart();
+  const lacking = at + size - input.end;
+  if (lacking > 0)
+    throw new DecodeError(input.at, `the file ends ${plural(lacking, "byte")} too early`);
+  input.end = end;
+}
+
+/** BER's constructed strings mostly have one level, and OpenSSL stops after five. */
+const MAX_CHUNK_DEPTH = 8;
+
+/** Joins the chunks of a constructed string. Each chunk of a BIT STRING begins with the number of its unused bits. */
+function readChunks(input: Cursor, whole: Head): Uint8Array {
+  const isBits = whole.type === BIT_STRING;
+  // Concatenate in batches: there may be millions of chunks, too many to keep a view of each.
+  const blocks: Uint8Array[] = [];
+  let [chunks, unused] = [[] as Uint8Array[], 0];
+  const readChunk = (depth: number) => {
+    const { start, type, isConstructed, size } = readHead(input);
+    const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
+    if (!isValid || (isBits && size === 0 && !isConstructed))
+      throw new DecodeError(start, "expected a chunk of the string");
+    if (depth > MAX_CHUNK_DEPTH)
+      throw new DecodeLimitError(
+        start,
+        `string chunks are nested more than ${MAX_CHUNK_DEPTH} deep`,
+      );
+    if (isConstructed) return readParts(input, size, () => readChunk(depth + 1));
+    if (isBits) unused = input.byte();
+    chunks.push(input.take((size as number) - Number(isBits)));
+    if (chunks.length < 1024) return;
+    blocks.push(concatenated(chunks));
+    chunks = [];
+  };
+  readParts(input, whole.size, () => readChunk(1));
+  return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...chunks]);
+}
+
+/** The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an elliptic curve point begins with 4. */
+const TAGS_IN_BIT_STRING = [INTEGER, CONSTRUCTED | SEQUENCE];
+const TAGS_IN_OCTET_STRING = [
+  ...TAGS_IN_BIT_STRING,
+  BIT_STRING,
+  OCTET_STRING,
+  5,
+  6,
+  12,
+  19,
+  22,
+  CONSTRUCTED | SET,
+];
+
+/**
+ * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element list. On failure it returns false and
+ * the string stays bytes, so no byte is parsed twice.
+ */
+function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
+  const skipped = head.type === BIT_STRING ? 1 : 0;
+  const isLikely =
+    head.type === OCTET_STRING
+      ? TAGS_IN_OCTET_STRING.includes(content[0] ?? 0)
+      : skipped === 1 && content[0] === 0 && TAGS_IN_BIT_STRING.includes(content[1] ?? 0);
+  if (!isLikely || head.isConstructed) return false;
+  const input = new Cursor(outer.bytes, outer.at - content.length + skipped, outer.at);
+  const rollBack = out.mark();
+  try {
+    const style = `${withArticle(head.name)}${head.form}`;
+    out.open({ shape: "list", variant: head.name, style }, head.start);
+    readItem(input, out, true, true);
+    out.close(input.at);
+    if (input.isAtEnd) return true;
+  } catch (error) {
+    if (!(error instanceof DecodeError) || error instanceof DecodeLimitError) throw error;
+  }
+  rollBack();
+  return false;
+}
+
+function withArticle(name: string): string {
+  return `${/^[EIO]/.test(name) ? "an" : "a"} ${name}`;
+}

@@ -1,0 +1,96 @@
+import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
+import type { NodeType } from "../node_type.ts";
+import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
+
+/** The fields of a message by their tags. A repeated number has two tags: packed and unpacked. */
+export type Message = ReadonlyMap<number, Field>;
+
+/** A field that a .proto file declares, or that was guessed. */
+export interface Field {
+  readonly name: string;
+  readonly kind: ProtoType;
+  readonly isRepeated?: boolean;
+  /** An absent field is the same as one with zero or nothing in it. */
+  readonly isImplicit?: boolean;
+  /** Its oneof, or else its own name: a later field with the same slot overwrites it. Only declared fields have one. */
+  readonly slot?: string;
+  /** The fields of a message or group. */
+  readonly message?: Message;
+  /** Its messages are the entries of a map. */
+  readonly isMap?: boolean;
+  /** The names of an enum's or a bool's values. */
+  readonly words?: ReadonlyMap<number, string>;
+  /** Whether values are labelled with their type, because the same field may have another wire type elsewhere. */
+  readonly showsKind?: boolean;
+  /** Why different values of a guessed field may be equal: a negative int32 in 5 or 10 bytes, or numbers that are packed or unpacked. */
+  readonly doubt?: "int32" | "packed" | undefined;
+  /** The type is only a guess, so a payload that isn't a valid message doesn't cause a parse error. */
+  readonly isGuessed?: boolean;
+}
+
+/** How the payloads of a type are read. */
+export interface ProtoType {
+  readonly name: string;
+  readonly wireType: number;
+  /** For styles: "a varint". */
+  readonly noun: string;
+  readonly type: NodeType;
+  /** Set only for numeric types. */
+  readonly read?: (wire: Wire, from: number, until: number) => number | bigint;
+}
+
+type WireDecoding = Omit<ProtoType, "name">;
+
+function decoding(
+  wireType: number,
+  noun: string,
+  type: NodeType,
+  read?: ProtoType["read"],
+): WireDecoding {
+  const style = `${noun} in its shortest form`;
+  return { wireType, noun, type: { ...type, style }, ...(read && { read }) };
+}
+
+/** Drops the bits that exceed the type's width, as every parser does. */
+function varint(
+  bits: 32 | 64,
+  convert: (unsigned: bigint) => bigint,
+  isPlain = true,
+): WireDecoding {
+  return decoding(VARINT, "a varint", {}, (wire, from, until) => {
+    const value = wire.varint(from, until);
+    if (isPlain && value < 2 ** 31) return value;
+    return toNumberIfSafe(convert(BigInt.asUintN(bits, BigInt(value))));
+  });
+}
+
+function fixed(bits: 32 | 64, read: (view: DataView, at: number) => number | bigint, type = {}) {
+  return decoding(bits === 32 ? I32 : I64, `${bits} bits`, type, ({ view }, at) => read(view, at));
+}
+
+const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
+
+const DECODINGS = {
+  int32: varint(32, (value) => BigInt.asIntN(32, value)),
+  int64: varint(64, (value) => BigInt.asIntN(64, value)),
+  uint32: varint(32, (value) => value),
+  uint64: varint(64, (value) => value),
+  sint32: varint(32, zigzag, false),
+  sint64: varint(64, zigzag, false),
+  bool: varint(64, (value) => (value === 0n ? 0n : 1n), false),
+  fixed32: fixed(32, (view, at) => view.getUint32(at, true)),
+  fixed64: fixed(64, (view, at) => toNumberIfSafe(view.getBigUint64(at, true))),
+  sfixed32: fixed(32, (view, at) => view.getInt32(at, true)),
+  sfixed64: fixed(64, (view, at) => toNumberIfSafe(view.getBigInt64(at, true))),
+  float: fixed(32, (view, at) => view.getFloat32(at, true), { float: "f4" }),
+  double: fixed(64, (view, at) => view.getFloat64(at, true), { float: "f8" }),
+  string: decoding(LEN, "a text", { isText: true }),
+  bytes: decoding(LEN, "a string of bytes", {}),
+  message: decoding(LEN, "a message", { shape: "record" }),
+  group: decoding(GROUP, "a group", { shape: "record" }),
+};
+
+/** The field types by their names in .proto files. An enum is an int32 with named values. */
+export const PROTO_TYPES = Object.fromEntries(
+  Object.entries(DECODINGS).map(([name, one]) => [name, { ...one, name }]),
+) as Readonly<Record<keyof typeof DECODINGS, ProtoType>>;

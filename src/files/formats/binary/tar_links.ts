@@ -1,0 +1,46 @@
+import { areEqual } from "../../../base/bytes.ts";
+import { LIMITS } from "../../../base/limits.ts";
+import { DecodeLimitError } from "./decode_error.ts";
+import type { SharedContent } from "./node_type.ts";
+
+/** The contents of an archive's entries so far. A hard link has the content of the earlier entry that it names. */
+export class LinkTargets {
+  private readonly byName = new Map<string, SharedContent>();
+  /** A small archive may have thousands of links to one large file. */
+  private bytesLeft: number;
+
+  constructor(archiveBytes: number) {
+    this.bytesLeft = archiveBytes + LIMITS.served_unpacked_bytes;
+  }
+
+  add(name: string, content: Uint8Array | SharedContent): void {
+    this.byName.set(name, content instanceof Uint8Array ? new Target(content) : content);
+  }
+
+  get(name: string): SharedContent | undefined {
+    return this.byName.get(name);
+  }
+
+  /** Throws DecodeLimitError once the links have repeated too many bytes. */
+  unpack({ bytes }: SharedContent): Uint8Array {
+    this.bytesLeft -= bytes.length;
+    if (this.bytesLeft < 0) throw new DecodeLimitError(0, "its hard links repeat too many bytes");
+    return bytes;
+  }
+}
+
+class Target implements SharedContent {
+  readonly bytes: Uint8Array;
+  private results: Map<SharedContent, boolean> | undefined;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  equals(other: SharedContent): boolean {
+    this.results ??= new Map();
+    const result = this.results.get(other) ?? areEqual(this.bytes, other.bytes);
+    this.results.set(other, result);
+    return result;
+  }
+}

@@ -1,0 +1,416 @@
+import { areEqualSpans } from "../../base/bytes.ts";
+import { IntList } from "../../base/int_list.ts";
+import { excerpt } from "../../base/text/excerpt.ts";
+import { countLines } from "../../base/text/input_text.ts";
+import type { Work } from "../../base/work.ts";
+import { writeDecimal } from "../../trees/decimal.ts";
+import { ALL_LINES, ANY, type Path, type Step } from "../../trees/path.ts";
+import { type Rule, VALUE_SPELLING } from "../../trees/selection.ts";
+import {
+  NONE,
+  type NodeInfo,
+  type NodeSpan,
+  type Region,
+  type Shape,
+  type Tree,
+  type ValueSink,
+} from "../../trees/tree.ts";
+import type { Format, ParseOptions } from "./format.ts";
+import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
+import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
+import { writeNoPadding } from "./lines/text_numbers.ts";
+import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
+
+const QUOTE = 0x22;
+const LIST = -2;
+const MAX_NUMBER_LENGTH = 400;
+/** Separates the cells in the value of a ragged row: a row with the wrong number of cells. */
+const END_OF_CELL = -3;
+/** An ignored row may differ, but must exist in both files. */
+const ROW: NodeInfo = { mustBeThere: true };
+/** `--only` can't exclude a ragged row, because its cells can't be assigned to columns. */
+const RAGGED_ROW: NodeInfo = { mustBeThere: true, isAlwaysCompared: true };
+const CELL: NodeInfo = {};
+
+/**
+ * CSV and TSV, as a list of rows indexed by line number. The header is a row too. A line with the wrong number of cells, such as a
+ * title or a truncated last line, is a single value.
+ */
+export const CSV: Format = {
+  *open([one, other], options) {
+    const { selection, isNamed, linesBefore, fileNames } = options;
+    const [expected, actual] = withCommonHeader(
+      dialectOf(one, fileNames?.[0]),
+      dialectOf(other, fileNames?.[1]),
+    );
+    const hasColumns = [expected, actual].every(({ columns }) => columns.length > 1);
+    if (!hasColumns && !isNamed && isTooWide(one, expected)) {
+      return { trees: null, selection, limit: `a table may have ${MAX_COLUMNS} columns` };
+    }
+    // An excerpt from a file has no header.
+    if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
+    const ambiguous = [expected, actual].find((one) => one.fittingSeparators.length > 1);
+    if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
+    // If the header is ignored, both tables use the expected column names.
+    const isLikeExpected =
+      expected.columns.length === actual.columns.length &&
+      selection.ignored.some(
+        ({ text }) => text === "line[1]" || text === `line[${expected.headerLine}]`,
+      );
+    const { columns } = isLikeExpected ? expected : actual;
+    const names = [...expected.columns, ...columns];
+    // A column named `timestamps` wins over the mask, which would hide the times in all columns.
+    const masks = options.masks.filter((name) => !names.includes(name));
+    // Without options nothing hides the header, so a renamed column is reported there, not in every row.
+    const areRowsAlike = selection.isEmpty
+      ? !hasMovedColumn(expected.columns, columns)
+      : haveSameColumns(expected, { ...actual, columns });
+    const treeOptions = { masks, areRowsAlike, counter: options.counter };
+    const trees = [
+      yield* treeOf(one, expected, treeOptions),
+      yield* treeOf(other, { ...actual, columns }, treeOptions),
+    ] as const;
+    const inTable = (rule: Rule) => ({
+      ...rule,
+      path:
+        pathOf(rule, names)?.map((step) => resolveColumnNumber(step, expected.columns, columns)) ??
+        null,
+    });
+    return { trees, selection: selection.mapRules(inTable), shownPath };
+  },
+};
+
+function haveSameColumns(one: Dialect, other: Dialect): boolean {
+  return (
+    one.separator === other.separator &&
+    one.columns.length === other.columns.length &&
+    one.columns.every((name, i) => name === other.columns[i])
+  );
+}
+
+function hasMovedColumn(expected: readonly string[], actual: readonly string[]): boolean {
+  const names = new Set(actual);
+  return expected.some((name, i) => name !== actual[i] && names.has(name));
+}
+
+function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
+  const edges: number[] = [];
+  readRow(bytes, 0, dialect, edges);
+  return edges.length > 2 * MAX_COLUMNS;
+}
+
+/** A first row with numbers may be data, so columns get numbered names where the two first rows differ. */
+function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect] {
+  const isDoubtful =
+    (expected.hasNumbersInHeader || actual.hasNumbersInHeader) &&
+    expected.width === actual.width &&
+    `${expected.columns.toSorted()}` !== `${actual.columns.toSorted()}`;
+  if (!isDoubtful) return [expected, actual];
+  const columns = expected.columns.map((name, i) =>
+    name === actual.columns[i] ? name : numberedColumn(i),
+  );
+  return [
+    { ...expected, columns },
+    { ...actual, columns },
+  ];
+}
+
+/** Header detection is a guess, so `column2` also selects a named second column, if both files give it the same unique name. */
+function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Step {
+  const given = "name" in step ? step.name : "key" in step ? step.key : "";
+  const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === given) ?? -1;
+  const name = headers[0]?.[index];
+  if (name === undefined || headers.flat().includes(given)) return step;
+  if (headers.some((all) => all.indexOf(name) !== index || all.includes(name, index + 1)))
+    return step;
+  return "key" in step ? { ...step, key: name } : { name };
+}
+
+/** Converts a rule to a path in the table. A column is selected by its literal name, a row by `line[3]` or `[id=7]`. */
+function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
+  if (columns.includes(text)) return [ANY, { name: text }];
+  const [first, second] = path ?? [];
+  if (path === null || first === undefined || !("name" in first)) return path;
+  return first.name === "line" && second && !("name" in second) ? path.slice(1) : [ANY, ...path];
+}
+
+function shownPath(path: Path): Path {
+  const [first] = path;
+  return first !== undefined && "key" in first ? path : [ALL_LINES, ...path];
+}
+
+interface TreeOptions extends Pick<ParseOptions, "masks" | "counter"> {
+  /** Whether rows with equal bytes have equal cells in both tables. The headers decide. */
+  readonly areRowsAlike: boolean;
+}
+
+function* treeOf(bytes: Uint8Array, dialect: Dialect, options: TreeOptions): Work<Tree> {
+  const { counter } = options;
+  const [starts, lines, widths] = [new IntList(), new IntList(), new IntList()];
+  const edges: number[] = [];
+  for (let at = 0, line = 1; at < bytes.length; ) {
+    const end = readRow(bytes, at, dialect, edges);
+    starts.push(at);
+    lines.push(line);
+    widths.push(edges.length / 2);
+    line += countLines(bytes, at, end) + Number(bytes[end - 1] === RETURN);
+    if (counter.shouldYieldAfter(1 + ((end - at) >>> 5))) yield;
+    at = end;
+  }
+  starts.push(bytes.length);
+  const rows = { starts: starts.values, lines: lines.values, widths: widths.values };
+  return new CsvTree(bytes, dialect, rows, options);
+}
+
+interface Rows {
+  /** The start offset of each row, followed by the file's length. */
+  readonly starts: Int32Array;
+  readonly lines: Int32Array;
+  /** The number of cells in each row. */
+  readonly widths: Int32Array;
+}
+
+/**
+ * Row `i` is node `-3 - i`. A cell's node is its row's offset plus its column index, which is unique because each separator takes a
+ * byte.
+ */
+class CsvTree implements Tree {
+  readonly bytes: Uint8Array;
+  readonly root = LIST;
+  readonly parseError = null;
+  private readonly columns: readonly string[];
+  private readonly dialect: Dialect;
+  private readonly rows: Rows;
+  private readonly values: TextValues;
+  private readonly areRowsAlike: boolean;
+  /** The row that was read last, and where each of its cells starts and ends. */
+  private row = -1;
+  private readonly edges: number[] = [];
+  /** The table that this one is compared with, and whether it has the same columns. */
+  private partner: { readonly tree: CsvTree; readonly isAlike: boolean } | null = null;
+
+  constructor(bytes: Uint8Array, dialect: Dialect, rows: Rows, options: TreeOptions) {
+    this.bytes = bytes;
+    this.dialect = dialect;
+    this.columns = dialect.columns;
+    this.rows = rows;
+    this.values = new TextValues(options.masks);
+    this.areRowsAlike = options.areRowsAlike;
+  }
+
+  shape(node: number): Shape {
+    if (node === LIST) return "list";
+    return node < 0 && this.rows.widths[-3 - node] === this.columns.length ? "record" : "value";
+  }
+
+  start(node: number): number {
+    if (node >= 0) return this.edge(node, 0);
+    return node === LIST ? 0 : (this.rows.starts[-3 - node] as number);
+  }
+
+  end(node: number): number {
+    if (node >= 0) return this.edge(node, 1);
+    return node === LIST ? this.bytes.length : (this.rows.starts[-2 - node] as number);
+  }
+
+  parts(node: number): ArrayLike<number> {
+    if (node === LIST) return this.rows.lines.map((_, i) => -3 - i);
+    this.read(-3 - node);
+    const start = this.start(node);
+    return this.columns.map((_, column) => start + column);
+  }
+
+  partNamed(row: number, name: string): number {
+    const column = this.columns.indexOf(name);
+    this.read(-3 - row);
+    return column < 0 ? NONE : this.start(row) + column;
+  }
+
+  isReadAlike(node: number, other: this, otherNode: number): boolean {
+    if (this.areRowsAlike) return true;
+    return this.shape(node) !== "record" && other.shape(otherNode) !== "record";
+  }
+
+  changedParts(row: number, other: this, otherRow: number): number[] | null {
+    if (this.partner?.tree !== other)
+      this.partner = { tree: other, isAlike: this.hasSameColumns(other) };
+    if (!this.partner.isAlike) return null;
+    this.read(-3 - row);
+    other.read(-3 - otherRow);
+    const { bytes, edges } = this;
+    const isEqual = (edge: number, end: number, otherEnd: number) =>
+      areEqualSpans(
+        bytes,
+        edges[edge] as number,
+        end,
+        other.bytes,
+        other.edges[edge] as number,
+        otherEnd,
+      );
+    // If the line ends differ, the differ must compare the gaps itself.
+    if (!isEqual(edges.length - 1, this.end(row), other.end(otherRow))) return null;
+    const changed: number[] = [];
+    for (let column = 0; column < this.columns.length; column++) {
+      const end = 2 * column + 1;
+      if (isEqual(end - 1, edges[end] as number, other.edges[end] as number)) continue;
+      changed.push(this.start(row) + column, other.start(otherRow) + column);
+    }
+    return changed;
+  }
+
+  name(cell: number): string {
+    return this.columns[this.columnOf(cell)] as string;
+  }
+
+  index(_list: number, i: number): number {
+    return this.rows.lines[i] as number;
+  }
+
+  about(node: number): NodeInfo {
+    if (node >= LIST) return CELL;
+    return this.shape(node) === "record" ? ROW : RAGGED_ROW;
+  }
+
+  value(node: number, into: ValueSink): void {
+    if (this.isPlainCell(node)) {
+      this.writeCell(this.bytes, this.start(node), this.end(node), into);
+      return;
+    }
+    for (const text of this.textsOf(node)) {
+      this.writeCell(text, 0, text.length, into);
+      if (node < 0) into.add(END_OF_CELL);
+    }
+  }
+
+  show(node: number, from = 0): string {
+    const start = this.start(node);
+    const end = this.end(node);
+    const endsInBareReturn =
+      node < 0 && this.dialect.lineEnd === RETURN && this.bytes[end - 1] === RETURN;
+    const bytes = this.bytes.subarray(
+      start,
+      endsInBareReturn ? end - 1 : textEnd(this.bytes, start, end),
+    );
+    const text = node < 0 ? bytes : unquoted(bytes);
+    const plain = node >= 0 && text.length <= MAX_NUMBER_LENGTH ? excerpt(text) : "";
+    return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
+  }
+
+  spelling(region: Region, expected: NodeSpan, actual: NodeSpan): string[] {
+    if (expected.node === LIST) return [];
+    const { values } = this;
+    const actualTree = actual.tree as CsvTree;
+    if (this.isPlainCell(expected.node) && actualTree.isPlainCell(actual.node)) {
+      if (values.mask === null) return [VALUE_SPELLING];
+      return values.forms(
+        values.read(this.bytes, expected.start, expected.end),
+        values.read(actualTree.bytes, actual.start, actual.end),
+      );
+    }
+    const [one, other] = [expected, actual].map(({ tree, start, end }) =>
+      tree.bytes.subarray(start, end),
+    ) as [Uint8Array, Uint8Array];
+    if (region === "gap") {
+      const isEnd = [one, other].every((gap) =>
+        gap.every((byte) => byte === RETURN || byte === LINE_FEED),
+      );
+      // Report a different separator only once per row.
+      this.read(-3 - expected.node);
+      return isEnd ? [LINE_ENDS] : expected.start === this.edges[1] ? [VALUE_SPELLING] : [];
+    }
+    const [texts, otherTexts] = [this.textsOf(expected.node), actualTree.textsOf(actual.node)];
+    const forms = texts.flatMap((text, i) =>
+      values.forms(values.read(text), values.read(otherTexts[i] ?? text)),
+    );
+    if (this.quotingOf(expected.node) !== actualTree.quotingOf(actual.node))
+      forms.push(VALUE_SPELLING);
+    if (lineEndSignature(one) !== lineEndSignature(other)) forms.push(LINE_ENDS);
+    return [...new Set(forms)];
+  }
+
+  /** Most cells have no quotes, and can be read in place. */
+  private isPlainCell(node: number): boolean {
+    return node >= 0 && this.bytes[this.start(node)] !== QUOTE;
+  }
+
+  private writeCell(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
+    if (writeDecimal(bytes, start, end, into)) writeNoPadding(end - start, into);
+    else this.values.write(this.values.read(bytes, start, end), into);
+  }
+
+  /** Whether cells can be paired by their columns, with equal separators between them. */
+  private hasSameColumns({ columns, dialect }: CsvTree): boolean {
+    return haveSameColumns(dialect, this.dialect) && new Set(columns).size === columns.length;
+  }
+
+  /** The bytes of a cell, or of all cells of a row. */
+  private cellsOf(node: number): Uint8Array[] {
+    if (node >= 0) return [this.bytes.subarray(this.start(node), this.end(node))];
+    this.read(-3 - node);
+    const { bytes, edges } = this;
+    return edges.flatMap((at, i) => (i % 2 === 0 ? [bytes.subarray(at, edges[i + 1])] : []));
+  }
+
+  private textsOf(node: number): Uint8Array[] {
+    return this.cellsOf(node).map(unquoted);
+  }
+
+  /** How cells are quoted and separated. */
+  private quotingOf(node: number): string {
+    const separator = String.fromCharCode(this.dialect.separator);
+    return this.cellsOf(node)
+      .map((cell) => (unquoted(cell) === cell ? "plain" : "quoted"))
+      .join(separator);
+  }
+
+  private edge(cell: number, side: 0 | 1): number {
+    return this.edges[2 * this.columnOf(cell) + side] as number;
+  }
+
+  /** Also reads the cell's row. */
+  private columnOf(cell: number): number {
+    const { starts, lines } = this.rows;
+    const { row } = this;
+    const isInRow =
+      row >= 0 &&
+      (starts[row] as number) <= cell &&
+      (row === lines.length - 1 || cell < (starts[row + 1] as number));
+    if (!isInRow) {
+      let [low, high] = [0, lines.length - 1];
+      while (low < high) {
+        const middle = (low + high + 1) >>> 1;
+        if ((starts[middle] as number) <= cell) low = middle;
+        else high = middle - 1;
+      }
+      this.read(low);
+    }
+    return cell - (starts[this.row] as number);
+  }
+
+  private read(row: number): void {
+    if (row === this.row) return;
+    this.row = row;
+    readRow(this.bytes, this.rows.starts[row] as number, this.dialect, this.edges);
+  }
+}
+
+/** The text of a cell, with CRLF converted to LF. An unquoted cell is returned without copying. */
+function unquoted(cell: Uint8Array): Uint8Array {
+  if (cell[0] !== QUOTE || closingQuote(cell, 0) !== cell.length - 1) return cell;
+  const text = new Uint8Array(cell.length);
+  let size = 0;
+  for (let at = 1; at < cell.length - 1; at++) {
+    if (cell[at] === QUOTE || (cell[at] === RETURN && cell[at + 1] === LINE_FEED)) at++;
+    text[size++] = cell[at] as number;
+  }
+  return text.subarray(0, size);
+}
+
+/** Encodes the line ends as digits: 1 for LF, 2 for CRLF, 0 for a final CR. */
+function lineEndSignature(bytes: Uint8Array): string {
+  let ends = "";
+  for (let at = bytes.indexOf(LINE_FEED); at >= 0; at = bytes.indexOf(LINE_FEED, at + 1)) {
+    ends += bytes[at - 1] === RETURN ? 2 : 1;
+  }
+  return bytes.at(-1) === RETURN ? `${ends}0` : ends;
+}

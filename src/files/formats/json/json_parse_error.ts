@@ -1,0 +1,51 @@
+import { countLines, utf16Length } from "../../../base/text/input_text.ts";
+import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
+import { firstToken, type JsonScan } from "./json_scan.ts";
+
+/** The place at which a text stops being JSON. */
+export interface JsonParseError {
+  readonly offset: number;
+  /** Where its line begins. */
+  readonly start: number;
+  /** Line and column count from 1. */
+  readonly line: number;
+  readonly column: number;
+  /** The unexpected token; null if the text ends too early. */
+  readonly found: string | null;
+  /** The previous token; null if there is none nearby. */
+  readonly before: string | null;
+  /** `isBegun`: the file begins with `{` or `[`. `isLines`: a complete JSON document comes before the error. */
+  readonly isBegun: boolean;
+  readonly isLines: boolean;
+}
+
+/** A parse error in one of the two files, while the other is valid JSON. */
+export interface BrokenJson extends JsonParseError {
+  readonly file: "expected" | "actual";
+}
+
+/** How many bytes to search for a token on each side of the error. */
+const CONTEXT_BYTES = 40;
+const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
+const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
+
+/** Describes the first parse error of a scanned file. */
+export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError {
+  const first = firstToken(bytes);
+  const { token: offset, text } = firstError ?? { token: first, text: first };
+  const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
+  const textOf = (from: number, until: number) =>
+    new TextDecoder().decode(bytes.subarray(from, until)).replace(/^\ufffd+|\ufffd$/g, "");
+  const isCut =
+    offset >= bytes.length || (bytes[offset] === QUOTE && afterString(bytes, offset) < 0);
+  return {
+    offset,
+    start,
+    line: 1 + countLines(bytes, 0, offset),
+    column: 1 + utf16Length(bytes.subarray(start, offset)),
+    found: isCut ? null : (FIRST.exec(textOf(offset, offset + CONTEXT_BYTES))?.[0] ?? "\ufffd"),
+    before: LAST.exec(textOf(Math.max(0, offset - CONTEXT_BYTES), offset))?.[1] ?? null,
+    isBegun: isOpening(bytes[first]),
+    isLines: text > first,
+  };
+}

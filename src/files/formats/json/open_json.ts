@@ -1,0 +1,118 @@
+import type { Work } from "../../../base/work.ts";
+import { ALL_LINES, ANY, asLinePath, type Step } from "../../../trees/path.ts";
+import {
+  covers,
+  hasKey,
+  MEMBER_ORDER,
+  matchesAnyTree,
+  memberOf,
+  type Rule,
+  ruleOf,
+  type Selection,
+  VALUE_SPELLING,
+} from "../../../trees/selection.ts";
+import { NONE } from "../../../trees/tree.ts";
+import type { Format, ParseOptions } from "../format.ts";
+import { LINE_FEED } from "../lines/text_value.ts";
+import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
+import { type AllowedScalars, JsonScan } from "./json_scan.ts";
+import { JsonTree, LINE } from "./json_tree.ts";
+
+/** JSON, or JSON lines if either file has several documents. */
+export const JSON_FORMAT: Format = {
+  *open([one, other], options) {
+    const { selection, masks, linesBefore = 0, isNamed, counter } = options;
+    const scalars = allowedScalars(options);
+    const expected = yield* JsonScan.of(one, scalars, counter);
+    const actual = one === other ? expected : yield* JsonScan.of(other, scalars, counter, expected);
+    const scans = [expected, actual];
+    const isTooDeep = scans.some((scan) => scan.isTooDeep);
+    const rules = [...selection.ignored, ...selection.only];
+    // If rules filter lines by key, an empty file may match.
+    const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
+    const lacksJson = ({ texts, bytes }: JsonScan) =>
+      texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
+    const [invalid, second] = scans.filter((scan) => scan.firstError !== null || lacksJson(scan));
+    const broken: BrokenJson | null =
+      invalid === undefined || second !== undefined || isTooDeep
+        ? null
+        : { file: invalid === expected ? "expected" : "actual", ...jsonParseError(invalid) };
+    const hasScalarLines = scans.some((scan) => scan.scalars > 0 && scan.texts.length > 1);
+    const hasText = invalid !== undefined || hasScalarLines;
+    // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as text.
+    const isLog = hasText && masks.length > 0 && !isNamed;
+    if (isLog || scans.some(lacksJson)) {
+      return { trees: null, selection, broken, isTooDeep, isLog };
+    }
+    const isLines = scans.some(({ texts }) => texts.length !== 1);
+    const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
+    const trees = [treeOf(expected), treeOf(actual)] as const;
+    if (isLines) {
+      const inLines = yield* preferLineMember(trees, options);
+      return { trees, selection: inLines, broken, hasText, shownPath: asLinePath };
+    }
+    const hasLineRule = rules.some((rule) => lineOf(rule));
+    const isSingleLine = hasLineRule && !trees.some(hasLines);
+    return {
+      trees,
+      selection: isSingleLine ? forSingleLine(selection, trees) : selection,
+      broken,
+      hasText,
+    };
+  },
+};
+
+/** A bare 1.10 may be a version, so scalars need a sign that the files are JSON. */
+function allowedScalars({ selection, isNamed, fileNames = [] }: ParseOptions): AllowedScalars {
+  const hasExtension = fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name));
+  const ignoresSpelling = selection.ignoresForm(VALUE_SPELLING);
+  if (isNamed || (ignoresSpelling && hasExtension)) return "all";
+  return hasExtension || ignoresSpelling || selection.ignoresForm(MEMBER_ORDER) ? "most" : "half";
+}
+
+/** If the documents have a member `line`, that name means the member, not the list of all lines. */
+function* preferLineMember(
+  trees: readonly JsonTree[],
+  { selection, linesBefore, counter }: ParseOptions,
+): Work<Selection> {
+  const isMember = (step: Step | undefined) => step === undefined || "name" in step;
+  const isAmbiguous = ({ path }: Rule) =>
+    path !== null && covers([ALL_LINES], path) && isMember(path[1]);
+  if (![...selection.ignored, ...selection.only].some(isAmbiguous)) return selection;
+  const inEachLine = (rule: Rule) => ({ ...rule, path: [ALL_LINES, ANY, ...(rule.path ?? [])] });
+  // An excerpt can't show that the rest of its file lacks the member.
+  const hasMember =
+    linesBefore !== undefined ||
+    (yield* matchesAnyTree(trees, inEachLine(ruleOf(LINE)), null, counter));
+  return selection.mapRules((rule) => (hasMember && isAmbiguous(rule) ? inEachLine(rule) : rule));
+}
+
+/** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
+function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {
+  const fitsIn = (rule: Rule) => trees.filter((tree) => matchesSingleLine(rule, tree)).length;
+  const inFile = (rule: Rule) =>
+    fitsIn(rule) === trees.length ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
+  // If the rule matches the line of only one file, compare the whole lines to show why.
+  const chosen = (rule: Rule) => (fitsIn(rule) === 1 ? { ...rule, path: [] } : inFile(rule));
+  return selection.withRules(selection.ignored.map(inFile), selection.only.map(chosen));
+}
+
+/** The step after `line`. */
+function lineOf({ path }: Rule): Step | undefined {
+  const [list, line] = path ?? [];
+  return list !== undefined && "name" in list && list.name === LINE ? line : undefined;
+}
+
+function matchesSingleLine(rule: Rule, tree: JsonTree): boolean {
+  const step = lineOf(rule);
+  if (step === undefined || "name" in step) return false;
+  if ("key" in step) return hasKey(tree, tree.root, step);
+  // `line[1]` alone may mean the first line of an indented file.
+  const isAmbiguous = rule.path?.length === 2 && tree.bytes.subarray(0, -1).includes(LINE_FEED);
+  return !isAmbiguous && ("any" in step || step.index === 1);
+}
+
+function hasLines(tree: JsonTree): boolean {
+  const list = memberOf(tree, tree.root, LINE);
+  return list !== NONE && tree.shape(list) === "list";
+}

@@ -1,0 +1,146 @@
+import type { Work, YieldCounter } from "../../../../base/work.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
+import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
+import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
+
+/** The cost of reading or checking one type or field of a layout, in units of work. */
+export const UNITS_PER_PART = 20;
+
+/** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
+export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<void> {
+  const { files } = names;
+  const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
+    if (type.kind === "own") {
+      const { params, name } = names.typeOf(type.path, from, field);
+      const given = type.given.length;
+      if (given !== params.length) {
+        refuse(field, `${field.id} gives ${given} params; expected ${params.length} for ${name}`);
+      }
+    }
+    if (type.kind !== "switch") return;
+    for (const [, one] of type.cases) checkType(one, field, from);
+    if (type.other !== null) checkType(type.other, field, from);
+  };
+  function* check(type: LayoutType): Work<void> {
+    checkUniqueNames(type);
+    for (const field of type.fields) {
+      checkType(field.type, field, type);
+      if (field.enum !== null) names.enumOf(field.enum, type, field);
+      if (field.key !== null) checkKey(field.key, field, type, names);
+      for (const expression of expressionsOf(field)) {
+        checkExpression(expression, type, field, files);
+      }
+      if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
+    }
+    for (const inner of type.types.values()) yield* check(inner);
+  }
+  for (const type of new Set(files.values())) yield* check(type);
+}
+
+/** An -assay-key must name a number, a text or a structure in the list's elements. */
+function checkKey(key: string, field: LayoutField, from: LayoutType, names: LayoutNames): void {
+  const { type, repeat } = field;
+  if (type.kind !== "own" || repeat === null) {
+    refuse(field, `${field.id} has -assay-key; expected that only on a list of structures`);
+  }
+  const element = names.typeOf(type.path, from, field);
+  const found = element.fields.find(({ id }) => id === key);
+  // A computed byte order is a switch between two numbers.
+  const isKey =
+    found?.repeat === null && /^(integer|float|text|bits|switch|own)$/.test(found.type.kind);
+  if (!isKey)
+    refuse(
+      field,
+      `-assay-key is ${key}; expected a field of ${element.name} that is a number, a text or a structure`,
+    );
+}
+
+/** Fields with the same name can't be told apart in expressions and reports. */
+function checkUniqueNames({ fields, params, instances }: LayoutType): void {
+  const seen = new Set(params.map(({ id }) => id));
+  for (const field of fields) {
+    if (seen.has(field.id) || instances.has(field.id)) {
+      refuse(field, `the name ${field.id} is taken in this type; expected another`);
+    }
+    seen.add(field.id);
+  }
+}
+
+/** Checks the names in a field's expression. Instances aren't followed: they are parsed only when needed. */
+function checkExpression(
+  expression: Expression,
+  type: LayoutType,
+  place: SourceLocation,
+  files: ReadonlyMap<string, LayoutType>,
+): void {
+  const needs = (of: LayoutType, name: string) => {
+    if (name.startsWith("_") || hasMember(of, name)) return;
+    refuse(place, `${name} is unknown in ${of.name}; expected a field, a param or an instance`);
+  };
+  if (expression.kind === "name") needs(type, expression.name);
+  if (expression.kind === "member") {
+    const { of, name } = expression;
+    if (of.kind === "name" && of.name === "_root") needs(mainOf(type), name);
+  }
+  if (expression.kind === "member-of-enum") {
+    const { path } = expression;
+    const members = findEnum(type, path.slice(0, -1), files)?.members;
+    if (!members?.has(path.at(-1) ?? "")) {
+      refuse(place, `${path.join("::")} is unknown; expected a member of an enum`);
+    }
+  }
+  for (const part of partsOf(expression)) checkExpression(part, type, place, files);
+}
+
+/** The names that expressions may use in each type, cached: a layout may have thousands, each used often. */
+const members = new WeakMap<LayoutType, ReadonlySet<string>>();
+
+function hasMember(type: LayoutType, name: string): boolean {
+  const { fields, params, instances } = type;
+  const known =
+    members.get(type) ??
+    new Set([...[...params, ...fields].map(({ id }) => id), ...instances.keys()]);
+  members.set(type, known);
+  return known.has(name);
+}
+
+function partsOf(expression: Expression): readonly Expression[] {
+  switch (expression.kind) {
+    case "list":
+      return expression.items;
+    case "joined":
+      return expression.parts;
+    case "unary":
+    case "cast":
+      return [expression.of];
+    case "binary":
+      return [expression.left, expression.right];
+    case "choice":
+      return [expression.condition, expression.yes, expression.no];
+    case "index":
+      return [expression.of, expression.index];
+    case "member":
+      return [expression.of, ...expression.given];
+    default:
+      return [];
+  }
+}
+
+function expressionsOf({ condition, repeat, valid, type }: LayoutField): Expression[] {
+  const rules = valid.flatMap((rule) =>
+    rule.kind === "one-of" ? rule.rules : rule.kind === "in-enum" ? [] : [rule.rule],
+  );
+  const others = [condition, repeat?.kind === "to-end" ? null : (repeat?.rule ?? null)];
+  return [...others.filter((one) => one !== null), ...rules, ...expressionsIn(type)];
+}
+
+function expressionsIn(type: FieldType): readonly Expression[] {
+  if (type.kind === "switch") {
+    const all = type.cases.flatMap(([key, one]) => [key, ...expressionsIn(one)]);
+    return [type.on, ...all, ...(type.other === null ? [] : expressionsIn(type.other))];
+  }
+  const size = "extent" in type ? (type.extent?.size ?? null) : null;
+  const given = type.kind === "own" ? type.given : [];
+  return size === null ? given : [size, ...given];
+}

@@ -1,0 +1,95 @@
+import { didYouMean } from "../../../../base/text/near_names.ts";
+import type { LayoutEnum, LayoutType } from "./field_type.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
+
+const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
+
+/** A hint for names such as `uint16` or `u32`. Layouts name numbers by their bytes: `u2`. */
+function suggestNumberType(name: string): string | null {
+  const [, kind = "", bits, order = ""] = FOREIGN_NUMBER_TYPE.exec(name) ?? [];
+  if (bits === undefined) return null;
+  const letter = /^[uf]/.test(kind) ? kind.charAt(0) : "s";
+  const bytes = Number(bits) / 8;
+  if (letter === "f" && bytes < 4) return null;
+  return `did you mean ${letter}${bytes}${bytes === 1 ? "" : order}? Sizes are in bytes`;
+}
+
+/** Resolves types and enums by name, and caches the results. */
+export class LayoutNames {
+  readonly files: ReadonlyMap<string, LayoutType>;
+  private readonly types = new Map<readonly string[], LayoutType>();
+  private readonly enums = new Map<readonly string[], LayoutEnum>();
+
+  constructor(files: ReadonlyMap<string, LayoutType>) {
+    this.files = files;
+  }
+
+  /**
+   * `path` must be the field's own array: results are cached by the array, as a name may mean different types in different
+   * places.
+   */
+  typeOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutType {
+    const known = this.types.get(path) ?? findType(from, path, this.files);
+    if (known === null) {
+      const name = path.join("::");
+      const remedy = suggestNumberType(name) ?? this.suggestType(name, from);
+      refuse(place, `the type ${name} is unknown; ${remedy}`);
+    }
+    this.types.set(path, known);
+    return known;
+  }
+
+  private suggestType(name: string, from: LayoutType): string {
+    const names = [...this.files.keys()];
+    for (let at: LayoutType | null = from; at !== null; at = at.outer)
+      names.push(...at.types.keys());
+    return didYouMean(name, names, "expected it under types, or in an import");
+  }
+
+  enumOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutEnum {
+    const known = this.enums.get(path) ?? findEnum(from, path, this.files);
+    if (known === null) {
+      refuse(place, `the enum ${path.join("::")} is unknown; expected it under enums`);
+    }
+    this.enums.set(path, known);
+    return known;
+  }
+}
+
+type Files = ReadonlyMap<string, LayoutType>;
+
+/** Finds a type by name: inside `from`, then in the types around it, then in other files. */
+export function findType(
+  from: LayoutType,
+  [first = "", ...rest]: readonly string[],
+  files: Files,
+): LayoutType | null {
+  let found: LayoutType | null = null;
+  for (let at: LayoutType | null = from; at !== null && found === null; at = at.outer) {
+    found = at.types.get(first) ?? (at.name === first ? at : null);
+  }
+  found ??= files.get(first) ?? null;
+  for (const name of rest) found = found?.types.get(name) ?? null;
+  return found;
+}
+
+export function findEnum(
+  from: LayoutType,
+  path: readonly string[],
+  files: Files,
+): LayoutEnum | null {
+  const name = path.at(-1) ?? "";
+  if (path.length > 1) return findType(from, path.slice(0, -1), files)?.enums.get(name) ?? null;
+  for (let at: LayoutType | null = from; at !== null; at = at.outer) {
+    const found = at.enums.get(name);
+    if (found !== undefined) return found;
+  }
+  return null;
+}
+
+/** The main type of the file that defines `type`. */
+export function mainOf(type: LayoutType): LayoutType {
+  let at = type;
+  while (at.outer !== null) at = at.outer;
+  return at;
+}

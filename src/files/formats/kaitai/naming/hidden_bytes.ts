@@ -1,0 +1,68 @@
+import { areEqual } from "../../../../base/bytes.ts";
+import { FloatValue } from "../expressions/layout_value.ts";
+import type { FieldExtent } from "../layout/field_type.ts";
+import type { ParsedField } from "../walk/parsed_field.ts";
+
+/** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
+export function hidesBytes(found: ParsedField, dump: Uint8Array): boolean {
+  const { type, valueStart, valueEnd, end } = found;
+  if (type.kind === "value") return true;
+  if (type.kind === "float") {
+    const value = found.value();
+    return value instanceof FloatValue && Number.isNaN(value.value);
+  }
+  if (!("extent" in type)) return false;
+  if (!isUsualEnd(dump.subarray(valueEnd, end), type.extent)) return true;
+  if (type.kind !== "text" || found.utf8() !== null) return false;
+  // Decoders replace or drop invalid bytes, and Shift JIS has several codes for some characters.
+  const text = String(found.value());
+  const unit = Number(/^UTF-(16|32)/.exec(type.encoding)?.[1] ?? 8) / 8;
+  const units = unit === 4 ? [...text].length : text.length;
+  return /[\ufffd\p{Surrogate}]/u.test(text) || units * unit !== valueEnd - valueStart;
+}
+
+/** Whether the bytes after a value are its terminator, and padding up to a size that the layout gives. */
+function isUsualEnd(
+  rest: Uint8Array,
+  { terminator, include, consume, size, isToEnd, pad }: FieldExtent,
+): boolean {
+  const isSized = size !== null || isToEnd;
+  const ending = (!include && (consume || isSized) ? terminator : null) ?? [];
+  const usual = new Uint8Array(size === null ? ending.length : rest.length).fill(pad ?? 0);
+  usual.set(ending.slice(0, usual.length));
+  return areEqual(rest, usual);
+}
+
+/** Lists the bits between a bit field and the next whole byte, unless they are all 0. */
+export class UnusedBitLines {
+  private readonly dump: Uint8Array;
+  private readonly list: (path: string, bits: string) => void;
+  /** The last field, if it ends inside a byte. */
+  private last: { path: string; endBit: number; isLittleEndian: boolean } | null = null;
+
+  constructor(dump: Uint8Array, list: (path: string, bits: string) => void) {
+    this.dump = dump;
+    this.list = list;
+  }
+
+  /** Takes the next field, and lists the unused bits before it. */
+  take(found: ParsedField): void {
+    const { type, firstBit } = found;
+    if (type.kind !== "bits" || firstBit !== this.last?.endBit) this.end();
+    if (type.kind !== "bits") return;
+    const [endBit, { isLittleEndian }] = [firstBit + type.bits, type];
+    this.last = endBit % 8 === 0 ? null : { path: found.path(), endBit, isLittleEndian };
+  }
+
+  /** Lists the unused bits after the last field. */
+  end(): void {
+    if (this.last === null) return;
+    const { path, endBit, isLittleEndian } = this.last;
+    this.last = null;
+    const [byte, used] = [this.dump[Math.floor(endBit / 8)] as number, endBit % 8];
+    const bits = isLittleEndian ? byte >> used : byte & (0xff >> used);
+    if (bits === 0) return;
+    const name = path.replace(/(\w+)(\[\d+\])?$/, "unused_bits_after_$1");
+    this.list(name, `0b${bits.toString(2).padStart(8 - used, "0")}`);
+  }
+}

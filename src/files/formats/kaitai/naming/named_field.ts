@@ -1,0 +1,110 @@
+import { didYouMean } from "../../../../base/text/near_names.ts";
+import { type Path, pathText, readPath, type Step, wildcardPath } from "../../../../trees/path.ts";
+import type { Rule, Selection } from "../../../../trees/selection.ts";
+import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
+import type { LayoutNames } from "../layout/layout_names.ts";
+import type { LayoutFile } from "../layout/read_layout.ts";
+import { withUnusedBits } from "../layout/unused_bits.ts";
+
+/** The maximum number of field names searched for a spelling suggestion. */
+const MAX_NAMES = 2000;
+
+/** A field along a path. With a switch, one step may match several fields. */
+interface FieldOnPath {
+  /** The steps up to the field, or up to its element. */
+  readonly path: Path;
+  readonly field: LayoutField;
+  readonly within: LayoutType;
+}
+
+/** Checks a path such as `units[].hp` or `units[id=7]`. Returns an error message, or null if the layout has that field. */
+export function describeUnknownField(layout: LayoutFile, name: string): string | null {
+  const path = readPath(name) ?? [];
+  const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
+  const unknown = [path, ...keys].find((one) => fieldsAlong(layout, one) === null);
+  if (unknown === undefined) return null;
+  const text = unknown === path ? name : pathText(wildcardPath(unknown));
+  const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
+  return `${unknown === path ? "is" : "has a key that is"} not a field of the layout; ${remedy}`;
+}
+
+/** The path of the member `key` in the element that step `i` leads to. */
+function keyPath(path: Path, i: number, key: string): Path {
+  return [...path.slice(0, i + 1), { name: key }];
+}
+
+/** Extends `--only` with the keys of the enclosing elements, which are needed to pair those elements. */
+export function withKeys(layout: LayoutFile, selection: Selection): Selection {
+  const { ignored, only } = selection;
+  const keys = only.flatMap(({ text, path }) =>
+    (fieldsAlong(layout, path ?? []) ?? []).flatMap(({ path: way, field }) => {
+      const step = way.at(-1) as Step;
+      const names = "name" in step ? [] : [field.key, "key" in step ? step.key : null];
+      return names.flatMap((name) => (name === null ? [] : { text, path: [...way, { name }] }));
+    }),
+  );
+  return selection.withRules(ignored, [...only, ...keys]);
+}
+
+/** Whether a rule names a field inside a structure that stands for one value: `length.groups[0].bits`. */
+export function isInValue(layout: LayoutFile, { path }: Rule): boolean {
+  const passed = fieldsAlong(layout, path ?? []) ?? [];
+  return passed.some(({ within }) => within !== layout.main && within.shown !== null);
+}
+
+/** null if the layout has no such field. */
+function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | null {
+  const passed: FieldOnPath[] = [];
+  let types = [main];
+  for (let i = 0; i < path.length; i++) {
+    const [step, next] = [path[i] as Step, path[i + 1]];
+    if (!("name" in step) || step.repeat !== undefined) return null;
+    const isElement = next !== undefined && !("name" in next);
+    if (isElement) i++;
+    // The last step may name a whole list: `units`.
+    const fits = ({ id, repeat }: LayoutField) =>
+      id === step.name && (next === undefined || isElement === (repeat !== null));
+    const found = types.flatMap((within) =>
+      withUnusedBits(within.fields)
+        .filter(fits)
+        .map((field) => ({ path: path.slice(0, i + 1), field, within })),
+    );
+    if (found.length === 0) return null;
+    passed.push(...found);
+    // Many cases of a switch may have the same type, at each level.
+    types = [
+      ...new Set(found.flatMap(({ field, within }) => typesOf(field.type, field, within, names))),
+    ];
+  }
+  return passed.length === 0 ? null : passed;
+}
+
+/** The structures that a field may hold. */
+function typesOf(
+  type: FieldType,
+  field: LayoutField,
+  within: LayoutType,
+  names: LayoutNames,
+): LayoutType[] {
+  if (type.kind === "own") return [names.typeOf(type.path, within, field)];
+  if (type.kind !== "switch") return [];
+  const all = [...type.cases.map(([, one]) => one), ...(type.other === null ? [] : [type.other])];
+  return all.flatMap((one) => typesOf(one, field, within, names));
+}
+
+/** The paths of all fields, without following recursive types. */
+function namesIn({ main, names }: LayoutFile): string[] {
+  const found: string[] = [];
+  const add = (type: LayoutType, prefix: string, around: readonly LayoutType[]): void => {
+    for (const field of type.fields) {
+      if (found.length >= MAX_NAMES || around.includes(type)) return;
+      const name = `${prefix}${field.id}${field.repeat === null ? "" : "[]"}`;
+      found.push(name);
+      for (const inner of typesOf(field.type, field, type, names)) {
+        add(inner, `${name}.`, [...around, type]);
+      }
+    }
+  };
+  add(main, "", []);
+  return found;
+}

@@ -1,0 +1,56 @@
+import type { TextBuffer } from "../../../../base/text_buffer.ts";
+import { DumpParseError } from "../expressions/dump_expressions.ts";
+import { type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
+import type { LayoutField } from "../layout/field_type.ts";
+import type { ParsedField } from "./parsed_field.ts";
+import type { DumpWalk } from "./walk_dump.ts";
+
+/** How reading a dump ended. */
+export interface DumpParseResult {
+  /** Why the dump can't be read any further; null if all fields were read. */
+  parseError: string | null;
+  /** The end of the last field, in bytes. */
+  end: number;
+  /** Values that break a rule of the layout, each as a sentence. */
+  violations: readonly string[];
+  /** Instances that can't be read, each as a sentence. Layouts may describe some that only other files have. */
+  unreadable?: readonly string[];
+}
+
+/** Writes one field. The path comes in segments, because joining them for millions of fields is slow. */
+type WriteField = (found: ParsedField, ...path: readonly string[]) => void;
+
+/** Text is yielded in chunks of about this size. */
+const CHUNK_BYTES = 1 << 16;
+
+/** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */
+export function* listFields(
+  walk: DumpWalk,
+  parsed: DumpParseResult,
+  text: TextBuffer,
+  write: WriteField,
+): Generator<string> {
+  let holder: ParsedStruct | null = null;
+  let prefix = "";
+  try {
+    while (walk.next()) {
+      const { found } = walk;
+      const { id } = found.field as LayoutField;
+      if (found.holder !== holder) {
+        holder = found.holder as ParsedStruct;
+        prefix = pathIn(holder, "", -1);
+      }
+      if (found.index < 0) write(found, prefix, id);
+      else write(found, prefix, id, `[${found.index}]`);
+      parsed.end = Math.max(parsed.end, found.end);
+      if (text.length >= CHUNK_BYTES) yield text.take();
+    }
+  } catch (error) {
+    if (!(error instanceof DumpParseError)) throw error;
+    parsed.parseError = error.message;
+  }
+  parsed.unreadable = walk.unreadable;
+  parsed.violations = walk.violations.map(
+    ({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`,
+  );
+}

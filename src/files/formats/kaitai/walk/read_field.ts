@@ -1,0 +1,332 @@
+import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../../../../trees/tolerance.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
+import { parseExpression } from "../expressions/parse_expression.ts";
+import {
+  type FieldExtent,
+  type FieldRepeat,
+  type FieldType,
+  IGNORE_LEFTOVER_KEY,
+  type LayoutField,
+  mayHaveLeftover,
+  type ValidRule,
+} from "../layout/field_type.ts";
+import { refuse, type SourceLocation } from "../layout/layout_error.ts";
+import {
+  checkFieldKeys,
+  checkKeys,
+  checkKeysOfType,
+  KEYS,
+  type Warn,
+} from "../layout/layout_keys.ts";
+import { flagOf, textOf, wholeNumberOf, type YamlNode } from "../layout/yaml_node.ts";
+import { encodingNamed } from "./decode_text.ts";
+
+/** The defaults that `meta` gives to all fields below it, and where their warnings go. */
+export interface FieldDefaults {
+  readonly endian: "le" | "be" | "computed" | null;
+  readonly bitEndian: "le" | "be";
+  readonly encoding: string | null;
+  readonly warn: Warn;
+}
+
+type Members = ReadonlyMap<string, YamlNode>;
+
+export function expressionOf(node: YamlNode, what: string): Expression {
+  const text = textOf(node, what);
+  // Block scalars end with a line feed.
+  return parseExpression(text.trim(), node);
+}
+
+function optionalExpression(members: Members, key: string): Expression | null {
+  const node = members.get(key);
+  return node === undefined ? null : expressionOf(node, key);
+}
+
+export function nameOfEnum(members: Members): readonly string[] | null {
+  const node = members.get("enum");
+  return node === undefined ? null : textOf(node, "enum").split("::");
+}
+
+/** Reads a field of `seq`, or an instance that has a position. */
+export function readField(
+  members: Members,
+  id: string,
+  place: SourceLocation,
+  defaults: FieldDefaults,
+  isInstance = false,
+): LayoutField {
+  checkFieldKeys(id, members, isInstance, defaults.warn);
+  const process = members.get("process");
+  if (process !== undefined) {
+    refuse(
+      process,
+      `${id} has process, which isn't supported; leave the key out to compare the bytes as they are`,
+    );
+  }
+  const text = (key: string): string | null => {
+    const node = members.get(key);
+    return node === undefined ? null : textOf(node, key).trim();
+  };
+  const type = new TypeReader(members, id, place, defaults).type();
+  checkKeysOfType(id, members, type, defaults.warn);
+  const ignoredLeftover = text(IGNORE_LEFTOVER_KEY);
+  if (ignoredLeftover !== null && !mayHaveLeftover(type)) {
+    refuse(
+      place,
+      `${id} has ${IGNORE_LEFTOVER_KEY}; expected that only on a text or bytes with a size and a terminator`,
+    );
+  }
+  const isEnum = members.has("enum");
+  const signed = text("-assay-signed");
+  if (signed !== null && (signed !== "true" || type.kind !== "bits" || isEnum)) {
+    refuse(
+      place,
+      `${id} has -assay-signed; expected that only as true, on a bit field without an enum`,
+    );
+  }
+  const valid = rulesOf(members.get("valid"));
+  if (!isEnum && valid.some(({ kind }) => kind === "in-enum")) {
+    refuse(place, `${id} has in-enum, but no enum; expected both or none`);
+  }
+  return {
+    id,
+    file: place.file,
+    line: place.line,
+    type,
+    enum: nameOfEnum(members),
+    condition: optionalExpression(members, "if"),
+    repeat: repeatOf(members, place),
+    valid,
+    doc: text("doc"),
+    ignored: text("-assay-ignore"),
+    ignoredLeftover,
+    isSigned: signed !== null,
+    culprit: text("-assay-culprit"),
+    key: text("-assay-key"),
+    ...toleranceOf(members.get("-assay-tolerance"), id, type),
+  };
+}
+
+function toleranceOf(
+  node: YamlNode | undefined,
+  id: string,
+  type: FieldType,
+): { tolerance?: Tolerance } {
+  if (node === undefined) return {};
+  if (!mayBeFloat(type)) refuse(node, `${id} has -assay-tolerance; expected that only on f4 or f8`);
+  const text = textOf(node, "-assay-tolerance");
+  const tolerance = readTolerance(text.split(","));
+  if (tolerance !== null) return { tolerance };
+  return refuse(
+    node,
+    `-assay-tolerance is ${text}; expected ${TOLERANCE_FORMS}, each at most once`,
+  );
+}
+
+function mayBeFloat(type: FieldType | null): boolean {
+  if (type?.kind !== "switch") return type?.kind === "float";
+  return mayBeFloat(type.other) || type.cases.some(([, one]) => mayBeFloat(one));
+}
+
+function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {
+  const node = members.get("repeat");
+  const kind = node === undefined ? null : textOf(node, "repeat");
+  for (const other of ["expr", "until"]) {
+    const rule = members.get(`repeat-${other}`);
+    if (rule === undefined || kind === other) continue;
+    refuse(rule, `repeat-${other} needs repeat: ${other}; expected both or none`);
+  }
+  if (node === undefined) return null;
+  if (kind === "eos") return { kind: "to-end" };
+  const key = kind === "expr" || kind === "until" ? `repeat-${kind}` : null;
+  if (key === null) refuse(node, `repeat is ${kind}; expected expr, eos or until`);
+  const rule = optionalExpression(members, key) ?? refuse(place, `${key} is missing`);
+  return { kind: kind === "expr" ? "count" : "until", rule };
+}
+
+function rulesOf(node: YamlNode | undefined): ValidRule[] {
+  if (node === undefined) return [];
+  if (node.kind !== "map") return [{ kind: "equals", rule: expressionOf(node, "valid") }];
+  return [...node.entries].flatMap(([key, value]): ValidRule[] => {
+    const kinds = { eq: "equals", min: "at-least", max: "at-most", expr: "holds" } as const;
+    if (Object.hasOwn(kinds, key)) {
+      const rule = expressionOf(value, key);
+      return [{ kind: kinds[key as keyof typeof kinds], rule }];
+    }
+    if (key === "in-enum") return flagOf(value, key, true) ? [{ kind: "in-enum" }] : [];
+    if (key === "any-of" && value.kind === "list") {
+      return [{ kind: "one-of", rules: value.items.map((item) => expressionOf(item, key)) }];
+    }
+    return key.startsWith("-")
+      ? []
+      : refuse(value, `valid has ${key}; expected eq, min, max, any-of, in-enum or expr`);
+  });
+}
+
+const NUMBER = /^([usf])([1248])(le|be)?$/;
+const BITS = /^b([1-9]\d?)(le|be)?$/;
+const MAX_BITS = 64;
+const USER_TYPE = /^([A-Za-z]\w*(?:::\w+)*)(?:\(([\s\S]*)\))?$/;
+
+class TypeReader {
+  private readonly members: Members;
+  private readonly id: string;
+  private readonly place: SourceLocation;
+  private readonly defaults: FieldDefaults;
+
+  constructor(members: Members, id: string, place: SourceLocation, defaults: FieldDefaults) {
+    this.members = members;
+    this.id = id;
+    this.place = place;
+    this.defaults = defaults;
+  }
+
+  type(): FieldType {
+    const contents = this.members.get("contents");
+    if (contents !== undefined) {
+      return { kind: "contents", label: "bytes", expected: bytesOf(contents) };
+    }
+    const node = this.members.get("type");
+    if (node === undefined) return this.bytes();
+    return node.kind === "map" ? this.switch(node.entries, node) : this.named(node);
+  }
+
+  private bytes(): FieldType {
+    const extent = this.extent();
+    if (extent !== null) return { kind: "bytes", label: "bytes", extent };
+    return refuse(this.place, `${this.id} has no end; expected type, size, size-eos or terminator`);
+  }
+
+  private switch(entries: Members, place: SourceLocation): FieldType {
+    checkKeys("the type", entries, KEYS.switch, this.defaults.warn);
+    const on = entries.get("switch-on") ?? refuse(place, "the type has no switch-on");
+    const cases = entries.get("cases") ?? refuse(place, "the type has no cases");
+    if (cases.kind !== "map") refuse(cases, "cases isn't a map; expected VALUE: TYPE");
+    const all = [...cases.entries].map(([key, type]) => ({
+      key,
+      type: this.named(type),
+      at: type,
+    }));
+    const other = all.find(({ key }) => key === "_")?.type;
+    const extent = this.extent();
+    return {
+      kind: "switch",
+      label: "switch",
+      on: expressionOf(on, "switch-on"),
+      cases: all
+        .filter(({ key }) => key !== "_")
+        .map(({ key, type, at }) => [parseExpression(key, at), type] as const),
+      other: other ?? (extent === null ? null : { kind: "bytes", label: "bytes", extent }),
+    };
+  }
+
+  private named(node: YamlNode): FieldType {
+    const name = textOf(node, "type").trim();
+    if (name === "str" || name === "strz") return this.text(name, node);
+    const bits = BITS.exec(name);
+    if (bits !== null && Number(bits[1]) <= MAX_BITS) {
+      const endian = bits[2] ?? this.defaults.bitEndian;
+      return { kind: "bits", label: name, bits: Number(bits[1]), isLittleEndian: endian === "le" };
+    }
+    const number = NUMBER.exec(name);
+    if (number !== null && !/^f[12]/.test(name)) return this.number(name, number, node);
+    const own = USER_TYPE.exec(name);
+    if (own === null) refuse(node, `the type ${JSON.stringify(name)} can't be read`);
+    const [, path = "", given] = own;
+    const list = given === undefined ? null : parseExpression(`[${given}]`, node);
+    return {
+      kind: "own",
+      label: path,
+      path: path.split("::"),
+      given: list?.kind === "list" ? list.items : [],
+      extent: this.extent(),
+      parent: optionalExpression(this.members, "parent"),
+    };
+  }
+
+  private number(name: string, [, letter, size, order]: RegExpExecArray, at: YamlNode): FieldType {
+    const bytes = Number(size) as 1 | 2 | 4 | 8;
+    const endian = order ?? this.defaults.endian;
+    if (bytes > 1 && endian === "computed") {
+      const [little, big] = ["le", "be"].map((one) => {
+        const found = NUMBER.exec(`${name}${one}`) as RegExpExecArray;
+        return this.number(name, found, at);
+      }) as [FieldType, FieldType];
+      const yes = { kind: "value", value: true } as const;
+      const on = { kind: "name", name: "_is_le" } as const;
+      return { kind: "switch", label: name, on, cases: [[yes, little]], other: big };
+    }
+    if (bytes > 1 && endian === null) {
+      refuse(at, `${name} has no byte order; expected ${name}le, or endian: le in meta`);
+    }
+    return {
+      kind: letter === "f" ? "float" : "integer",
+      label: bytes === 1 ? name : `${letter}${size}${endian}`,
+      bytes,
+      isSigned: letter === "s",
+      isLittleEndian: endian === "le",
+    };
+  }
+
+  private text(name: "str" | "strz", at: YamlNode): FieldType {
+    const given = this.members.get("encoding");
+    const encoding = given === undefined ? this.defaults.encoding : readEncoding(given);
+    if (encoding === null) {
+      return refuse(at, `${this.id} has no encoding; expected encoding: UTF-8 here or in meta`);
+    }
+    const zero = name === "strz" ? new Array<number>(unitOf(encoding)).fill(0) : null;
+    const extent = this.extent(zero);
+    if (extent !== null) return { kind: "text", label: name, extent, encoding };
+    return refuse(this.place, `${this.id} has no end; expected size, size-eos or terminator`);
+  }
+
+  /** Where the field ends; null if it has neither a size nor a terminator. */
+  private extent(zero: readonly number[] | null = null): FieldExtent | null {
+    const { members } = this;
+    const size = optionalExpression(members, "size");
+    const isToEnd = flagOf(members.get("size-eos"), "size-eos", false);
+    const given = members.get("terminator");
+    const terminator = given === undefined ? zero : [...bytesOf(given)];
+    if (size === null && !isToEnd && terminator === null) return null;
+    const pad = members.get("pad-right");
+    return {
+      size,
+      isToEnd,
+      terminator: terminator?.length === 0 ? null : terminator,
+      include: flagOf(members.get("include"), "include", false),
+      consume: flagOf(members.get("consume"), "consume", true),
+      mustTerminate: flagOf(members.get("eos-error"), "eos-error", true),
+      pad: pad === undefined ? null : (bytesOf(pad)[0] ?? null),
+    };
+  }
+}
+
+export function readEncoding(node: YamlNode): string {
+  const name = textOf(node, "encoding").trim();
+  try {
+    return encodingNamed(name);
+  } catch (error) {
+    return refuse(node, (error as Error).message);
+  }
+}
+
+/** Bytes of a code unit in an encoding, and of the zero that ends a text. */
+function unitOf(encoding: string): number {
+  const [, bits = "8"] = /^utf-?(16|32)/i.exec(encoding) ?? [];
+  return Number(bits) / 8;
+}
+
+const ENCODER = new TextEncoder();
+
+/** `PACK`, `[0x50, 65, CK]` or `0x0a`: numbers are bytes, and the rest is text. */
+function bytesOf(node: YamlNode): Uint8Array {
+  if (node.kind === "list") {
+    return Uint8Array.from(node.items.flatMap((item) => [...bytesOf(item)]));
+  }
+  const text = textOf(node, "a constant");
+  const number = node.kind === "text" && !node.isQuoted ? wholeNumberOf(text) : null;
+  if (number === null) return ENCODER.encode(text);
+  if (number < 0n || number > 255n)
+    refuse(node, `${text} isn't a byte; expected 0 to 255, or quotes`);
+  return Uint8Array.of(Number(number));
+}

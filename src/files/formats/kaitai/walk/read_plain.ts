@@ -1,0 +1,136 @@
+import { areEqual } from "../../../../base/bytes.ts";
+import { hex } from "../../../../base/hex.ts";
+import { ascii } from "../../../../dumps/layout/value.ts";
+import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressions.ts";
+import type { ByteRange, ParsedStruct } from "../expressions/layout_value.ts";
+import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
+import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
+import { type FieldBounds, measure } from "./measure.ts";
+import type { ParseBudget } from "./parse_budget.ts";
+import type { ElementaryType, ParsedField, PlainType } from "./parsed_field.ts";
+import { readBits } from "./read_bits.ts";
+
+/** Maps types in the layout to the types that a program wrote instead. */
+export type TypeOverrides = ReadonlyMap<PlainType, ElementaryType>;
+
+/** Reads fields that aren't structures. */
+export class PlainReader {
+  private readonly dump: Uint8Array;
+  private readonly expressions: DumpExpressions;
+  private readonly budget: ParseBudget;
+  private readonly unit: CountedUnit | null;
+  private readonly written: TypeOverrides;
+
+  /** `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. */
+  constructor(
+    dump: Uint8Array,
+    expressions: DumpExpressions,
+    unit: CountedUnit | null,
+    written: TypeOverrides,
+  ) {
+    this.dump = dump;
+    this.expressions = expressions;
+    this.budget = expressions.budget;
+    this.unit = unit;
+    this.written = written;
+  }
+
+  /** Reads a field into `found`. Returns an error message if a constant has the wrong bytes, else null. */
+  read(
+    found: ParsedField,
+    struct: ParsedStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    given: ElementaryType | null,
+  ): string | null {
+    const type =
+      given === null || this.written.size === 0 ? given : (this.written.get(given) ?? given);
+    if (type?.kind === "bits") {
+      const isBegun = io.bitsLeft > 0 && io.lowFirst === type.isLittleEndian;
+      const start = isBegun ? io.at - 1 : io.at;
+      const size = Math.ceil((type.bits - (isBegun ? io.bitsLeft : 0)) / 8);
+      this.requireBytes(struct, field, io, index, size);
+      found.firstBit = 8 * start + (isBegun ? 8 - io.bitsLeft : 0);
+      found.bits = readBits(io, this.dump, type.bits, type.isLittleEndian);
+      found.enter(struct, field, index, type, start, io.at);
+      return null;
+    }
+    // After bit fields, other fields begin at the next whole byte.
+    io.bitsLeft = 0;
+    if (type === null) {
+      found.enter(struct, field, index, type, io.at, io.at);
+      return null;
+    }
+    if ("extent" in type) {
+      const counted = type.kind === "text" && type.extent.size?.kind === "name" ? type : null;
+      const { start, end, next } = this.measure(struct, field, io, index, type.extent, counted);
+      found.enter(struct, field, index, type, io.at, next);
+      found.valueStart = start;
+      found.valueEnd = end;
+      io.at = next;
+      return null;
+    }
+    const size = type.kind === "contents" ? type.expected.length : type.bytes;
+    this.requireBytes(struct, field, io, index, size);
+    found.enter(struct, field, index, type, io.at, io.at + size);
+    io.at += size;
+    return type.kind === "contents" ? this.wrongConstant(found, type.expected) : null;
+  }
+
+  /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
+  measure(
+    struct: ParsedStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    extent: FieldExtent,
+    counted: { readonly encoding: string } | null = null,
+  ): FieldBounds {
+    const { size: rule } = extent;
+    const given = rule === null ? null : this.expressions.number(rule, struct, field, index);
+    const isCount = given !== null && counted !== null && this.unit !== null;
+    const size = isCount
+      ? bytesOfUnits(this.dump, io.at, given, this.unit, counted.encoding)
+      : given;
+    if (size !== null) this.requireBytes(struct, field, io, index, size);
+    const found = measure(this.dump, io, extent, size);
+    if (found === null) {
+      throw parseErrorAt(struct, field, index, "has no end: its terminator isn't there", io.at);
+    }
+    this.budget.spend((found.next - io.at) >> 5);
+    return found;
+  }
+
+  private requireBytes(
+    struct: ParsedStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    size: number,
+  ): void {
+    const left = Math.max(0, io.end - io.at);
+    if (size >= 0 && size <= left) return;
+    const where = io.end < this.dump.length ? "in its part" : "in the dump";
+    const reason =
+      size < 0
+        ? `would have ${size} bytes`
+        : `needs ${size} ${size === 1 ? "byte" : "bytes"}; ${left} ${left === 1 ? "is" : "are"} left ${where}`;
+    throw parseErrorAt(struct, field, index, reason, io.at);
+  }
+
+  private wrongConstant({ start, end, field }: ParsedField, expected: Uint8Array): string | null {
+    this.budget.spend((end - start) >> 3);
+    const bytes = this.dump.subarray(start, end);
+    if (areEqual(bytes, expected)) return null;
+    const areTexts = isPrintable(bytes) && isPrintable(expected);
+    const [found, constant] = [bytes, expected].map((one) =>
+      areTexts ? `"${ascii(one)}"` : hex(one),
+    );
+    return `is ${found}, expected ${constant} (${field?.file}:${field?.line})`;
+  }
+}
+
+function isPrintable(bytes: Uint8Array): boolean {
+  return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
+}

@@ -1,0 +1,78 @@
+import { byteString } from "../../../base/text/byte_characters.ts";
+import { writeDecimal } from "../../../trees/decimal.ts";
+import type { ValueSink } from "../../../trees/tree.ts";
+
+const SPACE = 0x20;
+
+const INTEGER = String.raw`-?(?:0|[1-9]\d{0,400})`;
+const DECIMAL = String.raw`${INTEGER}(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?`;
+/** Fortran writes `0.1D+20`, and has no room for the letter in `0.1000+120`. */
+const FORTRAN = String.raw`(${INTEGER}\.\d{1,400})(?:[dDQ]|(?<=\d{4})(?=[-+][1-3]\d\d\b))([-+]\d{1,4})`;
+/** Powers that aren't read, as in `1.5 E+20`, `1.5*^20` and `1.5 × 10²⁰`. A tolerance on the digits before them would allow too much. */
+const OTHER_POWER = String.raw` ?[eEdDqQpP][-+]\d|\*\^| ?(?:[x*]|[\x80-\uffff]{2,3}) ?10[\^*\x80-\uffff]`;
+const NOT_FINITE = String.raw`[-+]?(?:(nan|NaN|NAN)|([iI]nf(?:inity)?|INF))\b`;
+/** A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of day, hex or codes such as 007. */
+const NUMBER = new RegExp(
+  String.raw`(?<![\w.]|\d:)(?:(?:${FORTRAN}|${DECIMAL})(?![\w.]{0,64}\d|${OTHER_POWER})|${NOT_FINITE})`,
+  "g",
+);
+
+/** Writes a text. If the sink wants numbers, it gets them, and the spaces beside them, apart from the other bytes. */
+export function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
+  if (!into.wantsNumbers) {
+    into.addBytes(bytes, start, end);
+    return;
+  }
+  const text = byteString(bytes, start, end);
+  let done = start;
+  let lastWidth = 0;
+  // matchAll would copy the expression for each line, which takes longer than searching a short one.
+  NUMBER.lastIndex = 0;
+  for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) {
+    const from = start + found.index;
+    writeBetween(bytes, done, from, lastWidth, found[0].length, into);
+    lastWidth = found[0].length;
+    done = from + lastWidth;
+    const value = specialValue(found);
+    if (value !== null) into.number(value, "f8");
+    else if (!writeDecimal(bytes, from, done, into)) into.addBytes(bytes, from, done);
+  }
+  writeBetween(bytes, done, end, lastWidth, 0, into);
+}
+
+/** Writes the padding that {@link writeText} gives a text of one number. */
+export function writeNoPadding(width: number, into: ValueSink): void {
+  into.padding?.(0, 0, width);
+  into.padding?.(0, width, 0);
+}
+
+/** The value of a number in a notation that JSON lacks; otherwise null. */
+function specialValue(found: RegExpExecArray): number | null {
+  const { 0: text, 1: digits, 2: power, 3: nan, 4: infinity } = found;
+  if (nan !== undefined) return Number.NaN;
+  if (infinity !== undefined) return text.startsWith("-") ? -Infinity : Infinity;
+  if (digits === undefined) return null;
+  const value = Number(`${digits}e${power}`);
+  return Number.isFinite(value) ? value : null;
+}
+
+/** Writes the text between two numbers of the widths `before` and `after`. A width is 0 at either end of the text. */
+function writeBetween(
+  bytes: Uint8Array,
+  start: number,
+  end: number,
+  before: number,
+  after: number,
+  into: ValueSink,
+): void {
+  let from = start;
+  let until = end;
+  while (before > 0 && from < until && bytes[from] === SPACE) from++;
+  while (after > 0 && from < until && bytes[until - 1] === SPACE) until--;
+  if (from === until) into.padding?.(end - start, before, after);
+  else {
+    into.padding?.(from - start, before, 0);
+    into.addBytes(bytes, from, until);
+    into.padding?.(end - until, 0, after);
+  }
+}

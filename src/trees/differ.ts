@@ -1,0 +1,738 @@
+import { areEqual } from "../base/bytes.ts";
+import { releaseLarge } from "../base/memory.ts";
+import { type Work, YieldCounter } from "../base/work.ts";
+import type { Diff, DiffOptions, OrderDifference } from "./difference.ts";
+import { ANY, type Step } from "./path.ts";
+import {
+  FULL_SCOPE,
+  MEMBER_ORDER,
+  memberOf,
+  type Scope,
+  Selection,
+  THE_REST,
+  VALUE_SPELLING,
+} from "./selection.ts";
+import { isWithinTolerance } from "./tolerance.ts";
+import { NONE, type Region, type Span, type Tree } from "./tree.ts";
+import {
+  elementAt,
+  type ListSlice,
+  scopeAt,
+  type TwoLists,
+  withoutEqualEnds,
+} from "./walk/elements.ts";
+import { EqualBytes } from "./walk/equal_bytes.ts";
+import { type DiffFinding, FindingCollector } from "./walk/findings.ts";
+import { IgnoredEnds } from "./walk/ignored_ends.ts";
+import { Members } from "./walk/members.ts";
+import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
+import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
+import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
+import { isIncreasing, movedItems } from "./walk/pairing.ts";
+import { looksSorted } from "./walk/sorted_parts.ts";
+import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
+import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/tree_position.ts";
+import { ValueComparer } from "./walk/values.ts";
+
+/** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
+export const MAX_DEPTH = 256;
+/** Locating and reporting a difference takes as long as skipping this many equal parts. */
+const UNITS_PER_DIFFERENCE = 16;
+/** How many moved parts a reordering names. */
+const LISTED_MOVES = 3;
+/** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
+const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
+
+/** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
+export function diff(
+  expected: Tree,
+  actual: Tree,
+  selection = new Selection(),
+  options: DiffOptions = {},
+): Work<Diff> {
+  return new Differ(expected, actual, selection, options).run();
+}
+
+/** An expected node (`one`) and an actual node (`other`) at the same position. Either may be NONE. */
+interface NodePair {
+  readonly one: number;
+  readonly other: number;
+  readonly place: TreePosition;
+  readonly scope: Scope;
+}
+
+/** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
+interface PairedParts {
+  readonly expected: Pick<ListSlice, "parts" | "from" | "size">;
+  readonly actual: Pick<ListSlice, "parts" | "from" | "size">;
+  readonly partners: Int32Array;
+  readonly isMoved: boolean;
+  /** The offset at which each file would have its missing last parts. Cached, because a tree may have to scan its last part to find it. */
+  expectedEnd?: number | null;
+  actualEnd?: number | null;
+  /** The position and scope of expected part `i` and actual part `j`. One index may be -1. */
+  locate(i: number, j: number): Pick<NodePair, "place" | "scope">;
+}
+
+class Differ {
+  private readonly expected: Tree;
+  private readonly actual: Tree;
+  private readonly selection: Selection;
+  private readonly maxPaired: number;
+  private readonly maxDepth: number;
+  private options: DiffOptions;
+  private readonly counter: YieldCounter;
+  private readonly bytes: EqualBytes;
+  private readonly values: ValueComparer;
+  private readonly hashes: readonly [NodeHashes, NodeHashes];
+  private findings: FindingCollector;
+  private trialBytesLeft: number;
+
+  constructor(expected: Tree, actual: Tree, selection: Selection, options: DiffOptions) {
+    this.expected = expected;
+    this.actual = actual;
+    this.selection = selection;
+    this.maxPaired = options.maxPaired ?? Infinity;
+    this.maxDepth = options.maxDepth ?? MAX_DEPTH;
+    this.options = options;
+    this.counter = options.counter ?? new YieldCounter();
+    this.bytes = new EqualBytes(expected.bytes, actual.bytes);
+    this.values = new ValueComparer(expected, actual);
+    const hashesOf = (tree: Tree) =>
+      new NodeHashes(tree, selection.tolerance !== null, this.counter);
+    this.hashes = [hashesOf(expected), hashesOf(actual)];
+    this.findings = new FindingCollector(expected, actual, this.bytes, options);
+    this.trialBytesLeft =
+      TRIAL_PASSES * Math.max(MIN_TRIAL_BYTES, expected.bytes.length + actual.bytes.length);
+  }
+
+  *run(): Work<Diff> {
+    const { expected, actual } = this;
+    const place = {
+      kind: new PathPattern(),
+      above: null,
+      depth: 0,
+      isElement: false,
+      one: expected.root,
+      other: actual.root,
+      key: null,
+      isTooLong: false,
+      step: () => ANY,
+    };
+    const root = { one: expected.root, other: actual.root, place, scope: this.selection.root };
+    if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root) ?? [];
+    const unread = ({ bytes, parseError }: Tree) =>
+      bytes.subarray(parseError?.offset ?? bytes.length);
+    const isRestSame =
+      !expected.parseError === !actual.parseError && areEqual(unread(expected), unread(actual));
+    return this.findings.result(isRestSame, this.selection.ignored);
+  }
+
+  /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
+  private compare(given: NodePair): Work<void> | null {
+    const { expected, actual } = this;
+    const { one, other, place, scope } = given;
+    const reason = ignoreReason(actual, other, scope);
+    if (reason !== null && ignoreReason(expected, one, scope) !== null) {
+      // Bit fields share their bytes with others.
+      const isSame = this.areWholeBytes(given)
+        ? this.haveSameScatteredBytes(one, other)
+        : expected.show(one) === actual.show(other);
+      if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
+      return null;
+    }
+    const pair = scope.leftOutBy === null ? given : { ...given, scope: FULL_SCOPE };
+    const shape = expected.shape(one);
+    const isAlike =
+      shape === actual.shape(other) &&
+      expected.about?.(one).variant === actual.about?.(other).variant;
+    if (isAlike && shape !== "value" && !this.isCutShort(pair)) this.compareStyles(pair);
+    const { packed } = this.options;
+    if (packed !== undefined && expected.isPacked?.(one) && actual.isPacked?.(other)) {
+      return this.comparePacked(pair, packed);
+    }
+    if (isAlike && shape === "value") this.compareValues(pair);
+    else if (!isAlike || place.depth === this.maxDepth) {
+      this.findings.add({ what: "changed", one, other, place });
+    } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
+    return null;
+  }
+
+  /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
+  private isTooDeep({ one, other, scope }: NodePair): boolean {
+    if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
+    const { selection } = this;
+    const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
+    return scope !== FULL_SCOPE || ignoresForm || selection.tolerance !== null;
+  }
+
+  /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
+  private *agree(pair: NodePair): Work<boolean | null> {
+    const { expected, actual, findings, options } = this;
+    const { one, other } = pair;
+    this.trialBytesLeft -=
+      1 + expected.end(one) - expected.start(one) + actual.end(other) - actual.start(other);
+    if (this.trialBytesLeft < 0) return null;
+    if (this.haveSameBytes(one, other)) return true;
+    this.options = { listed: 0 };
+    this.findings = new FindingCollector(expected, actual, this.bytes, this.options);
+    yield* this.compare(pair) ?? [];
+    const { isSame } = this.findings;
+    [this.findings, this.options] = [findings, options];
+    return isSame;
+  }
+
+  /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
+  private compareStyles(pair: NodePair, isRespelled = false): void {
+    const { expected, actual } = this;
+    const { one, other, place, scope } = pair;
+    if (expected.about?.(one).interleaving !== actual.about?.(other).interleaving) {
+      const finding = { what: "respelled", one, other, place, form: MEMBER_ORDER } as const;
+      if (scope.isOnly) this.findings.ignore(finding, "--only", THE_REST);
+      else this.addForm(finding);
+    }
+    if (!isRespelled && expected.about?.(one).style === actual.about?.(other).style) return;
+    if (scope.isOnly) this.findings.ignore({ ...pair, what: "respelled" }, "--only", THE_REST);
+    else this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other));
+  }
+
+  private *comparePacked(pair: NodePair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
+    const { one, other, place, scope } = pair;
+    // null if both unpack to the same bytes.
+    const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope });
+    const [expectedSpan, actualSpan] = [
+      spanOf(this.expected, pair.one),
+      spanOf(this.actual, pair.other),
+    ];
+    if (inner !== null)
+      this.findings.include(inner, pair.place, [expectedSpan.start, actualSpan.start]);
+    const isRepacked =
+      inner === null &&
+      !this.bytes.areEqual(expectedSpan.start, expectedSpan.end, actualSpan.start, actualSpan.end);
+    this.compareStyles(pair, isRepacked);
+  }
+
+  private compareValues(pair: NodePair): void {
+    const { expected, actual, values, findings } = this;
+    const { one, other, place } = pair;
+    const marked = expected.about?.(one).tolerance;
+    const tolerance = marked ?? this.selection.tolerance;
+    // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
+    let distances = tolerance === null ? null : values.distances(one, other);
+    const isPaddedAlike = distances === null || values.arePaddedAlike();
+    const isSame = !distances?.length && values.areSame(one, other);
+    if (tolerance === null && !isSame) distances = values.distances(one, other);
+    let isTolerated = tolerance !== null && distances !== null;
+    for (const distance of distances ?? []) {
+      const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);
+      findings.measure(distance, place, isNear ? "tolerated" : "floats");
+      isTolerated &&= isNear;
+    }
+    findings.hasOtherPadding ||= isTolerated && !isPaddedAlike;
+    isTolerated &&= isPaddedAlike;
+    if (!isSame) {
+      const finding = { what: "changed", one, other, place } as const;
+      if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
+      else if (this.isTooDeep(pair)) findings.isTooDeep = true;
+      else findings.add(finding);
+    }
+    if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
+    // If the tolerance accepts 1.0000001 for 1, it must accept the spelling 1.0 too.
+    const excused = isTolerated ? VALUE_SPELLING : null;
+    this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other), excused);
+  }
+
+  private compareRecords(pair: NodePair): Work<void> | null {
+    const changed = this.expected.changedParts?.(pair.one, this.actual, pair.other) ?? null;
+    if (changed !== null) return this.compareChanged(pair, changed, 0);
+    const expected = new Members(this.expected, pair.one);
+    const actual = new Members(this.actual, pair.other);
+    const partners = expected.partnersInPlace(actual);
+    if (partners === null) return this.compareOtherMembers(pair, expected, actual);
+    return this.compareParts(pair, pairedMembers(pair, expected, actual, partners, false), null);
+  }
+
+  /** Compares the pairs of parts in `changed` from index `from` on. */
+  private compareChanged(
+    whole: NodePair,
+    changed: readonly number[],
+    from: number,
+  ): Work<void> | null {
+    for (let i = from; i < changed.length; i += 2) {
+      if (this.counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) {
+        return chainWork(pause(), () => this.compareChanged(whole, changed, i));
+      }
+      const one = changed[i] as number;
+      const other = changed[i + 1] as number;
+      const name = this.expected.name(one);
+      const place = memberPosition(whole.place, name, noRepeat, one, other);
+      const rest = this.compare({ one, other, place, scope: whole.scope.member(name) });
+      if (rest !== null) return chainWork(rest, () => this.compareChanged(whole, changed, i + 2));
+    }
+    return null;
+  }
+
+  private *compareOtherMembers(pair: NodePair, expected: Members, actual: Members): Work<void> {
+    const { scope } = pair;
+    const partners = yield* expected.partnersIn(actual, this.counter);
+    const paired = pairedMembers(pair, expected, actual, partners, !isIncreasing(partners));
+    const counted =
+      paired.isMoved && (yield* expected.withoutIgnored(partners, scope, this.counter));
+    const isReported = counted && !scope.isOnly && !isIncreasing(counted);
+    const order = isReported
+      ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
+      : null;
+    if (paired.isMoved && scope.isOnly)
+      this.findings.ignore({ ...pair, what: "moved" }, "--only", THE_REST);
+    yield* this.compareParts(pair, paired, order);
+  }
+
+  private *compareLists(pair: NodePair): Work<void> {
+    const { place: above, scope } = pair;
+    const whole = (tree: Tree, list: number, hashes: NodeHashes): ListSlice => {
+      const parts = tree.parts(list);
+      return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
+    };
+    const isByIndex = this.options.isByIndex || scope.choosesIndexes;
+    const expected = whole(this.expected, pair.one, this.hashes[0]);
+    // Equal last elements need not belong together if one of them may be left out.
+    const mayLeaveOut =
+      scope.namesElements &&
+      expected.size > 0 &&
+      !this.expected.about?.(elementAt(expected, 0)).mustBeThere;
+    const differing = withoutEqualEnds(
+      [expected, whole(this.actual, pair.other, this.hashes[1])],
+      this.bytes,
+      isByIndex || mayLeaveOut || this.isCutShort(pair),
+    );
+    const { maxIgnoredEvents = Infinity } = this.options;
+    const maySkip =
+      differing[0].size > maxIgnoredEvents &&
+      !isByIndex &&
+      !scope.namesElements &&
+      scope.anyElement().leftOutBy === null;
+    const ends = maySkip
+      ? new IgnoredEnds(differing, this.selection, scope.anyElement(), this.values)
+      : null;
+    const cut = ends && (yield* ends.cut(maxIgnoredEvents, this.counter));
+    const lists = cut?.lists ?? differing;
+    const [inExpected, inActual] = lists;
+    // Listing the elements may have visited each of them.
+    if (this.counter.shouldYieldAfter((inExpected.parts.length + inActual.parts.length) >>> 3))
+      yield;
+    const isTooLong = !isByIndex && lists.some(({ size }) => size > this.maxPaired);
+    const pairing =
+      isByIndex || isTooLong ? pairByIndex(lists) : yield* this.pairLists(lists, pair);
+    const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
+    const isKeyed =
+      pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.counter));
+    const key = isKeyed ? pairing.key : null;
+    this.findings.isGivenUp ||= isGivenUp || isTooLong;
+    const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), inExpected.parts.length);
+    const kind = above.kind.element({ elements, hasAdded: elements < inActual.parts.length });
+    const locate = (i: number, j: number) => {
+      const step = () => (j < 0 ? stepTo(inExpected, i, key) : stepTo(inActual, j, key));
+      const place = {
+        kind,
+        above,
+        depth: above.depth + 1,
+        isElement: true,
+        one: i < 0 ? NONE : elementAt(inExpected, i),
+        other: j < 0 ? NONE : elementAt(inActual, j),
+        key,
+        isTooLong,
+        step,
+      };
+      return { place, scope: scopeOfPair(lists, i, j, scope) };
+    };
+    for (const tally of cut?.tallies ?? []) {
+      const step = () => stepTo(inActual, tally.row - inActual.from, key);
+      const row = { ...above, kind, above, step };
+      const place =
+        tally.column === null ? row : memberPosition(row, tally.column, noRepeat, NONE, NONE);
+      this.findings.addTally(tally, place);
+    }
+    const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
+    const of = this.expected.about?.(pair.one).hasEntries ? "entries" : "elements";
+    const order =
+      isMoved && !isIncreasing(ordered)
+        ? this.addOrder(pair, { ...paired, partners: ordered }, of, key)
+        : null;
+    yield* this.compareParts(pair, paired, order);
+    releaseLarge(partners);
+  }
+
+  private pairLists(lists: TwoLists, whole: NodePair): Work<ListPairing> {
+    const { scope, place: above } = whole;
+    const pair = (some: TwoLists) => this.pairElements(some, whole);
+    if (!scope.namesElements) return pair(lists);
+    const agree = (i: number, j: number) =>
+      this.agree({
+        one: elementAt(lists[0], i),
+        other: elementAt(lists[1], j),
+        // A kind holds the groups of its findings, so each trial needs its own.
+        place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
+        scope: scopeOfPair(lists, i, j, scope),
+      });
+    return pairSelected(lists, scope, { pair, agree, counter: this.counter });
+  }
+
+  private *pairElements(lists: TwoLists, whole: NodePair): Work<ListPairing> {
+    const { scope } = whole;
+    // The search would mistake the point where a limit cut a list for its real end.
+    if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key) return pairByIndex(lists);
+    const { partnersOf, isInOrder } = this.options;
+    if (partnersOf !== undefined) {
+      const nodesOf = (list: ListSlice) =>
+        Array.from({ length: list.size }, (_, i) => elementAt(list, i));
+      const partners = partnersOf(nodesOf(lists[0]), nodesOf(lists[1]));
+      return { partners, isMoved: false, isGivenUp: false, key: null };
+    }
+    const hasTolerance = this.selection.tolerance !== null;
+    const found = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
+    return found.isMoved && isInOrder ? pairByIndex(lists) : found;
+  }
+
+  /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
+  private *compareParts(
+    whole: NodePair,
+    paired: PairedParts,
+    order: { isWhole: boolean } | null,
+  ): Work<void> {
+    const { findings, counter } = this;
+    const { expected, actual, partners, isMoved } = paired;
+    const { wrong } = findings;
+    const isTaken = isMoved ? new Uint8Array(actual.size) : null;
+    let next = 0;
+    let isAllPaired = !isMoved && expected.size === actual.size;
+    for (let i = 0; i < expected.size; i++) {
+      const j = partners[i] as number;
+      if (counter.shouldYieldAfter(j < 0 ? UNITS_PER_DIFFERENCE : 1)) yield;
+      if (j < 0) {
+        this.addUnmatched(whole, paired, i, -1, isMoved ? actual.size : next);
+        isAllPaired = false;
+        continue;
+      }
+      if (isTaken !== null) isTaken[j] = 1;
+      for (; !isMoved && next < j; next++) {
+        if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
+        this.addUnmatched(whole, paired, -1, next, i);
+      }
+      next = j + 1;
+      if (i > 0 && partners[i - 1] === j - 1 && j > 0) {
+        this.compareGap(whole, paired, expected.from + i, actual.from + j);
+      }
+      const one = expected.parts[expected.from + i] as number;
+      const other = actual.parts[actual.from + j] as number;
+      const isSame = this.haveSameBytes(one, other);
+      const isLeadSame = this.haveSameLead(one, other);
+      if (isSame && isLeadSame) continue;
+      const { place, scope } = paired.locate(i, j);
+      const pair = { one, other, place, scope };
+      const before = findings.wrong;
+      if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
+      const rest = isSame ? null : this.compare(pair);
+      if (rest !== null) yield* rest;
+      // The name or tag before a value may include its length, so it is only compared if the value is right.
+      if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
+    }
+    for (let j = isMoved ? 0 : next; j < actual.size; j++) {
+      if (isTaken?.[j] === 1) continue;
+      if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
+      this.addUnmatched(whole, paired, -1, j, expected.size);
+    }
+    const isRight = findings.wrong === wrong;
+    if (order !== null) order.isWhole = isRight;
+    // The bytes before the first part may include a length too.
+    if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
+    if (expected.size > 0 && actual.size > 0 && partners[expected.size - 1] === actual.size - 1) {
+      this.compareGap(whole, paired, expected.parts.length, actual.parts.length);
+    }
+  }
+
+  /** Reports expected part `i` as missing, or actual part `j` as added. In the other file it would precede part `next`. */
+  private addUnmatched(
+    whole: NodePair,
+    paired: PairedParts,
+    i: number,
+    j: number,
+    next: number,
+  ): void {
+    const isMissing = j < 0;
+    const [tree, lacking] = isMissing ? [this.expected, this.actual] : [this.actual, this.expected];
+    const [has, lacks] = isMissing
+      ? [paired.expected, paired.actual]
+      : [paired.actual, paired.expected];
+    const around = isMissing ? whole.other : whole.one;
+    // The other file may have the part beyond the limit where parsing stopped.
+    if (isCutShort(lacking, around)) return;
+    const after = lacks.parts[lacks.from + next];
+    const side = isMissing ? "actualEnd" : "expectedEnd";
+    if (after === undefined && paired[side] === undefined) {
+      paired[side] = endOfParts(lacking, around, lacks.parts);
+    }
+    const at = after === undefined ? paired[side] : leadOf(lacking, after);
+    if (at == null) return;
+    const node = has.parts[has.from + Math.max(i, j)] as number;
+    const { place, scope } = paired.locate(i, j);
+    const finding: DiffFinding = {
+      what: isMissing ? "missing" : "added",
+      one: isMissing ? node : NONE,
+      other: isMissing ? NONE : node,
+      place,
+      holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
+      at,
+      beside: [lacks.parts[lacks.from + next - 1] ?? NONE, after ?? NONE],
+    };
+    const about = tree.about?.(node);
+    if (mayBeAbsent(tree, node, scope)) {
+      this.ignore(finding, ignoreReason(tree, node, scope) as string, scope);
+    } else if (about?.isDefault) this.addForm({ ...finding, form: VALUE_SPELLING });
+    else if (!about?.isImplicit) this.findings.add(finding);
+    else if (tree.shape(node) === "list") this.compareWithEmpty(finding, tree, node, scope);
+    else this.compareWithZero(finding, tree, node);
+  }
+
+  private compareWithEmpty(finding: DiffFinding, tree: Tree, list: number, scope: Scope): void {
+    const parts = Array.from(tree.parts(list));
+    const scopeOf = (i: number) => scope.element(tree, list, i, parts[i] as number);
+    if (!parts.every((part, i) => mayBeAbsent(tree, part, scopeOf(i)))) this.findings.add(finding);
+    else if (parts[0] !== undefined) {
+      this.ignore(finding, ignoreReason(tree, parts[0], scopeOf(0)) as string, scopeOf(0));
+    }
+  }
+
+  private compareWithZero(finding: DiffFinding, tree: Tree, float: number): void {
+    const { tolerance } = this.selection;
+    const distance = this.values.distanceFromZero(tree, float);
+    if (tolerance !== null && isWithinTolerance(distance, tolerance)) {
+      this.findings.measure(distance, finding.place, "tolerated");
+      this.findings.ignore(finding, "--tolerance", null);
+    } else this.findings.add(finding);
+  }
+
+  /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
+  private addOrder(
+    { one, other, place }: NodePair,
+    { expected, actual, partners }: PairedParts,
+    of: OrderDifference["of"],
+    key: string | null,
+  ): { isWhole: boolean } | null {
+    let listed: (OrderDifference & { isWhole: boolean }) | null = null;
+    const order = (): OrderDifference => {
+      const sideOf = (tree: Tree, node: number) => {
+        const side = this.findings.sideOf(tree, node);
+        return of === "members" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
+      };
+      const [i, j] = firstMoved(partners);
+      const divergence = [
+        sideOf(this.expected, expected.parts[expected.from + i] as number),
+        sideOf(this.actual, actual.parts[actual.from + j] as number),
+      ] as const;
+      const areSorted =
+        looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
+        looksSorted(this.actual, other, actual.parts, actual.from + j, key);
+      const indexes = movedItems(partners);
+      const first = Array.from(indexes.subarray(0, LISTED_MOVES), (at) => ({
+        index: this.actual.index?.(other, actual.from + at) ?? actual.from + at,
+        text: sideOf(this.actual, actual.parts[actual.from + at] as number).text,
+      }));
+      const moved = { count: indexes.length, first };
+      listed = {
+        of,
+        count: actual.parts.length,
+        moved,
+        isWhole: false,
+        key,
+        areSorted,
+        divergence,
+      };
+      return listed;
+    };
+    const finding = {
+      what: "moved",
+      one,
+      other,
+      place,
+      order,
+      partners,
+      from: expected.from,
+      key,
+    } as const;
+    const isForm = of === "members" || this.expected.about?.(one).isUnordered;
+    if (isForm) this.addForm({ ...finding, form: MEMBER_ORDER });
+    else this.findings.add(finding);
+    return listed;
+  }
+
+  /** Compares the gap before expected part `i` and actual part `j`. The gap after the last part extends to the end of the parent. */
+  private compareGap(
+    whole: NodePair,
+    { expected, actual }: PairedParts,
+    i: number,
+    j: number,
+  ): void {
+    if (whole.scope.isOnly || this.expected.hasFreeGaps) return;
+    const expectedSpan = gapBefore(this.expected, whole.one, expected.parts, i);
+    const actualSpan = gapBefore(this.actual, whole.other, actual.parts, j);
+    const isGap = ({ start, end }: Span) =>
+      Number.isInteger(start) && Number.isInteger(end) && start <= end;
+    if (!isGap(expectedSpan) || !isGap(actualSpan)) return;
+    if (this.bytes.areEqual(expectedSpan.start, expectedSpan.end, actualSpan.start, actualSpan.end))
+      return;
+    this.compareSpelling("gap", whole, expectedSpan, actualSpan);
+  }
+
+  private compareLead(pair: NodePair): void {
+    const { expected, actual } = this;
+    if (ignoreReason(actual, pair.other, pair.scope) !== null) return;
+    const spanBefore = (tree: Tree, node: number) => ({
+      start: leadOf(tree, node),
+      end: tree.start(node),
+    });
+    this.compareSpelling(
+      "lead",
+      pair,
+      spanBefore(expected, pair.one),
+      spanBefore(actual, pair.other),
+    );
+  }
+
+  private compareSpelling(
+    region: Region,
+    { one, other, place }: NodePair,
+    expectedSpan: Span,
+    actualSpan: Span,
+    excused: string | null = null,
+  ): void {
+    const { expected, actual } = this;
+    const forms = expected.spelling?.(
+      region,
+      { tree: expected, node: one, start: expectedSpan.start, end: expectedSpan.end },
+      { tree: actual, node: other, start: actualSpan.start, end: actualSpan.end },
+    ) ?? [VALUE_SPELLING];
+    for (const form of forms) {
+      if (form === excused) continue;
+      const finding = { what: "respelled", one, other, place, form } as const;
+      this.addForm(
+        region === "value" ? finding : { ...finding, region, spans: [expectedSpan, actualSpan] },
+      );
+    }
+  }
+
+  private addForm(finding: DiffFinding & { readonly form: string }): void {
+    if (!this.selection.ignoresForm(finding.form)) this.findings.add(finding);
+    else this.findings.ignore(finding, "--ignore", finding.form);
+  }
+
+  private ignore(finding: DiffFinding, reason: string, { leftOutBy }: Scope): void {
+    this.findings.ignore(finding, reason, /^--(ignore|only)$/.test(reason) ? leftOutBy : null);
+  }
+
+  private haveSameBytes(one: number, other: number): boolean {
+    const { expected, actual } = this;
+    return (
+      this.bytes.areEqual(
+        expected.start(one),
+        expected.end(one),
+        actual.start(other),
+        actual.end(other),
+      ) &&
+      (expected.isReadAlike?.(one, actual, other) ?? true)
+    );
+  }
+
+  /** An archive entry has bytes outside its span, so this compares its members one by one. */
+  private haveSameScatteredBytes(one: number, other: number): boolean {
+    const { expected, actual } = this;
+    const about = expected.about?.(one);
+    if (!about?.isScattered || expected.shape(one) !== "record") return false;
+    if (about.style !== actual.about?.(other).style) return false;
+    const [parts, otherParts] = [Array.from(expected.parts(one)), actual.parts(other)];
+    const isSame = (part: number, otherPart: number) =>
+      expected.name(part) === actual.name(otherPart) && this.haveSameBytes(part, otherPart);
+    return (
+      parts.length === otherParts.length &&
+      parts.every((part, i) => isSame(part, otherParts[i] as number))
+    );
+  }
+
+  private isCutShort({ one, other }: NodePair): boolean {
+    return isCutShort(this.expected, one) || isCutShort(this.actual, other);
+  }
+
+  private haveSameLead(one: number, other: number): boolean {
+    const { expected, actual } = this;
+    return (
+      expected.lead === undefined ||
+      this.bytes.areEqual(
+        expected.lead(one),
+        expected.start(one),
+        leadOf(actual, other),
+        actual.start(other),
+      )
+    );
+  }
+
+  private areWholeBytes({ one, other }: NodePair): boolean {
+    const { expected, actual } = this;
+    return isByteAligned(expected, one) && isByteAligned(actual, other);
+  }
+}
+
+function* chainWork(first: Work<void>, then: () => Work<void> | null): Work<void> {
+  yield* first;
+  yield* then() ?? [];
+}
+
+function* pause(): Work<void> {
+  yield;
+}
+
+const noRepeat = () => 0;
+
+function pairedMembers(
+  { place: above, scope }: NodePair,
+  expected: Members,
+  actual: Members,
+  partners: Int32Array,
+  isMoved: boolean,
+): PairedParts {
+  const locate = (i: number, j: number) => {
+    const members = j < 0 ? expected : actual;
+    const at = j < 0 ? i : j;
+    const one = i < 0 ? NONE : (expected.parts[i] as number);
+    const other = j < 0 ? NONE : (actual.parts[j] as number);
+    const place = memberPosition(above, members.name(at), () => members.repeat(at), one, other);
+    return { place, scope: members.scope(at, scope) };
+  };
+  const all = ({ parts }: Members) => ({ parts, from: 0, size: parts.length });
+  return { expected: all(expected), actual: all(actual), partners, isMoved, locate };
+}
+
+/** One index may be -1. */
+function scopeOfPair([expected, actual]: TwoLists, i: number, j: number, around: Scope): Scope {
+  if (j < 0) return scopeAt(expected, i, around);
+  const scope = scopeAt(actual, j, around);
+  return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
+}
+
+function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): Step {
+  // An ignored element need not have the key.
+  const part = key === null ? NONE : memberOf(tree, parts[from + i] as number, key);
+  if (key === null || part === NONE || tree.about?.(list).isNumbered)
+    return { index: tree.index?.(list, from + i) ?? from + i };
+  const value = tree.show(part);
+  return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
+}
+
+/** The indexes of the parts at which the two orders first diverge. Only parts that both files have count. */
+function firstMoved(partners: Int32Array): [expected: number, actual: number] {
+  let [i, j, min] = [0, 0, Infinity];
+  for (let at = partners.length - 1; at >= 0; at--) {
+    const partner = partners[at] as number;
+    if (partner > min) [i, j] = [at, min];
+    else if (partner >= 0) min = partner;
+  }
+  return [i, j];
+}

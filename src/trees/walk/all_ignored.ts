@@ -1,0 +1,33 @@
+import type { Work, YieldCounter } from "../../base/work.ts";
+import { FULL_SCOPE, type Scope } from "../selection.ts";
+import type { Tree } from "../tree.ts";
+import { Members } from "./members.ts";
+import { ignoreReason } from "./node_hashes.ts";
+
+/** Whether the scope leaves no value of any tree to compare. `top` gives the node that has this scope. */
+export function* areAllIgnored(
+  trees: readonly Tree[],
+  scope: Scope,
+  counter: YieldCounter,
+  top = (tree: Tree) => tree.root,
+): Work<boolean> {
+  let hasIgnored = false;
+  function* hasCompared(tree: Tree, node: number, at: Scope): Work<boolean> {
+    if (ignoreReason(tree, node, at) !== null) {
+      hasIgnored = true;
+      return false;
+    }
+    if (at === FULL_SCOPE || tree.shape(node) === "value") return true;
+    const members = tree.shape(node) === "record" ? new Members(tree, node) : null;
+    const parts = members?.parts ?? tree.parts(node);
+    for (let i = 0; i < parts.length; i++) {
+      if (counter.shouldYieldAfter(2)) yield;
+      const part = parts[i] as number;
+      const inner = members?.scope(i, at) ?? at.element(tree, node, i, part);
+      if (yield* hasCompared(tree, part, inner)) return true;
+    }
+    return false;
+  }
+  for (const tree of trees) if (yield* hasCompared(tree, top(tree), scope)) return false;
+  return hasIgnored;
+}

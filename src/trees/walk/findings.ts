@@ -1,0 +1,387 @@
+import { LIMITS } from "../../base/limits.ts";
+import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
+import {
+  type Diff,
+  type DiffEvent,
+  type Difference,
+  type DifferenceKind,
+  type DifferenceSide,
+  type DiffOptions,
+  type FloatSummary,
+  type IgnoredDifference,
+  mapPaths,
+  type OrderDifference,
+} from "../difference.ts";
+import { type Path, pathText, wildcardPath } from "../path.ts";
+import type { Rule } from "../selection.ts";
+import { type Distance, maxDistance } from "../tolerance.ts";
+import { NONE, type Span, type Tree } from "../tree.ts";
+import type { EqualBytes } from "./equal_bytes.ts";
+import type { Tally } from "./ignored_ends.ts";
+import { pathOf, type TreePosition } from "./tree_position.ts";
+
+/** One occurrence of a difference, before grouping. */
+export interface DiffFinding {
+  readonly what: DifferenceKind;
+  readonly place: TreePosition;
+  /** The expected and the actual node; NONE if that file lacks it. */
+  readonly one: number;
+  readonly other: number;
+  /** The offset at which the node belongs in the file that lacks it. */
+  readonly at?: number;
+  readonly holder?: number | null;
+  readonly beside?: DiffEvent["beside"];
+  readonly form?: string;
+  /** The bytes that differ, if they aren't the whole nodes. */
+  readonly spans?: readonly [expected: Span, actual: Span];
+  readonly region?: "lead" | "gap";
+  /** For "moved": the partners of the parts from index `from` on. */
+  readonly partners?: Int32Array;
+  readonly from?: number;
+  readonly key?: string | null;
+  readonly order?: () => OrderDifference;
+}
+
+type Writable<T> = { -readonly [name in keyof T]: T[name] };
+/** null if the group is only counted. */
+type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
+
+const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
+
+/** Groups, counts and ranks the differ's findings. Paths and texts are only built for the listed ones. */
+export class FindingCollector {
+  /** The number of places with a wrong, missing or added value. */
+  wrong = 0;
+  isGivenUp = false;
+  isTooDeep = false;
+  hasOtherPadding = false;
+  private hasSkippedEvents = false;
+  private total = 0;
+  private orderOrFormCount = 0;
+  private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
+  private readonly ignored = new Map<unknown, Writable<IgnoredDifference>>();
+  private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
+    floats: null,
+    tolerated: null,
+  };
+  /** For `group: "places"`: the open groups by form or type of difference, and the previous finding. */
+  private readonly forms = new Map<string, unknown>();
+  private last: DiffFinding | null = null;
+  private readonly expected: Tree;
+  private readonly actual: Tree;
+  private readonly bytes: EqualBytes;
+  private readonly options: DiffOptions;
+  private readonly listed: number;
+
+  constructor(expected: Tree, actual: Tree, bytes: EqualBytes, options: DiffOptions) {
+    this.expected = expected;
+    this.actual = actual;
+    this.bytes = bytes;
+    this.options = options;
+    this.listed = options.listed ?? LIMITS.listed_elements;
+  }
+
+  /** Whether nothing so far has differed, or has been too deep to compare. */
+  get isSame(): boolean {
+    return this.total === 0 && !this.isTooDeep;
+  }
+
+  add(finding: DiffFinding): void {
+    const { what, place, form, region } = finding;
+    if (form === undefined && what !== "moved") this.wrong++;
+    this.emit(finding, null);
+    const key = region === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
+    const groups = this.groupsFor(finding);
+    const known = groups.get(key) as Group | undefined;
+    if (known === undefined) groups.set(key, this.startGroup(finding));
+    if (known == null) return;
+    known.count++;
+    if (what === "missing" || what === "added") {
+      if (place.isElement && known.others.length < this.listed) known.others.push(pathOf(place));
+    } else known.isUniform &&= this.hasSameBytes(known, finding);
+  }
+
+  /** Adds the diff of two packed files, which begin at `offsets`. */
+  include(given: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
+    const above = pathOf(place);
+    const inner = mapPaths(given, (path) => [...above, ...path]);
+    this.total += inner.total;
+    this.wrong += inner.wrong;
+    this.orderOrFormCount += inner.orderOrFormCount;
+    this.isGivenUp ||= inner.isGivenUp;
+    this.hasOtherPadding ||= inner.hasOtherPadding === true;
+    for (const one of inner.differences) {
+      const isElement = !("name" in (one.path.at(-1) ?? {}));
+      const ranked = this.ranked[rankOf(one, isElement, one.follows)] as Difference[];
+      const innerOffsets = one.innerOffsets ?? one.offsets;
+      if (ranked.length < this.listed) ranked.push({ ...one, offsets, innerOffsets });
+    }
+    for (const one of inner.ignored) {
+      const count = one.count + (this.ignored.get(one.name)?.count ?? 0);
+      this.ignored.set(one.name, { ...one, count });
+    }
+    for (const which of ["floats", "tolerated"] as const) {
+      const { count = 0, max, path = [] } = inner[which] ?? {};
+      if (max !== undefined) this.addFloats(which, count, max, () => path);
+    }
+  }
+
+  /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
+  ignore(finding: DiffFinding, reason: string, rule: Rule | string | null): void {
+    this.emit(finding, reason);
+    this.countIgnored(finding.place, reason, rule, 1);
+  }
+
+  /** Adds ignored differences without an event for each. */
+  addTally({ reason, rule, count, floats, max }: Tally, place: TreePosition): void {
+    this.hasSkippedEvents = true;
+    this.countIgnored(place, reason, rule, count);
+    if (max !== null) this.addFloats("tolerated", floats, max, () => pathOf(place));
+  }
+
+  private countIgnored(
+    place: TreePosition,
+    reason: string,
+    rule: Rule | string | null,
+    count: number,
+  ): void {
+    const key = rule ?? place.kind;
+    let known = this.ignored.get(key);
+    if (known === undefined) {
+      if (this.ignored.size >= LIMITS.listed_ignored) return;
+      const name = typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(place)));
+      known = { name, reason, count: 0 };
+      this.ignored.set(key, known);
+    }
+    const isNowSeveral = known.count < 2 && known.count + count >= 2;
+    if (isNowSeveral && rule === null) known.name = pathText(wildcardPath(pathOf(place)));
+    known.count += count;
+  }
+
+  measure(distance: Distance, place: TreePosition, which: "floats" | "tolerated"): void {
+    if (!Number.isFinite(distance.absolute)) return;
+    this.addFloats(which, 1, distance, () => pathOf(place));
+  }
+
+  private addFloats(
+    which: "floats" | "tolerated",
+    count: number,
+    distance: Distance,
+    path: () => Path,
+  ): void {
+    const summary = this.floats[which] ?? { count: 0, max: distance, path: path() };
+    this.floats[which] = summary;
+    summary.count += count;
+    if (distance.ulp > summary.max.ulp) summary.path = path();
+    summary.max = maxDistance(summary.max, distance);
+  }
+
+  result(isRestSame: boolean, rules: readonly Rule[]): Diff {
+    const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep, hasOtherPadding } = this;
+    const differences = this.ranked.flat().slice(0, this.listed);
+    const [first, second] = differences;
+    // A wrong member of an element may be the reason for another order.
+    const isMember = second?.what === "changed" && "name" in (second.path.at(-1) ?? {});
+    if (first?.what === "moved" && isMember && isInside(second, first)) {
+      differences.splice(0, 2, second, first);
+    }
+    // Given names stay in the user's order.
+    const keys = new Set([...rules.flatMap((rule) => [rule, rule.text]), ...this.ignored.keys()]);
+    const ignored = [...keys].flatMap((key) => this.ignored.get(key) ?? []);
+    const isSame = this.isSame && isRestSame;
+    return {
+      isSame,
+      differences,
+      total,
+      wrong,
+      orderOrFormCount,
+      ignored,
+      ...this.floats,
+      isGivenUp,
+      ...(isTooDeep && { isTooDeep }),
+      ...(hasOtherPadding && { hasOtherPadding }),
+      ...(this.hasSkippedEvents && { hasSkippedEvents: true }),
+    };
+  }
+
+  /** A node with its text. */
+  sideOf(tree: Tree, node: number, from = 0): DifferenceSide {
+    return { node, start: tree.start(node), end: tree.end(node), text: tree.show(node, from) };
+  }
+
+  private groupsFor(finding: DiffFinding): Map<string, unknown> {
+    const { what, place, at, form } = finding;
+    if (this.options.group !== "places") {
+      place.kind.groups ??= new Map();
+      return place.kind.groups;
+    }
+    if (form !== undefined) return this.forms;
+    const { last } = this;
+    const isRun = place.isElement && at !== undefined && last?.what === what && last.at === at;
+    if (!isRun) this.forms.delete(what);
+    this.last = finding;
+    return this.forms;
+  }
+
+  private startGroup(finding: DiffFinding): Group {
+    const { what, place, one, other, form = null } = finding;
+    const isStyled = what === "respelled" && this.expected.styles !== undefined;
+    const region = finding.region ?? (isStyled ? ("style" as const) : null);
+    const about = one === NONE ? this.actual.about?.(other) : this.expected.about?.(one);
+    const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
+    const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
+    this.total++;
+    if (form !== null || what === "moved") this.orderOrFormCount++;
+    if (ranked.length === this.listed) return null;
+    const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
+    const otherInterpretation = what === "changed" ? about?.alternativeValue : undefined;
+    const mayBeSame =
+      otherInterpretation !== undefined &&
+      otherInterpretation === this.actual.about?.(other).alternativeValue;
+    const group = {
+      what,
+      path: pathOf(place),
+      expected,
+      actual,
+      offsets: this.offsetsOf(finding),
+      holder: finding.holder ?? null,
+      form,
+      follows,
+      ...(about?.isMetadata && { isMetadata: about.isMetadata }),
+      ...(mayBeSame && { mayBeSame }),
+      count: 1,
+      isUniform: true,
+      others: [],
+      listSize: place.kind.listSize,
+      order: finding.order?.() ?? null,
+      region,
+    };
+    ranked.push(group);
+    return group;
+  }
+
+  private stylesOf({
+    one,
+    other,
+    spans,
+    region,
+    form,
+  }: DiffFinding): readonly [DifferenceSide, DifferenceSide] {
+    const spelled = (tree: Tree, node: number, span?: Span) => ({
+      node,
+      ...(span ?? { start: tree.start(node), end: tree.end(node) }),
+    });
+    const { expected, actual } = this;
+    const [expectedSpan, actualSpan] = [
+      spelled(expected, one, spans?.[0]),
+      spelled(actual, other, spans?.[1]),
+    ];
+    const [text = "", otherText = ""] =
+      expected.styles?.(
+        region ?? "value",
+        { ...expectedSpan, tree: expected },
+        { ...actualSpan, tree: actual },
+        form,
+      ) ?? [];
+    return [
+      { ...expectedSpan, text },
+      { ...actualSpan, text: otherText },
+    ];
+  }
+
+  private sidesOf(finding: DiffFinding): readonly [DifferenceSide | null, DifferenceSide | null] {
+    const { one, other, spans } = finding;
+    const { expected, actual } = this;
+    if (one === NONE) return [null, this.sideOf(actual, other)];
+    if (other === NONE) return [this.sideOf(expected, one), null];
+    if (spans !== undefined) {
+      const [expectedSpan, actualSpan] = spans;
+      const { texts } = excerpts(
+        expected.bytes.subarray(expectedSpan.start, expectedSpan.end),
+        actual.bytes.subarray(actualSpan.start, actualSpan.end),
+      );
+      return [
+        { node: one, start: expectedSpan.start, end: expectedSpan.end, text: texts[0] },
+        { node: other, start: actualSpan.start, end: actualSpan.end, text: texts[1] },
+      ];
+    }
+    const whole = [this.sideOf(expected, one), this.sideOf(actual, other)] as const;
+    if (!whole.some(({ text }) => text.endsWith("…"))) {
+      const isStyled = expected.about?.(one).isVerbatim && whole[0].text === whole[1].text;
+      return isStyled ? this.stylesOf(finding) : whole;
+    }
+    // Long values are shown from where they differ.
+    const [start, otherStart] = [Math.floor(expected.start(one)), Math.floor(actual.start(other))];
+    const max = Math.floor(Math.min(expected.end(one) - start, actual.end(other) - otherStart));
+    const from = Math.max(0, this.bytes.after(start, otherStart, max) - EQUAL_BYTES_SHOWN);
+    return [this.sideOf(expected, one, from), this.sideOf(actual, other, from)];
+  }
+
+  private offsetsOf({ one, other, at = 0, spans }: DiffFinding): Difference["offsets"] {
+    if (spans !== undefined) return [spans[0].start, spans[1].start];
+    return [
+      Math.floor(one === NONE ? at : this.expected.start(one)),
+      Math.floor(other === NONE ? at : this.actual.start(other)),
+    ];
+  }
+
+  /** Whether a later place has the same two values as the first. */
+  private hasSameBytes(
+    { expected, actual }: Difference,
+    { one, other, spans }: DiffFinding,
+  ): boolean {
+    const isSame = (
+      tree: Tree,
+      first: DifferenceSide | null,
+      node: number,
+      span?: Span,
+    ): boolean => {
+      const { start, end } = span ?? { start: tree.start(node), end: tree.end(node) };
+      if (first === null || end - start !== first.end - first.start) return false;
+      if (!Number.isInteger(start) || !Number.isInteger(end)) return tree.show(node) === first.text;
+      for (let i = 0; i < end - start; i++) {
+        if (tree.bytes[start + i] !== tree.bytes[first.start + i]) return false;
+      }
+      return true;
+    };
+    return (
+      isSame(this.expected, expected, one, spans?.[0]) &&
+      isSame(this.actual, actual, other, spans?.[1])
+    );
+  }
+
+  private emit(finding: DiffFinding, ignoredBy: string | null): void {
+    const { what, place, one, other, partners = null, from = 0 } = finding;
+    this.options.each?.({
+      what,
+      expected: one,
+      actual: other,
+      offsets: this.offsetsOf(finding),
+      form: finding.form ?? null,
+      ignoredBy,
+      partners,
+      from,
+      key: finding.key ?? null,
+      beside: finding.beside ?? [NONE, NONE],
+      place,
+      path: () => pathOf(place),
+    });
+  }
+}
+
+/** Additional members rarely matter, and forms change no value. */
+function rankOf(
+  { what, form }: Pick<Difference, "what" | "form">,
+  isElement: boolean,
+  follows: boolean,
+): number {
+  if (form !== null) return what === "moved" ? RANKS.memberOrder : RANKS.spelling;
+  if (follows) return RANKS.follows;
+  return what === "added" && !isElement ? RANKS.addedMember : RANKS.wrong;
+}
+
+function isInside({ actual }: Difference, { actual: outer }: Difference): boolean {
+  return (
+    actual !== null && outer !== null && outer.start <= actual.start && actual.end <= outer.end
+  );
+}

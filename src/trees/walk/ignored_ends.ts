@@ -1,0 +1,159 @@
+import type { Work, YieldCounter } from "../../base/work.ts";
+import { type Rule, type Scope, type Selection, VALUE_SPELLING } from "../selection.ts";
+import { type Distance, isWithinTolerance, maxDistance } from "../tolerance.ts";
+import type { Tree } from "../tree.ts";
+import { elementAt, type ListSlice, type TwoLists } from "./elements.ts";
+import { ignoreReason } from "./node_hashes.ts";
+import type { ValueComparer } from "./values.ts";
+
+const UNITS_PER_DIFFERENCE = 8;
+
+/** Ignored differences of one kind in a block of rows. */
+export interface Tally {
+  readonly reason: string;
+  /** A rule, the name of a form, or null for a tolerance. */
+  readonly rule: Rule | string | null;
+  /** null for whole lines. */
+  readonly column: string | null;
+  /** The index in the actual list of the row with the furthest float, or else of any of these rows. */
+  row: number;
+  count: number;
+  floats: number;
+  max: Distance | null;
+}
+
+/**
+ * A fast path for long logs and tables. It walks two lists in step from both ends, while their rows differ only in ways that the
+ * options allow. Those rows are only counted: not hashed, paired or located. Any doubtful row is left to the differ.
+ */
+export class IgnoredEnds {
+  private readonly lists: TwoLists;
+  private readonly expected: Tree;
+  private readonly actual: Tree;
+  private readonly selection: Selection;
+  private readonly rowScope: Scope;
+  private readonly values: ValueComparer;
+  private readonly tallies: Tally[] = [];
+  /** The tallies of the current block, by form or column. */
+  private readonly block = new Map<string, Tally>();
+
+  constructor(lists: TwoLists, selection: Selection, rowScope: Scope, values: ValueComparer) {
+    this.lists = lists;
+    this.expected = lists[0].tree;
+    this.actual = lists[1].tree;
+    this.selection = selection;
+    this.rowScope = rowScope;
+    this.values = values;
+  }
+
+  /** The lists without their ends, and what differs there; null unless that is more than `blockSize` differences. */
+  *cut(
+    blockSize: number,
+    counter: YieldCounter,
+  ): Work<{ lists: TwoLists; tallies: Tally[] } | null> {
+    const {
+      lists: [expected, actual],
+      tallies,
+    } = this;
+    const shorter = Math.min(expected.size, actual.size);
+    const first = yield* this.skipBlocks((i) => this.takeRow(i, i), shorter, blockSize, counter);
+    const fromEnd = (i: number) => this.takeRow(expected.size - 1 - i, actual.size - 1 - i);
+    const last = yield* this.skipBlocks(fromEnd, shorter - first, blockSize, counter);
+    if (tallies.reduce((sum, { count }) => sum + count, 0) <= blockSize) return null;
+    const cut = (list: ListSlice) => ({
+      ...list,
+      from: list.from + first,
+      size: list.size - first - last,
+      spare: 0,
+    });
+    return { lists: [cut(expected), cut(actual)], tallies };
+  }
+
+  /** Returns the number of skipped rows. The last block that agrees isn't skipped: it helps the pairing to find a key. */
+  private *skipBlocks(
+    take: (i: number) => boolean,
+    rows: number,
+    blockSize: number,
+    counter: YieldCounter,
+  ): Work<number> {
+    const blocks: Tally[][] = [];
+    this.block.clear();
+    for (let i = 0; i < rows && take(i); i++) {
+      if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE * (1 + this.block.size))) yield;
+      if ((i + 1) % blockSize !== 0) continue;
+      blocks.push([...this.block.values()]);
+      this.block.clear();
+    }
+    blocks.pop();
+    for (const block of blocks) this.tallies.push(...block);
+    return blocks.length * blockSize;
+  }
+
+  /** Counts the differences of two rows. Returns false if one may matter. */
+  private takeRow(i: number, j: number): boolean {
+    const { expected, actual, lists } = this;
+    const one = elementAt(lists[0], i);
+    const other = elementAt(lists[1], j);
+    const row = lists[1].from + j;
+    if (expected.shape(one) !== "record" || actual.shape(other) !== "record") {
+      const forms = expected.onlyForms?.(one, actual, other) ?? null;
+      return forms !== null && this.takeForms(forms, row);
+    }
+    const changed = expected.changedParts?.(one, actual, other) ?? null;
+    if (changed === null) return false;
+    for (let at = 0; at < changed.length; at += 2) {
+      if (!this.takeCell(changed[at] as number, changed[at + 1] as number, row)) return false;
+    }
+    return true;
+  }
+
+  private takeForms(forms: readonly string[], row: number): boolean {
+    for (const form of forms) {
+      if (!this.selection.ignoresForm(form)) return false;
+      this.count("--ignore", form, null, row);
+    }
+    return true;
+  }
+
+  private takeCell(one: number, other: number, row: number): boolean {
+    const column = this.expected.name(one);
+    const scope = this.rowScope.member(column);
+    const reason = ignoreReason(this.expected, one, scope);
+    const distances = reason === null ? this.toleratedDistances(one, other) : [];
+    if (distances === null) return false;
+    const tally = this.count(reason ?? "--tolerance", scope.leftOutBy, column, row);
+    for (const distance of distances) {
+      if (tally.max === null || distance.ulp > tally.max.ulp) tally.row = row;
+      tally.max = maxDistance(tally.max ?? distance, distance);
+      tally.floats++;
+    }
+    return true;
+  }
+
+  /** null unless the cells differ in floats within the tolerance, and in nothing else. */
+  private toleratedDistances(one: number, other: number): Distance[] | null {
+    const { expected, actual, values } = this;
+    const { tolerance } = this.selection;
+    if (tolerance === null) return null;
+    const distances = values.distances(one, other);
+    if (!distances?.length || !values.arePaddedAlike()) return null;
+    if (!distances.every((distance) => isWithinTolerance(distance, tolerance))) return null;
+    const forms = expected.spelling?.(
+      "value",
+      { tree: expected, node: one, start: expected.start(one), end: expected.end(one) },
+      { tree: actual, node: other, start: actual.start(other), end: actual.end(other) },
+    );
+    return forms?.every((form) => form === VALUE_SPELLING) ? distances : null;
+  }
+
+  private count(reason: string, rule: Tally["rule"], column: string | null, row: number): Tally {
+    const key = column ?? (rule as string);
+    let tally = this.block.get(key);
+    if (tally === undefined) {
+      tally = { reason, rule, column, row, count: 0, floats: 0, max: null };
+      this.block.set(key, tally);
+    }
+    tally.count++;
+    return tally;
+  }
+}

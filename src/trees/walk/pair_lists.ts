@@ -1,0 +1,315 @@
+import { releaseLarge } from "../../base/memory.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
+import { FULL_SCOPE, memberOf, type Scope } from "../selection.ts";
+import { NONE } from "../tree.ts";
+import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
+import { Hash, ignoreReason, type MemberFilter } from "./node_hashes.ts";
+import { Numbering } from "./numbering.ts";
+import { isIncreasing, type Pairing, pairItems } from "./pairing.ts";
+
+/** Indexes count from the first of the {@link Elements}. */
+export interface ListPairing extends Pairing {
+  /** The member that names the elements; null if their indexes do. */
+  readonly key: string | null;
+  /** `partners` with -1 for the pairs whose order doesn't count. Absent if all count. */
+  readonly ordered?: Int32Array;
+}
+
+/** Two lists with each element replaced by a number below `distinct`. Elements with equal hashes share a number. */
+interface NumberedLists {
+  readonly numbers: readonly [expected: Int32Array, actual: Int32Array];
+  readonly distinct: number;
+}
+
+/** The maximum number of members tried as an element's key. */
+const MAX_KEYS = 4;
+/** This many elements are sampled to see which members ever agree, and which tell elements apart. */
+const SAMPLE_SIZE = 1000;
+
+export function pairByIndex([expected, actual]: TwoLists, key: string | null = null): ListPairing {
+  const partners = new Int32Array(expected.size);
+  for (let i = 0; i < expected.size; i++) partners[i] = i < actual.size ? i : -1;
+  return { partners, isMoved: false, isGivenUp: false, key };
+}
+
+/**
+ * Whether the first unmatched elements have keys that the other list lacks, so that "[id=7] is missing" is true. The pairing doesn't
+ * know: it hasn't read the equal ends of the lists, or the ignored elements.
+ */
+export function* areKeysAbsent(
+  [expected, actual]: TwoLists,
+  partners: Int32Array,
+  key: string,
+  counter: YieldCounter,
+): Work<boolean> {
+  const hash = new Hash();
+  const keyOf = ({ tree }: ListSlice, element: number) => {
+    const part = memberOf(tree, element, key);
+    if (part === NONE || tree.shape(part) !== "value") return null;
+    hash.hashValue(tree, part, false);
+    return hash.high * 2 ** 20 + (hash.low >>> 12);
+  };
+  function* lacks(other: ListSlice, list: ListSlice, isUnmatched: (i: number) => boolean) {
+    const keys = new Set<number | null>();
+    for (let i = 0; i < list.size && keys.size < SAMPLE_SIZE; i++) {
+      if (!isUnmatched(i)) continue;
+      if (counter.shouldYieldAfter(4)) yield;
+      keys.add(keyOf(list, elementAt(list, i)));
+    }
+    keys.delete(null);
+    for (let i = 0; keys.size > 0 && i < other.parts.length; i++) {
+      if (counter.shouldYieldAfter(4)) yield;
+      if (keys.has(keyOf(other, other.parts[i] as number))) return false;
+    }
+    return true;
+  }
+  const isTaken = new Uint8Array(actual.size);
+  for (const j of partners) if (j >= 0) isTaken[j] = 1;
+  return (
+    (yield* lacks(actual, expected, (i) => partners[i] === -1)) &&
+    (yield* lacks(expected, actual, (j) => isTaken[j] === 0))
+  );
+}
+
+/** Pairs the elements of two lists: by key, by content or by index. */
+export class ListPairer {
+  private readonly lists: TwoLists;
+  private readonly scope: Scope;
+  private readonly hasTolerance: boolean;
+  private readonly counter: YieldCounter;
+  /** The members that are hashed; null for all. */
+  private agreeing: ReadonlySet<string> | null = null;
+  private byContent: NumberedLists | null = null;
+
+  constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, counter: YieldCounter) {
+    this.lists = lists;
+    this.scope = scope;
+    this.hasTolerance = hasTolerance;
+    this.counter = counter;
+  }
+
+  *pair(): Work<ListPairing> {
+    const pairing = yield* this.search();
+    releaseLarge(...(this.byContent?.numbers ?? []));
+    return pairing;
+  }
+
+  private *search(): Work<ListPairing> {
+    const { lists, counter } = this;
+    const [expected, actual] = lists;
+    const declared = expected.tree.about?.(expected.list).key;
+    const given = declared === undefined ? null : yield* this.keysOf(declared, true);
+    if (declared !== undefined && given !== null) {
+      // Elements whose declared keys differ are never paired.
+      const partners = partnersOf(given);
+      releaseLarge(...given.numbers);
+      return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key: declared };
+    }
+    const isOneChange = expected.size === actual.size && expected.size - expected.spare <= 1;
+    if (isOneChange || expected.size === 0 || actual.size === 0) return pairByIndex(lists);
+    const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
+    for (const name of areRecords && declared === undefined ? this.candidateKeys() : []) {
+      const part = memberOf(expected.tree, elementAt(expected, 0), name);
+      const isCompared =
+        ignoreReason(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
+      if (isCompared && (yield* this.isKeyInPlace(name))) return pairByIndex(lists);
+      const keys = yield* this.keysOf(name);
+      if (keys === null) continue;
+      if (yield* this.isBetterThanByIndex(keys, isCompared))
+        return yield* this.pairByKey(name, keys);
+      releaseLarge(...keys.numbers);
+    }
+    const { numbers, distinct } = yield* this.numberByContent(areRecords);
+    const mayDiffer = areRecords || expected.tree.about?.(expected.list).areDistinctive === true;
+    return { ...(yield* pairItems(...numbers, distinct, mayDiffer, counter)), key: null };
+  }
+
+  private candidateKeys(): string[] {
+    const [{ tree }] = this.lists;
+    const parts = tree.parts(elementAt(this.lists[0], 0));
+    const names: string[] = [];
+    for (let i = 0; i < parts.length && names.length < MAX_KEYS; i++) {
+      if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
+    }
+    const [, actual] = this.lists;
+    return names.filter((name) => memberOf(actual.tree, elementAt(actual, 0), name) !== NONE);
+  }
+
+  /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */
+  private *isKeyInPlace(name: string): Work<boolean> {
+    const [expected, actual] = this.lists;
+    if (expected.size !== actual.size) return false;
+    const [one, other, seen] = [new Hash(true), new Hash(true), new Set<number>()];
+    const read = (list: ListSlice, i: number, hash: Hash): boolean => {
+      const { tree } = list;
+      const part = memberOf(tree, elementAt(list, i), name);
+      if (part === NONE || tree.shape(part) !== "value") return false;
+      hash.hashValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
+      return !hash.hasFloat;
+    };
+    for (let i = 0; i < expected.size; i++) {
+      if (this.counter.shouldYieldAfter(8)) yield;
+      if (!read(expected, i, one) || !read(actual, i, other) || one.high !== other.high)
+        return false;
+      if (i < SAMPLE_SIZE && seen.add(one.high).size <= i) return false;
+    }
+    return true;
+  }
+
+  /**
+   * Numbers the values of a candidate key; null if an element lacks it, if a list has a value twice, or if it is a float with a
+   * tolerance.
+   */
+  private *keysOf(name: string, mayHaveParts = false): Work<NumberedLists | null> {
+    const [numbering, hash] = [new Numbering(), new Hash(true)];
+    const numbers = this.allocateNumbers();
+    const seenIn = new Uint8Array(numbers[0].length + numbers[1].length);
+    for (const [side, list] of this.lists.entries()) {
+      const { tree, size } = list;
+      for (let i = 0; i < size; i++) {
+        if (this.counter.shouldYieldAfter(4)) yield;
+        const part = memberOf(tree, elementAt(list, i), name);
+        const isValue = part !== NONE && tree.shape(part) === "value";
+        if (part === NONE || !(isValue || mayHaveParts)) return null;
+        const hasTolerance = this.hasTolerance || tree.about?.(part).tolerance !== undefined;
+        if (isValue) hash.hashValue(tree, part, hasTolerance);
+        else if (list.hashes.begin(part, FULL_SCOPE)) yield* list.hashes.finish();
+        const { high, low } = isValue ? hash : list.hashes;
+        const number = numbering.numberOf(high, low);
+        if (hash.hasFloat || seenIn[number] === side + 1) return null;
+        seenIn[number] = side + 1;
+        (numbers[side] as Int32Array)[i] = number;
+      }
+    }
+    numbering.release();
+    return { numbers, distinct: numbering.size };
+  }
+
+  /** Whether pairing by key matches more elements than pairing by index, which means that some were moved, inserted or removed. */
+  private *isBetterThanByIndex(keys: NumberedLists, isCompared: boolean): Work<boolean> {
+    const partners = partnersOf(keys);
+    const i = partners.findIndex((j, at) => j >= 0 && j !== at);
+    if (i < 0) return false;
+    // Elements with different keys never agree, so one shifted element that agrees is enough.
+    if (isCompared && !this.hasTolerance && (yield* this.areAlike(i, partners[i] as number, null)))
+      return true;
+    const [expected, actual] = (yield* this.numberByContent(true)).numbers;
+    const gain = partners.reduce(
+      (sum, j, at) =>
+        sum + Number(expected[at] === actual[j]) - Number(expected[at] === actual[at]),
+      0,
+    );
+    // Hashes can't tell if the shifted elements have changed too, or if they only have numbers with a tolerance.
+    const isLikely = isCompared && (expected.length !== actual.length || this.hasTolerance);
+    return gain > 0 || (gain === 0 && isLikely);
+  }
+
+  private *pairByKey(key: string, keys: NumberedLists): Work<ListPairing> {
+    const partners = partnersOf(keys);
+    releaseLarge(...keys.numbers);
+    yield* this.pairChangedKeys(partners, key);
+    return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key };
+  }
+
+  /** Pairs elements without a partner that follow the same element and differ only in their key. */
+  private *pairChangedKeys(partners: Int32Array, key: string): Work<void> {
+    const isCounted = (name: string) => name !== key && (this.agreeing?.has(name) ?? true);
+    const isFree = new Uint8Array(this.lists[1].size).fill(1);
+    for (const partner of partners) if (partner >= 0) isFree[partner] = 0;
+    for (let i = 0; i < partners.length; i++) {
+      if (partners[i] !== -1) continue;
+      let j = (partners[i - 1] ?? -1) + 1;
+      let [until, end] = [i, j];
+      while (partners[until] === -1) until++;
+      while (isFree[end] === 1) end++;
+      while (i < until && j < end) {
+        const surplus = until - i - (end - j);
+        const isSame = yield* this.areAlike(i, j, isCounted);
+        if (isSame) partners[i] = j;
+        // Otherwise the side with more elements has lost or gained this one.
+        if (isSame || surplus >= 0) i++;
+        if (isSame || surplus <= 0) j++;
+      }
+      i = until;
+    }
+  }
+
+  /**
+   * Numbers the elements by content. If few records are equal, it hashes only the members that agree somewhere: one program may
+   * write extra members, or write some as text.
+   */
+  private *numberByContent(areRecords: boolean): Work<NumberedLists> {
+    if (this.byContent !== null) return this.byContent;
+    this.byContent = yield* this.numberElements(null);
+    if (!areRecords || haveMuchInCommon(this.byContent)) return this.byContent;
+    const names = yield* this.agreeingNames();
+    if (names.size === 0) return this.byContent;
+    this.agreeing = names;
+    releaseLarge(...this.byContent.numbers);
+    this.byContent = yield* this.numberElements((name) => names.has(name));
+    return this.byContent;
+  }
+
+  private *numberElements(isCounted: MemberFilter | null): Work<NumberedLists> {
+    const [numbering, numbers] = [new Numbering(), this.allocateNumbers()];
+    for (const [side, list] of this.lists.entries()) {
+      const { hashes, size } = list;
+      for (let i = 0; i < size; i++) {
+        if (this.hash(list, i, isCounted)) yield* hashes.finish();
+        (numbers[side] as Int32Array)[i] = numbering.numberOf(hashes.high, hashes.low);
+      }
+    }
+    numbering.release();
+    return { numbers, distinct: numbering.size };
+  }
+
+  private *agreeingNames(): Work<Set<string>> {
+    const [values, names] = [new Set<string>(), new Set<string>()];
+    for (const list of this.lists) {
+      const { tree, hashes } = list;
+      for (let i = 0; i < Math.min(SAMPLE_SIZE, list.size); i++) {
+        const element = elementAt(list, i);
+        const parts = tree.shape(element) === "record" ? tree.parts(element) : [];
+        for (let at = 0; at < Math.min(SAMPLE_SIZE, parts.length); at++) {
+          if (hashes.begin(parts[at] as number, FULL_SCOPE)) yield* hashes.finish();
+          const name = tree.name(parts[at] as number);
+          if (list === this.lists[0]) values.add(`${hashes.high} ${name}`);
+          else if (values.has(`${hashes.high} ${name}`)) names.add(name);
+        }
+      }
+    }
+    return names;
+  }
+
+  private *areAlike(i: number, j: number, isCounted: MemberFilter | null): Work<boolean> {
+    const [expected, actual] = this.lists;
+    if (this.hash(expected, i, isCounted)) yield* expected.hashes.finish();
+    if (this.hash(actual, j, isCounted)) yield* actual.hashes.finish();
+    return expected.hashes.high === actual.hashes.high;
+  }
+
+  private hash(list: ListSlice, i: number, isCounted: MemberFilter | null): boolean {
+    return list.hashes.begin(elementAt(list, i), scopeAt(list, i, this.scope), isCounted);
+  }
+
+  private allocateNumbers(): NumberedLists["numbers"] {
+    return [new Int32Array(this.lists[0].size), new Int32Array(this.lists[1].size)];
+  }
+}
+
+/** For each expected item, the index of the actual item with the same number; -1 if there is none. */
+function partnersOf({ numbers: [expected, actual], distinct }: NumberedLists): Int32Array {
+  const places = new Int32Array(distinct).fill(-1);
+  for (let j = 0; j < actual.length; j++) places[actual[j] as number] = j;
+  const partners = expected.map((number) => places[number] as number);
+  releaseLarge(places);
+  return partners;
+}
+
+/** Whether half of the shorter list is in the other. */
+function haveMuchInCommon({ numbers: [expected, actual], distinct }: NumberedLists): boolean {
+  const seen = new Uint8Array(distinct);
+  for (const number of expected) seen[number] = 1;
+  const common = actual.reduce((sum, number) => sum + (seen[number] as number), 0);
+  return 2 * common >= Math.min(expected.length, actual.length);
+}

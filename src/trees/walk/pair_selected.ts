@@ -1,0 +1,164 @@
+import type { Work, YieldCounter } from "../../base/work.ts";
+import { ANY } from "../path.ts";
+import type { Scope } from "../selection.ts";
+import type { Tree } from "../tree.ts";
+import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
+import { ignoreReason } from "./node_hashes.ts";
+import type { ListPairing } from "./pair_lists.ts";
+import { isIncreasing } from "./pairing.ts";
+
+/** Whether a file may lack a node that the other one has. */
+export function mayBeAbsent(tree: Tree, node: number, scope: Scope): boolean {
+  const reason = ignoreReason(tree, node, scope);
+  if (reason !== "--ignore") return reason !== null;
+  const about = tree.about?.(node);
+  if (!scope.isChosen && !about?.isAlwaysCompared) return true;
+  // `units[]` lets each element differ, but not their number.
+  return scope.leftOutBy?.path?.at(-1) !== ANY && !about?.mustBeThere;
+}
+
+/** The differ's callbacks for {@link pairSelected}. */
+export interface PairingTools {
+  /** Finds the likeliest partners. */
+  pair(lists: TwoLists): Work<ListPairing>;
+  /** Whether two elements agree in all that is compared; null if the budget for such trials is spent. */
+  agree(i: number, j: number): Work<boolean | null>;
+  readonly counter: YieldCounter;
+}
+
+/** A list, and which of its elements the other file may lack. */
+interface MarkedList extends ListSlice {
+  readonly isOptional: Uint8Array;
+}
+
+/** The work units for one element, which may involve formatting its key. */
+const UNITS_PER_ELEMENT = 8;
+/** The limits on optional elements tried as partners: in total, and consecutively. Beyond them, optional elements are left out. */
+const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
+
+/**
+ * Pairs two lists when rules select specific elements, as `line[level=debug]` does. The lists match if dropping some ignored
+ * elements makes them agree. The likeliest pairing must not decide the verdict: it changes with each rule, and with the order of the
+ * files.
+ */
+export function* pairSelected(
+  lists: TwoLists,
+  scope: Scope,
+  tools: PairingTools,
+): Work<ListPairing> {
+  const expected = yield* markOptional(lists[0], scope, tools.counter);
+  const actual = yield* markOptional(lists[1], scope, tools.counter);
+  const hasOptional = expected.isOptional.includes(1) || actual.isOptional.includes(1);
+  let pairing: ListPairing;
+  if (expected.tree.about?.(expected.list).isUnordered) pairing = yield* tools.pair(lists);
+  else {
+    pairing = yield* pairRequired(expected, actual, tools);
+    if (!hasOptional && pairing.partners.every((j, i) => j === i)) return pairing;
+    const partners = yield* findMatchingPairing(expected, actual, scope, tools);
+    if (partners !== null) pairing = { partners, isMoved: false, isGivenUp: false, key: null };
+    else if (hasOptional && pairing.key === null && scope.isOnly) {
+      // `--only` may leave too few elements to show which member names them.
+      pairing = { ...pairing, key: (yield* tools.pair(lists)).key };
+    }
+    pairOptional(pairing.partners, expected, actual);
+  }
+  const { partners } = pairing;
+  const ordered = partners.map((j, i) => (expected.isOptional[i] && actual.isOptional[j] ? -1 : j));
+  return { ...pairing, isMoved: !isIncreasing(partners), ordered };
+}
+
+function* markOptional(list: ListSlice, scope: Scope, counter: YieldCounter): Work<MarkedList> {
+  const isOptional = new Uint8Array(list.size);
+  for (let i = 0; i < list.size; i++) {
+    if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
+    if (mayBeAbsent(list.tree, elementAt(list, i), scopeAt(list, i, scope))) isOptional[i] = 1;
+  }
+  return { ...list, isOptional };
+}
+
+/** The likeliest pairing of the lists without their optional elements. */
+function* pairRequired(
+  expected: MarkedList,
+  actual: MarkedList,
+  tools: PairingTools,
+): Work<ListPairing> {
+  const [one, other] = [withoutOptional(expected), withoutOptional(actual)];
+  const found = yield* tools.pair([one, other]);
+  const partners = new Int32Array(expected.size).fill(-1);
+  found.partners.forEach((j, i) => {
+    if (j < 0) return;
+    partners[(one.indexes[i] as number) - expected.from] =
+      (other.indexes[j] as number) - actual.from;
+  });
+  return { ...found, partners };
+}
+
+function withoutOptional(list: MarkedList) {
+  const { from, size, isOptional } = list;
+  const indexes = new Int32Array(size).map((_, i) => from + i).filter((_, i) => !isOptional[i]);
+  const parts = indexes.map((index) => list.parts[index] as number);
+  const spare = parts.length === size ? list.spare : 0;
+  return { ...list, parts, indexes, from: 0, size: parts.length, spare };
+}
+
+/**
+ * Searches depth first for an order-preserving pairing in which every required element equals its partner; null if it finds none.
+ * The first try leaves out all optional elements. But one may be needed: if the ignored `[1]` is lost, the next element takes its
+ * index.
+ */
+function* findMatchingPairing(
+  expected: MarkedList,
+  actual: MarkedList,
+  scope: Scope,
+  { agree, counter }: PairingTools,
+): Work<Int32Array | null> {
+  const nextRequired = ({ isOptional, size }: MarkedList, from: number) => {
+    const at = isOptional.indexOf(0, from);
+    return at < 0 ? size : at;
+  };
+  // Pairs to try, as three numbers each: both indexes, and the expected index of the pair before.
+  const stack: number[] = [];
+  /** Adds the pairs that may follow a pair. Returns false if nothing has to follow. */
+  const extend = (i: number, j: number): boolean => {
+    const [one, other] = [nextRequired(expected, i + 1), nextRequired(actual, j + 1)];
+    const [hasOne, hasOther] = [one < expected.size, other < actual.size];
+    for (let at = Math.min(other - 1, j + MAX_SKIPPED); hasOne && at > j; at--)
+      stack.push(one, at, i);
+    for (let at = Math.min(one - 1, i + MAX_SKIPPED); hasOther && at > i; at--)
+      stack.push(at, other, i);
+    if (hasOne && hasOther) stack.push(one, other, i);
+    return hasOne || hasOther;
+  };
+  const isChosen = (list: MarkedList, i: number) =>
+    !list.isOptional[i] || scopeAt(list, i, scope).isChosen;
+  const partners = new Int32Array(expected.size).fill(-1);
+  // Only pairs with an optional element are choices, so only those are remembered.
+  const tried = new Set<number>();
+  if (!extend(-1, -1)) return partners;
+  while (stack.length > 0) {
+    if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
+    const [i, j, before] = stack.splice(-3) as [number, number, number];
+    if (tried.has(i * actual.size + j)) continue;
+    if (expected.isOptional[i] || actual.isOptional[j]) tried.add(i * actual.size + j);
+    const agrees = isChosen(expected, i) && isChosen(actual, j) && (yield* agree(i, j));
+    if (agrees === null || tried.size > MAX_CHOICES) return null;
+    if (!agrees) continue;
+    partners.fill(-1, before + 1, i);
+    partners[i] = j;
+    if (!extend(i, j)) return partners.fill(-1, i + 1);
+  }
+  return null;
+}
+
+/** Pairs the optional elements that follow the same pair, so that equal ones aren't reported as ignored differences. */
+function pairOptional(partners: Int32Array, expected: MarkedList, actual: MarkedList): void {
+  const isTaken = new Uint8Array(actual.size);
+  for (const j of partners) if (j >= 0) isTaken[j] = 1;
+  let next = 0;
+  partners.forEach((j, i) => {
+    if (j >= 0) next = j + 1;
+    if (j >= 0 || !expected.isOptional[i]) return;
+    while (isTaken[next] === 0 && !actual.isOptional[next]) next++;
+    if (isTaken[next] === 0) partners[i] = next++;
+  });
+}

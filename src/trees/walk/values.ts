@@ -1,0 +1,146 @@
+import { enlarged } from "../../base/memory.ts";
+import { type Distance, distanceOf, widerType } from "../tolerance.ts";
+import type { NumberType, Tree, ValueSink } from "../tree.ts";
+
+/** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
+const ESCAPE = 0xff;
+/** Marks the place of a number among the other units. */
+const NUMBER_MARKER = -2;
+
+/** Records what a value writes to its sink, so that two values can be compared. */
+class ValueBuffer implements ValueSink {
+  wantsNumbers = false;
+  /** How many entries of `numbers` and `types` belong to this value. Clearing the arrays would take longer than reading a short value. */
+  count = 0;
+  readonly numbers: number[] = [];
+  readonly types: NumberType[] = [];
+  readonly digits: (string | undefined)[] = [];
+  /** The three arguments of each call of `padding`. */
+  private readonly paddings: number[] = [];
+  private paddingSize = 0;
+  private units = new Uint8Array(256);
+  private size = 0;
+
+  read(tree: Tree, node: number, wantsNumbers: boolean): void {
+    this.wantsNumbers = wantsNumbers;
+    this.size = 0;
+    this.count = 0;
+    this.paddingSize = 0;
+    tree.value(node, this);
+  }
+
+  add(unit: number): void {
+    this.reserve(5);
+    const isByte = unit >= 0 && unit < ESCAPE;
+    this.units[this.size++] = isByte ? unit : ESCAPE;
+    if (!isByte)
+      for (let shift = 0; shift < 32; shift += 8) this.units[this.size++] = unit >> shift;
+  }
+
+  addBytes(bytes: Uint8Array, start: number, end: number): void {
+    for (let at = start; at < end; at++) {
+      this.reserve(end - at);
+      // A value may have megabytes, and reading it can't pause, so plain bytes are copied without a call for each.
+      const { units } = this;
+      let { size } = this;
+      while (at < end && bytes[at] !== ESCAPE) units[size++] = bytes[at++] as number;
+      this.size = size;
+      if (at < end) this.add(ESCAPE);
+    }
+  }
+
+  number(value: number, type: NumberType, digits?: string): void {
+    this.add(NUMBER_MARKER);
+    this.digits[this.count] = digits;
+    this.numbers[this.count] = value;
+    this.types[this.count++] = type;
+  }
+
+  padding(spaces: number, before: number, after: number): void {
+    this.paddings[this.paddingSize++] = spaces;
+    this.paddings[this.paddingSize++] = before;
+    this.paddings[this.paddingSize++] = after;
+  }
+
+  isPaddedLike(other: ValueBuffer): boolean {
+    if (this.paddingSize !== other.paddingSize) return false;
+    const { paddings } = this;
+    for (let i = 0; i < this.paddingSize; i += 3) {
+      const lost = (paddings[i] as number) - (other.paddings[i] as number);
+      const before = (other.paddings[i + 1] as number) - (paddings[i + 1] as number);
+      const after = (other.paddings[i + 2] as number) - (paddings[i + 2] as number);
+      if (lost !== 0 && lost !== before && lost !== after && lost !== before + after) return false;
+    }
+    return true;
+  }
+
+  hasSameUnits(other: ValueBuffer): boolean {
+    if (this.size !== other.size) return false;
+    for (let i = 0; i < this.size; i++) if (this.units[i] !== other.units[i]) return false;
+    return true;
+  }
+
+  private reserve(count: number): void {
+    const { units, size } = this;
+    if (size + count <= units.length) return;
+    this.units = enlarged(units, Math.max(size + count, 2 * units.length));
+  }
+}
+
+/** Compares values regardless of their spelling. */
+export class ValueComparer {
+  private readonly expected: Tree;
+  private readonly actual: Tree;
+  private readonly one = new ValueBuffer();
+  private readonly other = new ValueBuffer();
+
+  constructor(expected: Tree, actual: Tree) {
+    this.expected = expected;
+    this.actual = actual;
+  }
+
+  areSame(node: number, otherNode: number): boolean {
+    const { one, other } = this;
+    one.read(this.expected, node, false);
+    other.read(this.actual, otherNode, false);
+    if (!one.hasSameUnits(other)) return false;
+    for (let i = 0; i < one.count; i++) {
+      if (!Object.is(one.numbers[i], other.numbers[i])) return false;
+    }
+    return true;
+  }
+
+  /** After {@link distances}: whether the spaces beside the numbers are equal, or only make up for a number's other width. */
+  arePaddedAlike(): boolean {
+    return this.one.isPaddedLike(this.other);
+  }
+
+  /** How far a float is from zero. */
+  distanceFromZero(tree: Tree, node: number): Distance {
+    const { one } = this;
+    one.read(tree, node, true);
+    return distanceOf(one.numbers[0] as number, 0, one.types[0] as NumberType);
+  }
+
+  /** The distances between the differing floats of two values; null if anything else differs, or if they have no floats. */
+  distances(node: number, otherNode: number): Distance[] | null {
+    const { one, other } = this;
+    one.read(this.expected, node, true);
+    if (one.count === 0) return null;
+    other.read(this.actual, otherNode, true);
+    if (!one.hasSameUnits(other)) return null;
+    const distances: Distance[] = [];
+    let hasFloat = false;
+    for (let i = 0; i < one.count; i++) {
+      const value = one.numbers[i] as number;
+      const otherValue = other.numbers[i] as number;
+      const type = widerType(value, one.types[i], otherValue, other.types[i]);
+      hasFloat ||= type !== "integer";
+      if (type === "integer" && one.digits[i] !== other.digits[i]) return null;
+      if (value === otherValue || Object.is(value, otherValue)) continue;
+      if (type === "integer") return null;
+      distances.push(distanceOf(value, otherValue, type));
+    }
+    return hasFloat ? distances : null;
+  }
+}

@@ -1,0 +1,113 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
+import { compareFiles } from "../../../src/files/diff/compare_files.ts";
+import { LineMask } from "../../../src/files/formats/lines/line_mask.ts";
+import { diff } from "../../../src/library.ts";
+import { renderText } from "../../../src/report/text.ts";
+import { differences } from "../../support/differences.ts";
+import { reportLines } from "../../support/reported.ts";
+
+const IGNORED = { ignoredPaths: ["timestamps"] };
+const SAID = "ignored   the time in timestamps differs (--ignore)";
+
+test.each([
+  ["2026-01-31T10:00:00.123456789+01:00 é", "@ é"],
+  ["é 2026-01-31 10:00:00,123 INFO", "é @ INFO"],
+  ["2026/01/31 23:59:60 up", "@ up"],
+  ["31.01.2026 9:00:00 up", "@ up"],
+  ["[31/Jan/2026:10:00:00 -0700] GET", "[@] GET"],
+  ["Sat, 31 Jan 2026 10:00:00 GMT", "@ GMT"],
+  ["Jan  2 10:00:00 host", "@ host"],
+  ["at=20260131T100000Z, time:10:00:00.5: up", "at=@, time:@: up"],
+  ["10:00:00,123,10:00:01 -1000", "@,123,@ -1000"],
+  ["2026-01-31 10:00:00,1234", "@,1234"],
+  ["2026-01-31 10:00:00,250,ok 2026-01-31 10:00:00,250", "@,250,ok @,250"],
+  ["2026-01-31 10:00:00 +1000 credits", "@ +1000 credits"],
+  ["v 99.99.2021 10:00:01 2026-13-01 10:00:01", "v 99.99.2021 @ 2026-13-01 @"],
+  ["\x1b[2;32m10:00:00\x1b[0m up", "\x1b[2;32m@\x1b[0m up"],
+  ["2001:db8::10:20:30", null],
+  ["00:11:22:33:44:55 aa:10:22:33:bb:cc fe80::1:10:22:33", null],
+  ["2026-01-31 1769853600 10:00 24:00:00 10:60:00 110:00:00 10:00:001 main.c:10:22:33x", null],
+])("timestamps are found, and nothing else: %s", (line, rest) => {
+  expect(
+    new TextDecoder()
+      .decode(LineMask.of(IGNORED.ignoredPaths)?.apply(utf8Bytes(line)))
+      .replaceAll("\n", "@"),
+  ).toBe(rest ?? line);
+});
+
+const log = (hour: number, texts: readonly string[]) =>
+  texts.map((text, i) => `${hour}:00:${10 + i} ${text}\n`).join("");
+const TICKS = Array.from({ length: 40 }, (_, i) => `tick ${i}`);
+
+test("lines with other timestamps are reported once, and hide no other difference", async () => {
+  const [a, b] = [log(9, TICKS), log(11, TICKS.with(30, "tick 3").toSpliced(35, 0, "retry"))];
+  const others = [
+    ["changed", "line[31]", '"<time> tick 30"', '"<time> tick 3"'],
+    ["added", "line[36]", null, '"<time> retry"'],
+  ];
+  const times = ["timestamps", "line[1]", "9:00:10", "11:00:10", 39];
+  expect(await differences(a, b)).toEqual([...others, times]);
+  expect(await differences(a, b, { ignore: IGNORED.ignoredPaths })).toEqual(others);
+  const report = await diff(a, b);
+  expect(report.files?.varying).toEqual({ names: ["timestamps"], lines: 39, first_other_line: 31 });
+  expect(renderText(report)).toContain("is in line 31. To ignore them: --ignore timestamps");
+  const rest = await diff(a, b, { ignore: IGNORED.ignoredPaths });
+  expect(rest.first_divergence?.offset).toBe(b.indexOf("\n11:00:41"));
+});
+
+test("logs match only if their timestamps are ignored, and the report says so", async () => {
+  const [a, b] = [log(10, ["up"]), log(11, ["up"])];
+  expect(await reportLines(a, b)).toEqual(["the time in line[1] is 11:00:10, expected 10:00:10"]);
+  expect(await reportLines(a, b, IGNORED)).toEqual(["everything that is compared agrees", SAID]);
+  expect(await differences(a + a, (b + b).replace("\n", "\r\n"))).toEqual([
+    ["timestamps", "line[1]", "10:00:10", "11:00:10", 2],
+    ["line ends", "line[1]", "LF", "CR LF"],
+  ]);
+});
+
+test("a different order is reported from the first line that has moved", async () => {
+  const [first] = await reportLines(log(9, [..."abcde"]), log(11, [..."abedc"]), IGNORED);
+  expect(first).toMatch(/^the file has the same 5 lines in another order, from line 3 on/);
+});
+
+test("a missing line among similar lines isn't mistaken for changed timestamps", async () => {
+  const beats = log(10, Array(30).fill("beat"));
+  expect(
+    await reportLines(beats, beats.replace("10:00:12 beat\n", "").replace(":39", ":59")),
+  ).toEqual([
+    'line[3] is missing: "10:00:12 beat"',
+    'besides   line[29] is "10:00:59 beat", expected "10:00:39 beat"',
+  ]);
+});
+
+test("in JSON, ignoring timestamps refers to a member of that name", async () => {
+  const json = (hour: number) => `{"timestamps":${hour},"at":"${hour}:00:00"}`;
+  expect(await reportLines(json(10), json(11), IGNORED)).toEqual([
+    'at is "11:00:00", expected "10:00:00"',
+    "ignored   timestamps differs (--ignore)",
+  ]);
+  const [, note] = await reportLines('{"at":"10:00:00"}', '{"at":"11:00:00"}', IGNORED);
+  expect(note).toContain("in JSON, name the member with the time");
+});
+
+test("with ignored timestamps, logs match exactly if all else is the same", async () => {
+  const text = fc.array(fc.constantFrom("@ a\n", "@ b\n", "@ a\r\n", "a\n", "@ ", "\n"), {
+    maxLength: 4,
+  });
+  const times = fc.iterator(fc.constantFrom("9:00:00", "10:00:00.5", "2026-01-31T10:00:00Z"), {
+    minLength: Number.POSITIVE_INFINITY,
+  });
+  await fc.assert(
+    fc.property(text, fc.option(text, { freq: 2 }), times, async (one, other, time) => {
+      const [a, b] = [one.join(""), (other ?? one).join("")];
+      const timed = (all: string) => utf8Bytes(all.replaceAll("@", () => time.next().value));
+      const { comparison } = await compareFiles([timed(a), timed(b)], null, {
+        ...IGNORED,
+        spans: [],
+      });
+      expect(comparison.verdict === "match").toBe(a === b);
+    }),
+  );
+});

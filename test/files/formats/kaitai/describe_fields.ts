@@ -1,0 +1,22 @@
+import {
+  type ReadImport,
+  readLayout,
+} from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
+import { jsonOf } from "../../../../src/files/formats/kaitai/naming/format_value.ts";
+import { DumpWalk } from "../../../../src/files/formats/kaitai/walk/walk_dump.ts";
+
+const NO_IMPORTS: ReadImport = () => null;
+
+/** Reads a dump, given as hex digits. Returns its fields, each as `FIRST..END PATH VALUE`, and then the broken rules. */
+export function describeFields(layout: string, dump: string, imports = NO_IMPORTS): string[] {
+  const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (digits) =>
+    Number(`0x${digits}`),
+  );
+  const walk = new DumpWalk(readLayout("t.ksy", layout, imports), bytes);
+  const fields: string[] = [];
+  while (walk.next()) {
+    const { found } = walk;
+    fields.push(`${found.start}..${found.end} ${found.path()} ${jsonOf(found.value())}`);
+  }
+  return [...fields, ...walk.violations.map(({ path, rule }) => `${path} ${rule}`)];
+}

@@ -1,0 +1,121 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { compareFiles } from "../../../src/files/diff/compare_files.ts";
+import { differences, reportOn } from "../../support/differences.ts";
+import { reportLines } from "../../support/reported.ts";
+
+const TEXT = "tick 1\ntick 2\ntick 3\nend\n";
+const CRLF = TEXT.replaceAll("\n", "\r\n");
+
+test.each([
+  ["a changed line", TEXT.replace("2", "7"), [["changed", "line[2]", '"tick 2"', '"tick 7"']]],
+  ["an inserted line", `new\n${TEXT}`, [["added", "line[1]", null, '"new"']]],
+  ["several of them", TEXT.replace("end", "a\nb\nend"), [["added", "line[4]", null, '"a"', 2]]],
+  ["an appended line", `${TEXT}more\n`, [["added", "line[5]", null, '"more"']]],
+  ["a missing line", TEXT.replace("tick 2\n", ""), [["missing", "line[2]", '"tick 2"', null]]],
+  [
+    "a line inserted, and another changed",
+    `new\n${TEXT.replace("end", "tail")}`,
+    [
+      ["added", "line[1]", null, '"new"'],
+      ["changed", "line[5]", '"end"', '"tail"'],
+    ],
+  ],
+  ["other line ends", CRLF, [["line ends", "line[1]", "LF", "CR LF", 4]]],
+  ["no end of the last line", TEXT.trimEnd(), [["line ends", "line[4]", "LF", "missing"]]],
+  [
+    "a wrong line comes before other ends",
+    CRLF.replace("3", "4"),
+    [
+      ["changed", "line[3]", '"tick 3"', '"tick 4"'],
+      ["line ends", "line[1]", "LF", "CR LF", 3],
+    ],
+  ],
+])("text is compared by its lines: %s", async (_, actual, found) => {
+  expect(await differences(TEXT, actual)).toEqual(found);
+});
+
+test.each([
+  [TEXT.replace("2", "7"), 'line[2] is "tick 7", expected "tick 2"'],
+  [CRLF, "the end of line[1] is CR LF, expected LF; it differs in all 4 lines"],
+  [
+    TEXT.replace("end", "a\nb\nend"),
+    '2 lines are there, but not expected; the first is line[4]: "a"',
+  ],
+])("the sentence for %j", async (actual, sentence) => {
+  expect((await reportLines(TEXT, actual))[0]).toBe(sentence);
+});
+
+test("the first divergence is the first line that differs in anything", async () => {
+  const { first_divergence } = await reportOn(TEXT, CRLF.replace("3", "4"));
+  expect(first_divergence).toMatchObject({
+    field: "line 1",
+    offset: 6,
+    expected_value: "tick 1\\x0a",
+    actual_value: "tick 1\\x0d\\x0a",
+    actual_bytes: "7469636b20310d0a",
+  });
+});
+
+test("ignored line ends hide nothing else", async () => {
+  const ignore = ["line ends"];
+  expect(await differences(TEXT, CRLF.trimEnd(), { ignore })).toEqual([]);
+  expect(await differences(TEXT, `${CRLF}\r\n`, { ignore })).toEqual([
+    ["added", "line[5]", null, '""'],
+  ]);
+  const { first_divergence } = await reportOn(TEXT, CRLF.replace("3", "4"), { ignore });
+  expect(first_divergence).toMatchObject({ field: "line 3", offset: 21, field_offset: 16 });
+});
+
+test.each([
+  ["x=1.0001 y=2.5e3ms\n", true],
+  ["x=1 y=2500.000ms\n", true],
+  ["x=1.1 y=2.5e3ms\n", false],
+  ["z=1.0001 y=2.5e3ms\n", false],
+  ["x=1.0001 y=2.5e3ms\r\n", false],
+])("a tolerance applies to the floats in a line: %j", async (actual, isSame) => {
+  const { verdict } = await reportOn("x=1.0 y=2.5e3ms\n", actual, { tolerance: ["abs=0.01"] });
+  expect(verdict === "match").toBe(isSame);
+});
+
+test.each([
+  ["n=1000", "n=1001"],
+  ["v 1.2.3", "v 1.3.3"],
+  ["at 10:00:01.1", "at 10:00:01.2"],
+])("%j has no float", async (expected, actual) => {
+  expect((await reportOn(expected, actual, { tolerance: ["abs=5"] })).verdict).toBe("mismatch");
+});
+
+test("a line is found in a text of any size", { tags: "deep" }, async () => {
+  const lines = Array.from({ length: 300_000 }, (_, i) => `tick ${i} gold ${i % 7}\n`);
+  const actual = ["new\n", ...lines].with(-5, "tail\n");
+  expect(await differences(lines.join(""), actual.join(""))).toEqual([
+    ["added", "line[1]", null, '"new"'],
+    ["changed", "line[299997]", '"tick 299995 gold 3"', '"tail"'],
+  ]);
+});
+
+test("the changes turn the expected text into the actual one", async () => {
+  const line = fc.constantFrom("", "a", "ab", "b", "a\r", "é");
+  const text = fc.tuple(fc.array(line, { maxLength: 8 }), fc.boolean());
+  await fc.assert(
+    fc.property(fc.tuple(text, text), async (given) => {
+      const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
+      const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
+      const { text: found } = await compareFiles([expected, actual], null, {
+        ignoredPaths: [],
+        spans: [],
+      });
+      expect(found === null).toBe(expected.equals(actual));
+      if (found?.changes == null) return;
+      const parts: Buffer[] = [];
+      let done = 0;
+      for (const { expected_offset, expected_size, actual_offset, actual_size } of found.changes) {
+        parts.push(expected.subarray(done, expected_offset));
+        parts.push(actual.subarray(actual_offset, actual_offset + actual_size));
+        done = expected_offset + expected_size;
+      }
+      expect(Buffer.concat([...parts, expected.subarray(done)]).toString()).toBe(texts[1]);
+    }),
+  );
+});
