@@ -1,5 +1,5 @@
-/** The part of the front door that the library offers. Other front ends import single files of front_door/, to load less. */
+/** The part of the engine that the library offers. Other front ends import single files of engine/, to load less. */
 
-export { compare } from "./front_door/compare.ts";
-export { expected } from "./front_door/expected.ts";
-export { verify } from "./front_door/verify.ts";
+export { expected } from "./engine/expected.ts";
+export { compare } from "./engine/files/compare.ts";
+export { verify } from "./engine/verify.ts";

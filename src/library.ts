@@ -5,8 +5,8 @@
 
 import { Problem } from "./base/errors.ts";
 import { hashInText } from "./base/hash_text.ts";
-import { checkedFile, checkedOptions, invalidArgument } from "./front_door/checked_arguments.ts";
-import type { OptionsBy } from "./front_door/compare_options.ts";
+import { checkedFile, checkedOptions, invalidArgument } from "./engine/checked_arguments.ts";
+import type { OptionsBy } from "./engine/files/compare_options.ts";
 import * as assay from "./index.ts";
 import { afterStep } from "./labs/define.ts";
 import type { Scenario } from "./labs/lab.ts";

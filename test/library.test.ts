@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { LocalChecker } from "../src/front_door/local_checker.ts";
+import { LocalChecker } from "../src/engine/local_checker.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { asText, expected, Problem, verify } from "../src/library.ts";
 import { renderText } from "../src/report/text.ts";

@@ -3,7 +3,7 @@ import { examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { inParallel } from "../../src/cli/in_parallel.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { runProgram } from "../../src/cli/program/program.ts";
-import { LocalChecker } from "../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../src/engine/local_checker.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";

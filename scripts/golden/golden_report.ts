@@ -1,7 +1,7 @@
 import { bytesOfHex } from "../../src/base/hex.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { expected as expectedOf } from "../../src/front_door/expected.ts";
+import { expected as expectedOf } from "../../src/engine/expected.ts";
 import { afterStep } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
+import { compare } from "../../src/engine/files/compare.ts";
+import type { CompareOptions } from "../../src/engine/files/compare_options.ts";
+import { OptionError } from "../../src/engine/files/option_error.ts";
 import { FORMS } from "../../src/files/diff/format_diff.ts";
-import { compare } from "../../src/front_door/compare.ts";
-import type { CompareOptions } from "../../src/front_door/compare_options.ts";
-import { OptionError } from "../../src/front_door/option_error.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import type { Report } from "../../src/report/schema.ts";

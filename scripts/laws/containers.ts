@@ -1,8 +1,8 @@
 import { packTar } from "modern-tar";
+import { compare } from "../../src/engine/files/compare.ts";
+import { planFolders } from "../../src/engine/files/compare_folders.ts";
+import type { CompareOptions } from "../../src/engine/files/compare_options.ts";
 import { pairNames } from "../../src/files/diff/paired_names.ts";
-import { compare } from "../../src/front_door/compare.ts";
-import { planFolders } from "../../src/front_door/compare_folders.ts";
-import type { CompareOptions } from "../../src/front_door/compare_options.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { mtime } from "./formats.ts";
 

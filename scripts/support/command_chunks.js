@@ -8,7 +8,7 @@ export const COMMAND_CHUNKS = {
     {
       name: "compare",
       priority: 1,
-      test: /[\\/]src[\\/](front_door[\\/]compare|report[\\/]text|labs[\\/]registry|files[\\/]formats[\\/](csv|lines[\\/]lines|json[\\/]open_json))\.ts$/,
+      test: /[\\/]src[\\/](engine[\\/]files[\\/]compare|report[\\/]text|labs[\\/]registry|files[\\/]formats[\\/](csv|lines[\\/]lines|json[\\/]open_json))\.ts$/,
     },
     { name: "command_line", test: /[\\/]src[\\/]cli[\\/](main|commands[\\/]diff)\.ts$/ },
   ],

@@ -6,7 +6,7 @@ import {
   type CompareOptions,
   type OptionFile,
   optionsFrom,
-} from "../front_door/compare_options.ts";
+} from "../engine/files/compare_options.ts";
 import { readText } from "./files.ts";
 import type { CommandLine } from "./options.ts";
 

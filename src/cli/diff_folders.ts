@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { Problem } from "../base/errors.ts";
-import type { CompareContext, Comparer } from "../front_door/compare.ts";
-import { planFolders } from "../front_door/compare_folders.ts";
-import type { CompareOptions } from "../front_door/compare_options.ts";
+import type { CompareContext, Comparer } from "../engine/files/compare.ts";
+import { planFolders } from "../engine/files/compare_folders.ts";
+import type { CompareOptions } from "../engine/files/compare_options.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import { describeAlikeNames } from "../report/files/disambiguate.ts";

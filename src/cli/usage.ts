@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
-import { OptionError } from "../front_door/option_error.ts";
-import { examOutcome } from "../front_door/verdict/decide_suite.ts";
+import { OptionError } from "../engine/files/option_error.ts";
+import { examOutcome } from "../engine/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
 import type { Effort } from "./effort.ts";

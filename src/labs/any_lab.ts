@@ -4,7 +4,7 @@ import type { Provenance } from "./expected.ts";
  * The interface that all kinds of lab share. The API needs more in src/api/routes/offered_lab.ts, exams in src/cli/exam/examine.ts
  * and bisections in src/cli/bisection/bisection.ts. Diagnosis, traces and events need a simulation. There are three kinds:
  *
- * - a simulated lab computes the expected dump (src/front_door/local_checker.ts). It also knows bugs and events: labs/lab.ts;
+ * - a simulated lab computes the expected dump (src/engine/local_checker.ts). It also knows bugs and events: labs/lab.ts;
  * - a recorded lab reads it from files (src/recorded/recorded_lab.ts), in a folder or on an oracle;
  * - a reference program writes it on demand (src/cli/lab_folder/expected_dumps.ts).
  */

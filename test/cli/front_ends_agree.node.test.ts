@@ -5,7 +5,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { type Examination, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
-import { LocalChecker } from "../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { longText } from "../../src/cli/long_files.ts";
+import { Comparer } from "../../src/engine/files/compare.ts";
+import { compareLong, readBlocks } from "../../src/engine/files/compare_long.ts";
+import { absentMembers } from "../../src/engine/files/field_selection.ts";
 import type { ByteSpan } from "../../src/files/diff/files_findings.ts";
-import { Comparer } from "../../src/front_door/compare.ts";
-import { compareLong, readBlocks } from "../../src/front_door/compare_long.ts";
-import { absentMembers } from "../../src/front_door/field_selection.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));

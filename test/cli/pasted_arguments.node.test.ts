@@ -12,7 +12,7 @@ test.each([
   ["0801", "0802", "cbor"],
   ["CgQI", "CgQJ", "base64"],
   [null, "0a0408", undefined],
-  // Accepted here; the front door reports the parse error.
+  // Accepted here; the engine reports the parse error.
   ["0a0408", "0a040", "hex"],
 ])("%s and %s are bytes with --as %s", (one, other, as) => {
   const texts = pastedArguments([one, other], as).map(

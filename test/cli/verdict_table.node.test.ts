@@ -3,11 +3,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
-import {
-  decideSuite,
-  findingsOf,
-  suiteOutcome,
-} from "../../src/front_door/verdict/decide_suite.ts";
+import { decideSuite, findingsOf, suiteOutcome } from "../../src/engine/verdict/decide_suite.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";

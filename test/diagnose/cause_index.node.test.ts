@@ -12,7 +12,7 @@ import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
 import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
-import { verify } from "../../src/front_door/verify.ts";
+import { verify } from "../../src/engine/verify.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
 import { type Expected, runOf, simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";

@@ -7,7 +7,7 @@ import { checkProgram, diagnoseSuite } from "../../src/diagnose/check/check_prog
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import type { CaseEvidence } from "../../src/diagnose/program/evidence.ts";
-import { casesOf, type ListedCase } from "../../src/front_door/plan/suite_case.ts";
+import { casesOf, type ListedCase } from "../../src/engine/plan/suite_case.ts";
 import { digestListSha256, StateHashes } from "../../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";

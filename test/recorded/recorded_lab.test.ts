@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkRecorded, checkRecordedHash } from "../../src/front_door/check_recorded.ts";
+import { checkRecorded, checkRecordedHash } from "../../src/engine/check_recorded.ts";
 import { readCases } from "../../src/recorded/read_cases.ts";
 import { openRecordedLab, readGoldenDump, recordedCase } from "../../src/recorded/recorded_lab.ts";
 import { reportSchema } from "../../src/report/schema.ts";

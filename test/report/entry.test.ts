@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
-import { verify } from "../../src/front_door/verify.ts";
+import { verify } from "../../src/engine/verify.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { diffCommand } from "../../src/engine/files/diff_command.ts";
 import { compareFiles } from "../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../src/files/formats/kaitai/layout/read_layout.ts";
-import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { otherDifferenceLines } from "../../src/report/files/files_summary.ts";

@@ -9,7 +9,7 @@ import {
   type FieldBytes,
   fieldsOf,
 } from "../../src/dumps/layout/fields.ts";
-import { findStateContext } from "../../src/front_door/divergence_context.ts";
+import { findStateContext } from "../../src/engine/divergence_context.ts";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";

@@ -7,7 +7,7 @@ import {
   type CompareOptions,
   type OptionValue,
   optionsFrom,
-} from "../../front_door/compare_options.ts";
+} from "../../engine/files/compare_options.ts";
 import { exampleDiffRequest, MULTIPART_TYPE } from "./diff_url.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";

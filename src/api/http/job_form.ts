@@ -2,8 +2,8 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { byteString } from "../../base/text/byte_characters.ts";
-import type { PostedResults, PostedStart } from "../../front_door/suite/posted_suite.ts";
-import { HEAD_BYTES } from "../../front_door/verdict/outputs.ts";
+import type { PostedResults, PostedStart } from "../../engine/suite/posted_suite.ts";
+import { HEAD_BYTES } from "../../engine/verdict/outputs.ts";
 import type { FormPart } from "./multipart.ts";
 
 /** Reads the form that post_dumps.sh posts. Users keep copies of that script, so its parts can't change. api.md describes them. */

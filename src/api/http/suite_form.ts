@@ -4,12 +4,8 @@ import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { startName } from "../../front_door/suite/posted_starts.ts";
-import type {
-  PostedOutput,
-  PostedResults,
-  PostedStart,
-} from "../../front_door/suite/posted_suite.ts";
+import { startName } from "../../engine/suite/posted_starts.ts";
+import type { PostedOutput, PostedResults, PostedStart } from "../../engine/suite/posted_suite.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { FormPart } from "./multipart.ts";
 

@@ -5,7 +5,7 @@ import {
   COMPARE_OPTIONS,
   type CompareOption,
   describeOption,
-} from "../../front_door/compare_options.ts";
+} from "../../engine/files/compare_options.ts";
 import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
 /** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */

@@ -148,7 +148,7 @@ export const bisect = defineEndpoint({
       ? readObject(scenario, given.text, query.of)
       : { known: readLines(scenario, given), of: query.of ?? "dump" };
     // Few requests need this code, so the Worker starts without it.
-    const { bisect: bisectStates } = await import("../../front_door/bisect.ts");
+    const { bisect: bisectStates } = await import("../../engine/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { runContext, origin });
     return jsonOrText(query.format, answer, () =>
       renderBisectResponse(scenario, answer, query.details === true),

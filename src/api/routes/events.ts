@@ -78,7 +78,7 @@ export const verifyEvents = defineEndpoint({
     const plan = planBody(c.req.raw.headers);
     const origin = originOf(c.req.url);
     // Few requests need this code, so the Worker starts without it.
-    const { verifyEvents } = await import("../../front_door/verify_events.ts");
+    const { verifyEvents } = await import("../../engine/verify_events.ts");
     const report = await verifyEvents(
       scenario,
       range,

@@ -94,7 +94,7 @@ export const explainProgram = defineEndpoint({
     };
     // Imported on demand: these modules are large, and no other endpoint needs them.
     const [{ explain }, { renderResponseText }, { renderResponseMarkdown }] = await Promise.all([
-      import("../../front_door/explain.ts"),
+      import("../../engine/explain.ts"),
       import("../../report/explain/explain_text.ts"),
       import("../../report/explain/explain_markdown.ts"),
     ]);

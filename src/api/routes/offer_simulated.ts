@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../dumps/layout/annotate.ts";
-import { type DumpOrHash, verifyWithFindings } from "../../front_door/verify.ts";
+import { type DumpOrHash, verifyWithFindings } from "../../engine/verify.ts";
 import { scenarioById, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -124,7 +124,7 @@ function simulatedRun(
       const origin = originOf(c.req.url);
       const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
       // Few requests need this code, so the Worker starts without it.
-      const { verifyDigests } = await import("../../front_door/verify_digests.ts");
+      const { verifyDigests } = await import("../../engine/verify_digests.ts");
       const report = await verifyDigests(scenario, part, feed, { runContext, diagnoses, origin });
       const { renderDigestsReport } = await import("../../report/runs/digests_report.ts");
       return { report, text: (isDetailed) => renderDigestsReport(scenario, report, isDetailed) };

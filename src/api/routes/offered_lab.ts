@@ -1,4 +1,4 @@
-import type { VerifyContext } from "../../front_door/verify.ts";
+import type { VerifyContext } from "../../engine/verify.ts";
 import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";

@@ -1,10 +1,10 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import { recordedVersions } from "../../engine/check_recorded.ts";
+import { commandOf } from "../../engine/check_served.ts";
+import { givenValues } from "../../engine/files/compare_options.ts";
 import { readDump } from "../../files/formats/kaitai/read_dump.ts";
-import { recordedVersions } from "../../front_door/check_recorded.ts";
-import { commandOf } from "../../front_door/check_served.ts";
-import { givenValues } from "../../front_door/compare_options.ts";
 import { inputHref, queryValue } from "../../recorded/input_cases.ts";
 import { expectationOf, type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";

@@ -8,7 +8,7 @@ import {
   checkHashes,
   type HashesOfSuite,
   type SubmittedHashes,
-} from "../../front_door/suite/score_hashes.ts";
+} from "../../engine/suite/score_hashes.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";

@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import type { Instructions, StartRequest } from "../../front_door/suite/posted_suite.ts";
-import { PERTURBATION } from "../../front_door/verdict/perturbation.ts";
+import type { Instructions, StartRequest } from "../../engine/suite/posted_suite.ts";
+import { PERTURBATION } from "../../engine/verdict/perturbation.ts";
 import { DUMP_PLACEHOLDER, namesDumpPath, needsDumpFlag } from "../../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";

@@ -1,14 +1,14 @@
 import { LIMITS } from "../../base/limits.ts";
-import { loadAutoSuite } from "../../front_door/auto_suite.ts";
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
-import { candidatesOf } from "../../front_door/plan/plan_suite.ts";
-import { casesOf } from "../../front_door/plan/suite_case.ts";
-import { requestSuite } from "../../front_door/plan/suite_request.ts";
-import { PostedSuite } from "../../front_door/suite/posted_suite.ts";
-import { verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
-import type { SuiteContext } from "../../front_door/suite/suite_exam.ts";
-import { examOutcome } from "../../front_door/verdict/decide_suite.ts";
-import type { FlagSettings } from "../../front_door/verdict/offers.ts";
+import { loadAutoSuite } from "../../engine/auto_suite.ts";
+import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
+import { candidatesOf } from "../../engine/plan/plan_suite.ts";
+import { casesOf } from "../../engine/plan/suite_case.ts";
+import { requestSuite } from "../../engine/plan/suite_request.ts";
+import { PostedSuite } from "../../engine/suite/posted_suite.ts";
+import { verifySimulatedSuite } from "../../engine/suite/simulated_suite.ts";
+import type { SuiteContext } from "../../engine/suite/suite_exam.ts";
+import { examOutcome } from "../../engine/verdict/decide_suite.ts";
+import type { FlagSettings } from "../../engine/verdict/offers.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -127,7 +127,7 @@ async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSui
   const { recorded } = lab;
   if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
   const known = new Map((await lab.suite(id)).scenarios.map((one) => [one.id, one]));
-  const { verifyRecordedSuite } = await import("../../front_door/suite/recorded_suite.ts");
+  const { verifyRecordedSuite } = await import("../../engine/suite/recorded_suite.ts");
   const { withLabFileErrors } = await import("./offer_recorded.ts");
   return {
     names: recorded.cases.map(({ name }) => name),

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { BatchCase } from "../../front_door/check_batch.ts";
+import type { BatchCase } from "../../engine/check_batch.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { versionsOf } from "../../labs/version.ts";
 import {
@@ -71,7 +71,7 @@ export const decideVerdicts = defineEndpoint({
       cases.push({ ...one, scenario: await scenarioOf(lab, one, index) });
     }
     for (const { scenario } of cases) runContext.declareCost(scenario.weight, scenario.steps);
-    const { checkBatch } = await import("../../front_door/check_batch.ts");
+    const { checkBatch } = await import("../../engine/check_batch.ts");
     const isSpent = () => runContext.sliceCount >= LIMITS.verdict_slices;
     const verdicts = await checkBatch(lab, cases, runContext, isSpent);
     const answer: Verdicts = { lab: lab.id, origin, verdicts, versions: await versionsOf(lab) };

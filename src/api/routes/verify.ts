@@ -3,7 +3,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { describeFileName } from "../../base/text/sent_instead.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
-import { verify as verifyDump } from "../../front_door/verify.ts";
+import { verify as verifyDump } from "../../engine/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { withGuess } from "../../report/guessed_report.ts";

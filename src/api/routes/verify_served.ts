@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
-import { checkServed } from "../../front_door/check_served.ts";
+import { checkServed } from "../../engine/check_served.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
 import { readGoldenDump } from "../../recorded/recorded_lab.ts";

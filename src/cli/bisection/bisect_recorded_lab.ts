@@ -1,8 +1,8 @@
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
-import { stateDifference } from "../../front_door/compare_states.ts";
-import { ignoresNothing } from "../../front_door/lab_settings.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
+import { stateDifference } from "../../engine/files/compare_states.ts";
+import { ignoresNothing } from "../../engine/lab_settings.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";

@@ -1,6 +1,6 @@
-import { isBinary } from "../../front_door/verdict/answers.ts";
-import { offersAfter, untriedOffers } from "../../front_door/verdict/offers.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
+import { isBinary } from "../../engine/verdict/answers.ts";
+import { offersAfter, untriedOffers } from "../../engine/verdict/offers.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
 import { EMPTY_SUMMARY, summarizeReport } from "../../report/report_summary.ts";

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import type { KnownState } from "../../labs/digests/search.ts";

@@ -1,4 +1,4 @@
-import { settingsMembers } from "../../front_door/verdict/offers.ts";
+import { settingsMembers } from "../../engine/verdict/offers.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
@@ -56,7 +56,7 @@ export async function run(call: Invocation): Promise<number> {
     "../lab_folder/lab_context.ts"
   );
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
-  const { recordedVersions } = await import("../../front_door/check_recorded.ts");
+  const { recordedVersions } = await import("../../engine/check_recorded.ts");
   const context = await readLabContext(folder, call, [
     ...PROGRAM_OPTIONS,
     "steps",

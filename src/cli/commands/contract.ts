@@ -1,4 +1,4 @@
-import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
+import { suiteOutcome } from "../../engine/verdict/decide_suite.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";

@@ -1,5 +1,5 @@
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { settingsMembers } from "../../front_door/verdict/offers.ts";
+import { settingsMembers } from "../../engine/verdict/offers.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";

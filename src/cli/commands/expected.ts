@@ -1,5 +1,5 @@
-import { describeIgnoredFields } from "../../front_door/check_recorded.ts";
-import { simulatedLab } from "../../front_door/local_checker.ts";
+import { describeIgnoredFields } from "../../engine/check_recorded.ts";
+import { simulatedLab } from "../../engine/local_checker.ts";
 import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";

@@ -1,10 +1,10 @@
 import { basename, join, resolve } from "node:path";
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
-import { planSuite } from "../../front_door/plan/plan_suite.ts";
-import { requestSuite } from "../../front_door/plan/suite_request.ts";
-import { assumedOffers } from "../../front_door/verdict/offers.ts";
+import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
+import { planSuite } from "../../engine/plan/plan_suite.ts";
+import { requestSuite } from "../../engine/plan/suite_request.ts";
+import { assumedOffers } from "../../engine/verdict/offers.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LAB_ID } from "../../recorded/lab_files.ts";
 import { autoSuiteIn, suiteCases } from "../exam/cases.ts";

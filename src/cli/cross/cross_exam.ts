@@ -1,6 +1,6 @@
-import { mergeOutcomes } from "../../front_door/verdict/decide_cross.ts";
-import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
-import { settingsMembers } from "../../front_door/verdict/offers.ts";
+import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
+import { largeRunOf } from "../../engine/verdict/decide_suite.ts";
+import { settingsMembers } from "../../engine/verdict/offers.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_words.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";

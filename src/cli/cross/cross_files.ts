@@ -1,13 +1,13 @@
-import type { Comparer, NamedFile } from "../../front_door/compare.ts";
-import type { CompareOptions } from "../../front_door/compare_options.ts";
+import type { Comparer, NamedFile } from "../../engine/files/compare.ts";
+import type { CompareOptions } from "../../engine/files/compare_options.ts";
 import {
   baselineOfPeers,
   comparePeers,
   differenceIn,
   namePeers,
-} from "../../front_door/compare_peers.ts";
-import { diffCommand } from "../../front_door/diff_command.ts";
-import { groupOutputs } from "../../front_door/group_outputs.ts";
+} from "../../engine/files/compare_peers.ts";
+import { diffCommand } from "../../engine/files/diff_command.ts";
+import { groupOutputs } from "../../engine/files/group_outputs.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { caseLines } from "../../report/exam/summary.ts";

@@ -1,10 +1,10 @@
-import type { PairDifference } from "../../front_door/group_outputs.ts";
-import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
-import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
-import type { DecidedPeer, Peer } from "../../front_door/verdict/decide_cross.ts";
-import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
-import type { Offers } from "../../front_door/verdict/offers.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { PairDifference } from "../../engine/files/group_outputs.ts";
+import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
+import type { DecidedPeer, Peer } from "../../engine/verdict/decide_cross.ts";
+import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
+import type { Offers } from "../../engine/verdict/offers.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Cross, Exam, GroupDifference } from "../../report/exam/exam.ts";

@@ -1,8 +1,8 @@
 import { shellWord } from "../../base/text/shell_word.ts";
-import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
-import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
-import { ignoresNothing } from "../../front_door/lab_settings.ts";
-import { firstDifferentStep } from "../../front_door/verdict/decide_cross.ts";
+import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../engine/check_recorded.ts";
+import { differenceIn, fitsOnlySecond } from "../../engine/files/compare_peers.ts";
+import { ignoresNothing } from "../../engine/lab_settings.ts";
+import { firstDifferentStep } from "../../engine/verdict/decide_cross.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {

@@ -1,20 +1,17 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
-import { type AutoSuite, describeChoice, loadProbes } from "../../front_door/auto_suite.ts";
-import { Comparer } from "../../front_door/compare.ts";
-import { comparePeers, findBrokenInOne } from "../../front_door/compare_peers.ts";
-import { expectedHash } from "../../front_door/expected.ts";
-import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
-import { commandForVerdict } from "../../front_door/verdict/decide_case.ts";
-import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
-import type { HashedScenario } from "../../front_door/verdict/ignored_flags.ts";
-import {
-  findIgnoredFlags,
-  findIgnoredRequirements,
-} from "../../front_door/verdict/ignored_flags.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import { givenOutput } from "../../front_door/verdict/outputs.ts";
+import { type AutoSuite, describeChoice, loadProbes } from "../../engine/auto_suite.ts";
+import { expectedHash } from "../../engine/expected.ts";
+import { Comparer } from "../../engine/files/compare.ts";
+import { comparePeers, findBrokenInOne } from "../../engine/files/compare_peers.ts";
+import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import { commandForVerdict } from "../../engine/verdict/decide_case.ts";
+import { decideSuite } from "../../engine/verdict/decide_suite.ts";
+import type { HashedScenario } from "../../engine/verdict/ignored_flags.ts";
+import { findIgnoredFlags, findIgnoredRequirements } from "../../engine/verdict/ignored_flags.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
+import { givenOutput } from "../../engine/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { versionsOf } from "../../labs/version.ts";

@@ -1,5 +1,5 @@
-import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
-import { findingsOf, knownOffers } from "../../front_door/verdict/decide_suite.ts";
+import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
+import { findingsOf, knownOffers } from "../../engine/verdict/decide_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Case, OddProgram } from "../../report/exam/exam.ts";

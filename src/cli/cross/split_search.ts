@@ -1,6 +1,6 @@
-import { endedInStep } from "../../front_door/shorter_runs/choose_runs.ts";
-import { findSplit, type Peer } from "../../front_door/shorter_runs/split.ts";
-import { lacks } from "../../front_door/verdict/offers.ts";
+import { endedInStep } from "../../engine/shorter_runs/choose_runs.ts";
+import { findSplit, type Peer } from "../../engine/shorter_runs/split.ts";
+import { lacks } from "../../engine/verdict/offers.ts";
 import type { Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";

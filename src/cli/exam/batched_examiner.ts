@@ -1,6 +1,6 @@
-import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
-import { decideCase } from "../../front_door/verdict/decide_case.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import { decideCase } from "../../engine/verdict/decide_case.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { BatchOracle } from "../oracles/batch_oracle.ts";

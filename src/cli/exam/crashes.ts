@@ -1,5 +1,5 @@
 import { errorSummary } from "../../base/text/error_output.ts";
-import { readFailedStart } from "../../front_door/verdict/read_outputs.ts";
+import { readFailedStart } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { runProgram } from "../program/program.ts";

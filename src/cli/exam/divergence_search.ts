@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
-import { DivergenceFinder, type WrongRun } from "../../front_door/divergence_finder.ts";
-import type { ProgramProbe } from "../../front_door/program_probe.ts";
-import { isBinary } from "../../front_door/verdict/answers.ts";
-import type { FlagSettings, Offers } from "../../front_door/verdict/offers.ts";
+import { DivergenceFinder, type WrongRun } from "../../engine/divergence_finder.ts";
+import type { ProgramProbe } from "../../engine/program_probe.ts";
+import { isBinary } from "../../engine/verdict/answers.ts";
+import type { FlagSettings, Offers } from "../../engine/verdict/offers.ts";
 import { inParallel } from "../in_parallel.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";

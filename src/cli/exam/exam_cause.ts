@@ -3,10 +3,10 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
-import { chooseCause, type Inquiry, membersOfCause } from "../../front_door/choose_cause.ts";
-import { type WrongRun, wrongRunOfCase } from "../../front_door/divergence_finder.ts";
-import type { Offers } from "../../front_door/verdict/offers.ts";
-import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
+import { chooseCause, type Inquiry, membersOfCause } from "../../engine/choose_cause.ts";
+import { type WrongRun, wrongRunOfCase } from "../../engine/divergence_finder.ts";
+import type { Offers } from "../../engine/verdict/offers.ts";
+import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isFailure } from "../../report/exam/conclusion.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";

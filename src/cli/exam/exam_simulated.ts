@@ -1,7 +1,7 @@
-import { describeChoice, suiteOfChoice } from "../../front_door/auto_suite.ts";
-import { planSuite } from "../../front_door/plan/plan_suite.ts";
-import { requestSuite } from "../../front_door/plan/suite_request.ts";
-import { knownOffers } from "../../front_door/verdict/decide_suite.ts";
+import { describeChoice, suiteOfChoice } from "../../engine/auto_suite.ts";
+import { planSuite } from "../../engine/plan/plan_suite.ts";
+import { requestSuite } from "../../engine/plan/suite_request.ts";
+import { knownOffers } from "../../engine/verdict/decide_suite.ts";
 import { LARGE } from "../../labs/named_scenarios.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";

@@ -1,10 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import type { CasePlan } from "../../front_door/plan/plan_suite.ts";
-import { commandForVerdict, decideCase } from "../../front_door/verdict/decide_case.ts";
-import type { FlagSettings } from "../../front_door/verdict/offers.ts";
-import type { GivenOutput } from "../../front_door/verdict/outputs.ts";
-import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
-import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
+import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import { commandForVerdict, decideCase } from "../../engine/verdict/decide_case.ts";
+import type { FlagSettings } from "../../engine/verdict/offers.ts";
+import type { GivenOutput } from "../../engine/verdict/outputs.ts";
+import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../engine/verdict/outputs.ts";
+import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";

@@ -3,10 +3,10 @@ import {
   ObservationChecker,
   UNLIMITED,
 } from "../../diagnose/explain/observations.ts";
-import { loadAutoSuite } from "../../front_door/auto_suite.ts";
-import { usesAny } from "../../front_door/plan/plan_suite.ts";
-import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
-import { missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
+import { loadAutoSuite } from "../../engine/auto_suite.ts";
+import { usesAny } from "../../engine/plan/plan_suite.ts";
+import { largeRunOf } from "../../engine/verdict/decide_suite.ts";
+import { missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { AutoPart } from "../../report/exam/exam.ts";

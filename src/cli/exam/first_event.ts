@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
-import { type FirstEvent, firstEventOf } from "../../front_door/program_probe.ts";
-import { verifyEvents } from "../../front_door/verify_events.ts";
+import { type FirstEvent, firstEventOf } from "../../engine/program_probe.ts";
+import { verifyEvents } from "../../engine/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventsReport } from "../../report/runs/events_report.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";

@@ -6,12 +6,12 @@ import {
   planSuite,
   type SuitePlan,
   type SuiteRequest,
-} from "../../front_door/plan/plan_suite.ts";
-import type { LabCase } from "../../front_door/plan/suite_case.ts";
-import { type SuiteTally, startTally } from "../../front_door/verdict/decide_suite.ts";
-import { type FlagSettings, NO_SETTINGS, type Offers } from "../../front_door/verdict/offers.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
-import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
+} from "../../engine/plan/plan_suite.ts";
+import type { LabCase } from "../../engine/plan/suite_case.ts";
+import { type SuiteTally, startTally } from "../../engine/verdict/decide_suite.ts";
+import { type FlagSettings, NO_SETTINGS, type Offers } from "../../engine/verdict/offers.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
+import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { Interruption } from "../interruption.ts";

@@ -1,6 +1,6 @@
-import { loadProbes } from "../../front_door/auto_suite.ts";
-import { planOpening, takesParameters } from "../../front_door/plan/plan_suite.ts";
-import { type FlagSettings, missingFlags, type Offers } from "../../front_door/verdict/offers.ts";
+import { loadProbes } from "../../engine/auto_suite.ts";
+import { planOpening, takesParameters } from "../../engine/plan/plan_suite.ts";
+import { type FlagSettings, missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";

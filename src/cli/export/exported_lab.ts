@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { kaitaiText } from "../../dumps/layout/kaitai_text.ts";
-import { simulatedLab } from "../../front_door/local_checker.ts";
+import { simulatedLab } from "../../engine/local_checker.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { digestText } from "../../recorded/digest_list.ts";

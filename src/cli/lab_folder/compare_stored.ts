@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
-import { changedBetween } from "../../front_door/compare_runs.ts";
+import { changedBetween } from "../../engine/files/compare_runs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { compareDigests, digestText, readDigests } from "../../recorded/digest_list.ts";
 import { readLabText } from "../../recorded/lab_files.ts";

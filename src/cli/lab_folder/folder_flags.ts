@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { givenValues } from "../../front_door/compare_options.ts";
+import { givenValues } from "../../engine/files/compare_options.ts";
 import { CONFIG_FILE, LAYOUT_FILE } from "../../recorded/lab_files.ts";
 import { isAbsent } from "../files.ts";
 import type { Invocation } from "../usage.ts";

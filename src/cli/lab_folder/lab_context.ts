@@ -1,9 +1,9 @@
 import { basename, resolve } from "node:path";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
+import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
+import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../engine/lab_settings.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
-import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
-import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../front_door/lab_settings.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";

@@ -1,4 +1,4 @@
-import { changedBetween } from "../../front_door/compare_runs.ts";
+import { changedBetween } from "../../engine/files/compare_runs.ts";
 import { askingFor, printedHashOf } from "../../recorded/case_output.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";

@@ -1,10 +1,10 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
-import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
-import { findingsOf, type SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
-import { missingFlags } from "../../front_door/verdict/offers.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
+import { findingsOf, type SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
+import { missingFlags } from "../../engine/verdict/offers.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { CONFIG_FILE } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";

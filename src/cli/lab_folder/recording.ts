@@ -1,5 +1,5 @@
-import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
+import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";

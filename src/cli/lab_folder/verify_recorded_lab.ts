@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
-import { checkRecordedHash } from "../../front_door/check_recorded.ts";
+import { checkRecordedHash } from "../../engine/check_recorded.ts";
 import { ignoredBy } from "../../recorded/recorded_lab.ts";
 import { checkOutputs } from "../output.ts";
 import { UserProgram } from "../program/user_program.ts";

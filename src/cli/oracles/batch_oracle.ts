@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
-import { LocalChecker } from "../../front_door/local_checker.ts";
-import { type CaseOutputs, givenOutput, OUTPUT_NAMES } from "../../front_door/verdict/outputs.ts";
+import { LocalChecker } from "../../engine/local_checker.ts";
+import { type CaseOutputs, givenOutput, OUTPUT_NAMES } from "../../engine/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
 import {

@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { YieldCounter } from "../../base/work.ts";
 import type { ExplainCache, ExplainOptions } from "../../diagnose/explain/explain.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import { explain } from "../../front_door/explain.ts";
+import { explain } from "../../engine/explain.ts";
 import type { Lab } from "../../labs/lab.ts";
 import {
   type ExplainResponse,

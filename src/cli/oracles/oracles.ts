@@ -1,5 +1,5 @@
 import type { RunContext } from "../../base/run_context.ts";
-import { LocalChecker } from "../../front_door/local_checker.ts";
+import { LocalChecker } from "../../engine/local_checker.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";

@@ -1,21 +1,17 @@
 import { areEqual } from "../../base/bytes.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
-import { type CaseStarts, plannedCaseOf, stateIn } from "../../front_door/verdict/case_starts.ts";
-import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import { type CaseStarts, plannedCaseOf, stateIn } from "../../engine/verdict/case_starts.ts";
+import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import {
   decideSuite,
   EMPTY_TALLY,
   needsValidInput,
   type SuiteVerdict,
-} from "../../front_door/verdict/decide_suite.ts";
-import type { CaseOutputs, Start } from "../../front_door/verdict/outputs.ts";
-import { givenOutput, isEmpty } from "../../front_door/verdict/outputs.ts";
-import {
-  type ReadDigests,
-  readDigestList,
-  readState,
-} from "../../front_door/verdict/read_outputs.ts";
-import type { Starter } from "../../front_door/verdict/start_plan.ts";
+} from "../../engine/verdict/decide_suite.ts";
+import type { CaseOutputs, Start } from "../../engine/verdict/outputs.ts";
+import { givenOutput, isEmpty } from "../../engine/verdict/outputs.ts";
+import { type ReadDigests, readDigestList, readState } from "../../engine/verdict/read_outputs.ts";
+import type { Starter } from "../../engine/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { askingFor } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";

@@ -1,15 +1,15 @@
 import { LIMITS } from "../../base/limits.ts";
-import { answersAsWithoutFlag } from "../../front_door/verdict/answers.ts";
-import type { PlannedCase, StartResult } from "../../front_door/verdict/case_starts.ts";
+import { answersAsWithoutFlag } from "../../engine/verdict/answers.ts";
+import type { PlannedCase, StartResult } from "../../engine/verdict/case_starts.ts";
 import {
   type CaseOutputs,
   OUTPUT_NAMES,
   type Output,
   type Start,
-} from "../../front_door/verdict/outputs.ts";
-import { readPrintedDigests } from "../../front_door/verdict/printed_digests.ts";
-import { readHash, readOptionalDump } from "../../front_door/verdict/read_outputs.ts";
-import { OutputCollector, type Starter } from "../../front_door/verdict/start_plan.ts";
+} from "../../engine/verdict/outputs.ts";
+import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
+import { readHash, readOptionalDump } from "../../engine/verdict/read_outputs.ts";
+import { OutputCollector, type Starter } from "../../engine/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
-import { describeEnd, GO_RUN_REFUSAL } from "../../front_door/verdict/ending.ts";
-import type { PrintedHash } from "../../front_door/verdict/printed_hash.ts";
-import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
+import { describeEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
+import type { PrintedHash } from "../../engine/verdict/printed_hash.ts";
+import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import { simulate } from "../../labs/expected.ts";

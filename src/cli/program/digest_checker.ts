@@ -2,15 +2,15 @@ import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { StartResult } from "../../front_door/verdict/case_starts.ts";
-import type { Output } from "../../front_door/verdict/outputs.ts";
-import { checkedDigests, type Start, uncheckedOutput } from "../../front_door/verdict/outputs.ts";
-import { PrintedDigests } from "../../front_door/verdict/printed_digests.ts";
+import type { StartResult } from "../../engine/verdict/case_starts.ts";
+import type { Output } from "../../engine/verdict/outputs.ts";
+import { checkedDigests, type Start, uncheckedOutput } from "../../engine/verdict/outputs.ts";
+import { PrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import {
   digestsByHash,
   readFailedStart,
   unreadableDigests,
-} from "../../front_door/verdict/read_outputs.ts";
+} from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";

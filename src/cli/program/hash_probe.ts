@@ -1,5 +1,5 @@
-import type { HashProbe } from "../../front_door/shorter_runs/wrong_length.ts";
-import { readHash } from "../../front_door/verdict/read_outputs.ts";
+import type { HashProbe } from "../../engine/shorter_runs/wrong_length.ts";
+import { readHash } from "../../engine/verdict/read_outputs.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A search by shorter runs begins no new round after this time. */

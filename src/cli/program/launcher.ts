@@ -3,7 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import type { ProcessEnd } from "../../front_door/verdict/ending.ts";
+import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
 

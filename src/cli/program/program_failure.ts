@@ -1,4 +1,4 @@
-import { type ProcessEnd, SHELL } from "../../front_door/verdict/ending.ts";
+import { type ProcessEnd, SHELL } from "../../engine/verdict/ending.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_command.ts";
 

@@ -1,5 +1,5 @@
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { FailedStart } from "../../front_door/verdict/outputs.ts";
+import type { FailedStart } from "../../engine/verdict/outputs.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 

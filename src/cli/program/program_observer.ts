@@ -3,15 +3,11 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import {
-  commandForVerdict,
-  decideCase,
-  UNKNOWN_TRAITS,
-} from "../../front_door/verdict/decide_case.ts";
-import { lacks, type Offers, offersAfter, withAnswer } from "../../front_door/verdict/offers.ts";
-import { badOutput, givenOutput } from "../../front_door/verdict/outputs.ts";
-import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
-import { TimeoutLimit } from "../../front_door/verdict/timeouts.ts";
+import { commandForVerdict, decideCase, UNKNOWN_TRAITS } from "../../engine/verdict/decide_case.ts";
+import { lacks, type Offers, offersAfter, withAnswer } from "../../engine/verdict/offers.ts";
+import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
+import { OutputCollector } from "../../engine/verdict/start_plan.ts";
+import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf, ownFlagsOf } from "../../labs/scenario_flags.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";

@@ -1,5 +1,5 @@
-import { readFlagSettings } from "../../front_door/plan/flag_settings.ts";
-import type { FlagSettings } from "../../front_door/verdict/offers.ts";
+import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
+import type { FlagSettings } from "../../engine/verdict/offers.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { Exam } from "../../report/exam/exam.ts";

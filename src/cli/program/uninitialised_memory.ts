@@ -1,9 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import {
-  PERTURBATION,
-  SWITCHES,
-  uninitialisedMemory,
-} from "../../front_door/verdict/perturbation.ts";
+import { PERTURBATION, SWITCHES, uninitialisedMemory } from "../../engine/verdict/perturbation.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DifferingRuns } from "./differing_runs.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";

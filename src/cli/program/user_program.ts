@@ -10,11 +10,11 @@ import {
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import type { CaseKind } from "../../front_door/verdict/ending.ts";
-import { badOutput } from "../../front_door/verdict/outputs.ts";
-import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
-import { requireDump } from "../../front_door/verdict/read_outputs.ts";
-import { OutputCollector } from "../../front_door/verdict/start_plan.ts";
+import type { CaseKind } from "../../engine/verdict/ending.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
+import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
+import { requireDump } from "../../engine/verdict/read_outputs.ts";
+import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import {
   askingFor,
   DUMP_FILE,

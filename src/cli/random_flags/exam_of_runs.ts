@@ -1,5 +1,5 @@
-import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
-import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
+import { findingsOf } from "../../engine/verdict/decide_suite.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";

@@ -1,6 +1,6 @@
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
+import { suiteOutcome } from "../../engine/verdict/decide_suite.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../../report/exam/exam.ts";

@@ -1,9 +1,9 @@
 import { errorSummary } from "../../base/text/error_output.ts";
-import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
-import { decideCase } from "../../front_door/verdict/decide_case.ts";
-import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
-import { decideSuite, startTally } from "../../front_door/verdict/decide_suite.ts";
-import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
+import { decideCase } from "../../engine/verdict/decide_case.ts";
+import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
+import { decideSuite, startTally } from "../../engine/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";

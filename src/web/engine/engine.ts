@@ -1,6 +1,6 @@
 import { countDifferences } from "../../base/bytes.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
-import { expected as expectedDump } from "../../front_door/expected.ts";
+import { expected as expectedDump } from "../../engine/expected.ts";
 import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_plan.ts";
@@ -48,7 +48,7 @@ async function verifyUntil(
   { subject, submission: { dump, sha256 }, origin }: VerifyInput,
   until: Stage,
 ) {
-  const { verifyWithFindings } = await import("../../front_door/verify.ts");
+  const { verifyWithFindings } = await import("../../engine/verify.ts");
   const expected = await expectedOf(subject);
   const context = { registry: REGISTRY, until, origin, earlier: lastFindings };
   const result = await verifyWithFindings(expected, dump ?? sha256 ?? "", context);
@@ -200,7 +200,7 @@ export const HANDLERS = {
   async dumps({ subject, bug }: BugRunInput) {
     const expected = await expectedOf(subject);
     const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
-    const { verifyWithFindings } = await import("../../front_door/verify.ts");
+    const { verifyWithFindings } = await import("../../engine/verify.ts");
     const context = { registry: REGISTRY, until: "alignment" } as const;
     const { alignment } = (await verifyWithFindings(expected, other, context)).findings;
     const { sidesOf } = await import("./sides.ts");

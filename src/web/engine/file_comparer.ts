@@ -1,4 +1,4 @@
-import { type CompareContext, Comparer } from "../../front_door/compare.ts";
+import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { FileSet } from "../model/packed_files.ts";
 import type { InputFile } from "./protocol.ts";

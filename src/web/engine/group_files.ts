@@ -3,8 +3,8 @@ import {
   comparePeers,
   differenceIn,
   namePeers,
-} from "../../front_door/compare_peers.ts";
-import { groupOutputs } from "../../front_door/group_outputs.ts";
+} from "../../engine/files/compare_peers.ts";
+import { groupOutputs } from "../../engine/files/group_outputs.ts";
 import {
   describeCross,
   describeSwapped,

@@ -1,4 +1,4 @@
-import { expected } from "../../front_door/expected.ts";
+import { expected } from "../../engine/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";

@@ -1,6 +1,6 @@
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
-import { verifyDigests } from "../../front_door/verify_digests.ts";
-import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
+import { verifyDigests } from "../../engine/verify_digests.ts";
+import { eventsMatch, verifyEvents } from "../../engine/verify_events.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { type DivergenceDescription, eventDivergence } from "../../report/exam/divergence_words.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";

@@ -1,7 +1,7 @@
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
-import { checkServed } from "../../front_door/check_served.ts";
+import { checkServed } from "../../engine/check_served.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";

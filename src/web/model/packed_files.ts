@@ -8,7 +8,7 @@ import {
   type CompareOptions,
   type OptionValue,
   optionsFrom,
-} from "../../front_door/compare_options.ts";
+} from "../../engine/files/compare_options.ts";
 import type { InputFile, InputLayout } from "../engine/protocol.ts";
 
 /** The options stored in a link's header. The layout isn't one: it has its own editor, and its bytes follow the files. */

@@ -8,7 +8,7 @@ import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { shrink } from "../../../src/cli/exam/shrink.ts";
 import { inParallel } from "../../../src/cli/in_parallel.ts";
 import { OracleError } from "../../../src/cli/usage.ts";
-import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";

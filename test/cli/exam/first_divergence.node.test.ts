@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
-import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { afterStep, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import type { Exam } from "../../../src/report/exam/exam.ts";

@@ -8,7 +8,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { BRIEF } from "../efforts.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
 
-/** Every route follows the plan whose laws test/front_door/plan has. */
+/** Every route follows the plan whose laws test/engine/plan has. */
 
 const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");

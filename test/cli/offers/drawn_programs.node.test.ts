@@ -5,15 +5,15 @@ import { examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
 import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
-import { LocalChecker } from "../../../src/front_door/local_checker.ts";
-import { CASES, offeredBy, programs } from "../../front_door/verdict/drawn_program.ts";
+import { LocalChecker } from "../../../src/engine/local_checker.ts";
+import { CASES, offeredBy, programs } from "../../engine/verdict/drawn_program.ts";
 import {
   answersOf,
   byJob,
   cases,
   comparedInPass,
   outcomesOf,
-} from "../../front_door/verdict/drawn_suite.ts";
+} from "../../engine/verdict/drawn_suite.ts";
 import { script, temporaryFolder } from "../support.ts";
 
 const folder = temporaryFolder();

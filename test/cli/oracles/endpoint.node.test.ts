@@ -9,7 +9,7 @@ import { extractUserHeaders } from "../../../src/cli/oracles/user_headers.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../../src/diagnose/check/submission.ts";
 import { explain } from "../../../src/diagnose/explain/explain.ts";
-import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";

@@ -7,7 +7,7 @@ import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
-import { LocalChecker } from "../../../src/front_door/local_checker.ts";
+import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";

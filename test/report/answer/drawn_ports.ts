@@ -3,11 +3,11 @@ import * as fc from "fast-check";
 import { SMALL_BUDGET } from "../../../scripts/support/small_budget.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
-import { expected } from "../../../src/front_door/expected.ts";
-import { casesOf } from "../../../src/front_door/plan/suite_case.ts";
-import { requestSuite } from "../../../src/front_door/plan/suite_request.ts";
-import { verifySimulatedSuite } from "../../../src/front_door/suite/simulated_suite.ts";
-import { NO_SETTINGS } from "../../../src/front_door/verdict/offers.ts";
+import { expected } from "../../../src/engine/expected.ts";
+import { casesOf } from "../../../src/engine/plan/suite_case.ts";
+import { requestSuite } from "../../../src/engine/plan/suite_request.ts";
+import { verifySimulatedSuite } from "../../../src/engine/suite/simulated_suite.ts";
+import { NO_SETTINGS } from "../../../src/engine/verdict/offers.ts";
 import { basicScenarios, scenarioOfFlags, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { runOf } from "../../../src/labs/expected.ts";
@@ -15,7 +15,7 @@ import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { firstSuiteDetecting } from "../../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { playJob } from "../../front_door/verdict/played_job.ts";
+import { playJob } from "../../engine/verdict/played_job.ts";
 
 /** Ports of ZAB as data: whose rules they have, their one mistake, and their outputs. The job examines them without a process. */
 

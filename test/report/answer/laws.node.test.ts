@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { expectedHash } from "../../../src/front_door/expected.ts";
+import { expectedHash } from "../../../src/engine/expected.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { judgeByCourse } from "../../../src/report/answer/course_verdict.ts";

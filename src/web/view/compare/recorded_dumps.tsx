@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { InputText } from "../../../base/text/input_text.ts";
-import { type CompareOptions, optionsFrom } from "../../../front_door/compare_options.ts";
+import { type CompareOptions, optionsFrom } from "../../../engine/files/compare_options.ts";
 import type { FilesState } from "./linked_files.ts";
 
 /** A lab of `GET /v1/labs`. */

@@ -1,0 +1,79 @@
+import { Problem } from "../base/errors.ts";
+import { isObject } from "../base/text/input_text.ts";
+import { didYouMean } from "../base/text/near_names.ts";
+import type { NamedFile } from "./files/compare.ts";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  type CompareOptions,
+  type OptionValue,
+  optionsFrom,
+} from "./files/compare_options.ts";
+
+/** Validates the library's arguments at run time, since JavaScript callers have no type checking. */
+
+export function checkedFile(parameter: string, file: unknown): NamedFile {
+  if (typeof file === "string") return { name: parameter, bytes: new TextEncoder().encode(file) };
+  const { name = parameter, bytes = file } = isObject(file) ? file : {};
+  if (typeof name === "string" && isBytes(bytes)) {
+    // A plain view, since Buffer's slice() doesn't copy.
+    return { name, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
+  }
+  throw invalidArgument(parameter, file, "a Uint8Array, a string, or { name, bytes }");
+}
+
+/** Test runners may have their own Uint8Array, for which instanceof fails. */
+function isBytes(value: unknown): value is Uint8Array {
+  return Object.prototype.toString.call(value) === "[object Uint8Array]";
+}
+
+export function checkedOptions(given: unknown): CompareOptions {
+  if (!isObject(given)) throw invalidArgument("options", given, "an object");
+  const known: string[] = COMPARE_OPTIONS.map(({ name }) => name);
+  for (const parameter of Object.keys(given)) {
+    if (known.includes(parameter)) continue;
+    const remedy = didYouMean(parameter, known, `expected one of ${known.join(", ")}`);
+    const detail = `${parameter} is not an option; ${remedy}`;
+    throw new Problem("invalid-parameters", [{ parameter, detail }]);
+  }
+  return optionsFrom((option) => checkedValue(option, given[option.name]));
+}
+
+const TYPES = {
+  flag: "true or false",
+  text: "a string",
+  list: "an array of strings",
+  file: "the file's text, or an array of { name, text }",
+};
+
+function checkedValue(option: CompareOption, value: unknown): OptionValue | undefined {
+  if (value === undefined) return undefined;
+  const { kind } = option;
+  if (kind === "flag" && typeof value === "boolean") return value;
+  if (kind === "text" && isString(value)) return value;
+  if (kind === "list" && Array.isArray(value) && value.every(isString)) return value;
+  if (kind === "file" && isString(value)) return [{ name: option.fileName, text: value }];
+  if (kind === "file" && Array.isArray(value) && value.every(isNamedText)) {
+    return value.map(({ name, text }) => ({ name, text }));
+  }
+  throw invalidArgument(option.name, value, TYPES[kind]);
+}
+
+function isString(value: unknown): value is string {
+  return typeof value === "string";
+}
+
+function isNamedText(value: unknown): value is { name: string; text: string } {
+  return isObject(value) && isString(value["name"]) && isString(value["text"]);
+}
+
+export function invalidArgument(parameter: string, value: unknown, expected: string): Problem {
+  const shown = typeof value === "string" ? JSON.stringify(value.slice(0, 80)) : shownValue(value);
+  const detail = `${parameter} is ${shown}; expected ${expected}`;
+  return new Problem("invalid-parameters", [{ parameter, detail }]);
+}
+
+/** Omits the contents of objects, which may be large or not serialisable. */
+function shownValue(value: unknown): string {
+  return typeof value === "object" && value !== null ? "an object" : String(value);
+}

@@ -1,0 +1,323 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { mayBePasted } from "../../base/pasted/quick_check.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { differingLabs, isDumpOf, labOfDumps } from "../../diagnose/check/check_dumps.ts";
+import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import { NothingCompared } from "../../files/diff/format_diff.ts";
+import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
+import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { findLabByMagic, findLabIn, type Registry } from "../../labs/lab_entry.ts";
+import { describeDecoding } from "../../report/files/files_summary.ts";
+import type { Report } from "../../report/schema.ts";
+import { compareBytes } from "./compare_bytes.ts";
+import type { LongText } from "./compare_long.ts";
+import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
+import type { ComparedPair } from "./compared_pair.ts";
+import { type DecodedFile, decodeFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
+import { diffCommand } from "./diff_command.ts";
+import {
+  formatIn,
+  haveFormat,
+  needsFormat,
+  OnlyNameChecker,
+  parseCompareSettings,
+} from "./field_selection.ts";
+import { OptionError } from "./option_error.ts";
+import { withProto } from "./with_proto.ts";
+
+export type { NamedFile };
+
+/** Settings that the front end supplies. The user's settings are in CompareOptions. */
+export interface CompareContext {
+  /** The labs whose dumps are recognised. */
+  readonly registry: Registry;
+  /** The labs that the oracle serves. One that replaces a built-in lab may name the fields of its dumps. */
+  readonly served?: readonly LabWithSource[];
+  /** The word that begins the rerun command. */
+  readonly assay?: string;
+  readonly runContext?: RunContext | undefined;
+  /** Step limit for parsing a file with a layout. Servers set it because other requests are waiting. */
+  readonly layoutSteps?: number;
+  /** How many differences are listed without `details`. */
+  readonly listed?: number;
+  /** The user didn't say which file is expected. If either is a lab's known correct dump, it becomes the expected side. */
+  readonly isUnordered?: boolean;
+  /** Implies `isUnordered`. If neither file fits its lab's layout, they are compared without the layout. */
+  readonly arePeers?: boolean;
+  /** Drop invalid `ignore` names instead of throwing. The front end shows which names were dropped. */
+  readonly isLenient?: boolean;
+}
+
+/** Compares two files. A difference is a verdict. Throws a Problem for an option that can't be used. */
+export async function compare(
+  expected: NamedFile,
+  actual: NamedFile,
+  options: CompareOptions,
+  context: CompareContext,
+): Promise<Report> {
+  const comparer = await Comparer.forFiles([expected, actual], options, context);
+  const { report } = await comparer.compare(expected, actual);
+  comparer.confirmMatch();
+  return report;
+}
+
+/** Compares pairs of files with the same options. Decides whether field names come from a layout, a lab or the files. */
+export class Comparer {
+  readonly layout: LayoutFile | null;
+  private readonly lab: Lab | null;
+  /** The reader for the user's .proto file, if any. */
+  private readonly reader: BinaryFormat | null;
+  private readonly options: CompareOptions;
+  /** The format that the user has named. */
+  private readonly format: string | undefined;
+  private readonly context: CompareContext;
+  private readonly only: OnlyNameChecker;
+
+  /** Parses the options. Throws a Problem for an option that is invalid regardless of the files. */
+  static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
+    const { registry, runContext, layoutSteps } = context;
+    const options = optionsFrom(({ name, kind }) =>
+      kind === "list" ? (given[name] as string[] | undefined)?.flatMap(listItems) : given[name],
+    );
+    if (options.lab !== undefined && options.layout?.length) {
+      throw new OptionError(
+        "lab",
+        null,
+        "can't be combined with a layout; expected one or the other",
+      );
+    }
+    const { options: implied, reader } = await withProto(options, runContext);
+    const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
+    const read = await loadLayout(options.layout ?? [], runContext);
+    const layout = read && layoutSteps !== undefined ? { ...read, max_steps: layoutSteps } : read;
+    // A command only names the main layout, and finds the imports itself.
+    const main = options.layout?.filter(({ name }) => name === layout?.main.file);
+    return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
+  }
+
+  /** Like {@link of}, but takes the layout of a served lab that fits the files, unless the options say how to read them. */
+  static async forFiles(
+    files: readonly NamedFile[],
+    given: CompareOptions,
+    context: CompareContext,
+  ): Promise<Comparer> {
+    const comparer = await Comparer.of(given, context);
+    const { layout, lab, format, options } = comparer;
+    if (!context.served?.length || layout || lab || format !== undefined) return comparer;
+    const { findServedLayout } = await import("../served_layout.ts");
+    // The comparison reports a file that can't be decoded.
+    const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
+    const dumps = decoded.map(({ bytes }) => bytes);
+    const found = await findServedLayout(context.served, dumps, context.runContext);
+    if (found === null) return comparer;
+    const named = [{ name: found.path, text: found.layout.text }];
+    return new Comparer({ ...options, layout: named }, context, found.layout, null, null);
+  }
+
+  private constructor(
+    options: CompareOptions,
+    context: CompareContext,
+    layout: LayoutFile | null,
+    lab: Lab | null,
+    reader: BinaryFormat | null,
+  ) {
+    this.options = options;
+    this.format = formatIn(options.as);
+    this.context = context;
+    this.layout = layout;
+    this.lab = lab;
+    this.reader = reader;
+    this.only = new OnlyNameChecker(options.only ?? [], layout !== null);
+  }
+
+  /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
+  async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
+    if (this.layout !== null) return null;
+    const { lab } = this;
+    if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
+    if (this.lab !== null || this.format !== undefined) return this.lab;
+    const found = await labOfDumps(this.context.registry, dumps);
+    // Without a layout, nothing shows that the served lab has kept the format. A second dump of the old format must not become the
+    // expected side because only it parses.
+    const mayBeOutdated = found !== null && this.replacementOf(found)?.layout === null;
+    return mayBeOutdated && !isDumpOf(found, dumps[0] as Uint8Array) ? null : found;
+  }
+
+  /** The served lab that replaces a built-in one. The built-in hashes then don't say which file is correct. */
+  replacementOf({ id }: Lab): LabWithSource | null {
+    return this.context.served?.find(({ source }) => source?.lab.id === id) ?? null;
+  }
+
+  async compare(
+    a: NamedFile,
+    b: NamedFile,
+    runContext = this.context.runContext,
+  ): Promise<ComparedPair> {
+    const files = await decodeFiles([a, b], this.options.as, runContext);
+    const compared = await this.compareDecoded(...files, runContext);
+    const { report } = compared;
+    if (files.some(({ form }) => form !== null)) {
+      const isSwapped = compared.lab !== null && compared.findings.swapped !== null;
+      noteDecoding(report, isSwapped ? files.toReversed() : files);
+    } else if (this.options.as === undefined) await this.hintAtBytes(compared, [a, b], runContext);
+    return compared;
+  }
+
+  /** Adds a hint to the report if differing files look like encoded bytes, such as hex or base64. */
+  private async hintAtBytes(
+    compared: ComparedPair,
+    given: readonly NamedFile[],
+    runContext?: RunContext,
+  ) {
+    const { verdict, files } = compared.report;
+    if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
+    if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
+    const dumps = given.map(({ bytes }) => bytes);
+    if (!mayBePasted(dumps, files.read_as === "text")) return;
+    const { pastedHint } = await import("./pasted_hint.ts");
+    const plain = new Comparer({}, this.context, null, null, null);
+    Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, runContext)));
+  }
+
+  private async compareDecoded(
+    a: FileToCompare,
+    b: FileToCompare,
+    runContext?: RunContext,
+  ): Promise<ComparedPair> {
+    const { context, layout } = this;
+    const argumentOf = (file: FileToCompare) => file.argument ?? file.name;
+    const names = [a.name, b.name] as const;
+    const dumps = [a.bytes, b.bytes] as const;
+    const lab = await this.labOf(dumps);
+    // Identical files match, whatever their format.
+    const mustDetectFormat =
+      lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
+    const hasFormat =
+      !mustDetectFormat ||
+      (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
+    const ignore = this.options.ignore?.filter(
+      (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
+    );
+    const options = { ...this.options, ignore };
+    if (lab === null) {
+      const command = diffCommand(
+        [a, b].map(argumentOf),
+        { ...options, lab: undefined },
+        context.assay,
+      );
+      const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
+      const found = await compareBytes(files, runContext).catch(rethrowAsOptionError);
+      await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
+      // An explicit format bypasses the lab's layout, so the files may still fit it.
+      const misfitLab =
+        context.arePeers &&
+        layout === null &&
+        this.format === undefined &&
+        (this.lab ?? findLabByMagic(context.registry, a.bytes));
+      if (misfitLab) {
+        found.report.files?.notes.push(
+          `neither dump fits the built-in layout of ${misfitLab.id}; to name the fields, edit the layout that assay export writes`,
+        );
+      }
+      return { ...found, lab, ignored: ignore ?? [] };
+    }
+    const { spans } = parseCompareSettings(options, lab);
+    const commandFor = (isSwapped: boolean) =>
+      diffCommand(
+        (isSwapped ? [b, a] : [a, b]).map(argumentOf),
+        { ...options, lab: lab.id },
+        context.assay,
+      );
+    const isOrdered =
+      (!context.isUnordered && !context.arePeers) || this.replacementOf(lab) !== null;
+    const { compareInLab } = await import("./compare_in_lab.ts");
+    const found = await compareInLab(
+      lab,
+      { names, dumps, spans, isOrdered, commandFor },
+      runContext,
+    );
+    const apart = this.lab === null ? differingLabs(context.registry, dumps) : null;
+    if (apart !== null) {
+      const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
+      found.report.notes = [note, ...(found.report.notes ?? [])];
+    }
+    return { ...found, lab, apart, ignored: ignore ?? [] };
+  }
+
+  /** Whether `name` can be ignored in these files. `lab` is the result of {@link labOf}. */
+  canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
+    try {
+      parseCompareSettings({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
+      return true;
+    } catch (error) {
+      if (error instanceof OptionError) return false;
+      throw error;
+    }
+  }
+
+  /** Whether the options allow a streaming comparison with {@link compareLong}. */
+  get takesLongTexts(): boolean {
+    return this.layout === null && this.lab === null && !isDecoding(this.options.as);
+  }
+
+  /** Compares two texts of any length, up to the first difference. */
+  async compareLong(a: LongText, b: LongText): Promise<Report> {
+    const { compareLong, readBlocks } = await import("./compare_long.ts");
+    const command = diffCommand([a.name, b.name], this.options, this.context.assay);
+    const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
+      rethrowAsOptionError,
+    );
+    await this.only.take(report, readBlocks(a));
+    return report;
+  }
+
+  /** Call before reporting that all pairs match. Throws if a mistyped `only` name may have hidden a difference. */
+  confirmMatch(): void {
+    const { mistyped } = this.only;
+    if (mistyped === null) return;
+    throw new OptionError("only", mistyped, "compares nothing: no file has it");
+  }
+
+  private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
+    const listed = options.details ? LIMITS.listed_details : this.context.listed;
+    const { reader } = this;
+    const settings = {
+      ...parseCompareSettings(options, this.layout, hasFormat),
+      ...(reader && { reader }),
+    };
+    return listed === undefined ? settings : { ...settings, listed };
+  }
+}
+
+type FileToCompare = Omit<DecodedFile, "form">;
+
+/** Records in the report how each file was decoded. Uses `notes` if the report has no `files`, as for a lab's dumps. */
+function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
+  const [expected = null, actual = null] = files.map(({ form }) => form);
+  if (report.files !== undefined) report.files.decoded_from = { expected, actual };
+  else {
+    const how = describeDecoding(
+      files.map(({ name }) => name),
+      { expected, actual },
+    );
+    report.notes = [...(report.notes ?? []), `decoded ${how}`];
+  }
+}
+
+/** Parses the layout, if any. The parser is imported on demand, because it is half of all comparison code. */
+async function loadLayout(
+  files: readonly OptionFile[],
+  runContext?: RunContext,
+): Promise<LayoutFile | null> {
+  if (files.length === 0) return null;
+  const { parseLayoutOption } = await import("./layout_option.ts");
+  return runInSlices(parseLayoutOption(files), runContext);
+}
+
+function rethrowAsOptionError(error: unknown): never {
+  if (!(error instanceof NothingCompared)) throw error;
+  throw new OptionError("only", null, `compares nothing: ${error.message}`);
+}

@@ -1,0 +1,104 @@
+import type { PairedNames } from "../../files/diff/paired_names.ts";
+import { CONTENT } from "../../files/formats/binary/node_type.ts";
+import { entrySteps, type KeyStep, pathText, readPath } from "../../trees/path.ts";
+import { fitsKey } from "../../trees/selection.ts";
+import { type CompareContext, Comparer } from "./compare.ts";
+import { type CompareOptions, listItems } from "./compare_options.ts";
+import { OptionError } from "./option_error.ts";
+
+/** The files that the options leave to compare in two folders. */
+export interface FolderPlan {
+  readonly pairs: readonly {
+    readonly names: readonly [a: string, b: string];
+    readonly comparer: Comparer;
+  }[];
+  /** The files that only one folder has. */
+  readonly unpaired: PairedNames["only"];
+  /** The files that the options leave out. */
+  readonly leftOut: readonly string[];
+  /** Call before reporting that the folders match. Throws like {@link Comparer.confirmMatch}. */
+  confirmMatch(): void;
+}
+
+/** A value of `ignore` or `only`. */
+interface FileRule {
+  /** The files that it is about; null for all. */
+  readonly files: readonly KeyStep[] | null;
+  /** The path inside these files; null for the whole files. */
+  readonly inner: string | null;
+}
+
+/**
+ * Applies `ignore` and `only` to the files of two folders, as to the entries of archives. A value that names no file applies inside
+ * each one. Throws an OptionError.
+ */
+export async function planFolders(
+  paired: PairedNames,
+  options: CompareOptions,
+  context: CompareContext,
+): Promise<FolderPlan> {
+  const all = [...paired.pairs, ...paired.only].flat();
+  const rulesOf = (texts: readonly string[] = []) =>
+    texts.flatMap(listItems).map((text) => fileRuleOf(text, all));
+  const [ignored, chosen] = [rulesOf(options.ignore), rulesOf(options.only)];
+  const leftOut: string[] = [];
+  const comparers = new Map<string, Comparer>();
+  const pairs: FolderPlan["pairs"][number][] = [];
+  for (const names of paired.pairs) {
+    const inside = selectionIn(names, ignored, chosen);
+    if (inside === null) {
+      leftOut.push(names[0]);
+      continue;
+    }
+    const key = JSON.stringify(inside);
+    const comparer = comparers.get(key) ?? (await Comparer.of({ ...options, ...inside }, context));
+    comparers.set(key, comparer);
+    pairs.push({ names, comparer });
+  }
+  const counts = (name: string) => selectionIn([name], ignored, chosen) !== null;
+  const unpaired = [paired.only[0].filter(counts), paired.only[1].filter(counts)] as const;
+  if (pairs.length + unpaired.flat().length === 0) {
+    throw new OptionError("ignore", null, "leaves no file, so nothing would be compared");
+  }
+  return {
+    pairs,
+    unpaired,
+    leftOut: leftOut.concat(paired.only.flat().filter((name) => !counts(name))),
+    confirmMatch() {
+      for (const comparer of comparers.values()) comparer.confirmMatch();
+    },
+  };
+}
+
+/** Reads `run.log`, `lib/`, `[name="a.json"]` or `[name="a.json"].content.hp`. */
+function fileRuleOf(text: string, names: readonly string[]): FileRule {
+  const files = entrySteps(text);
+  if (selectsAny(files, names)) return { files, inner: null };
+  const [file, content, ...rest] = readPath(text) ?? [];
+  if (file !== undefined && "key" in file && file.key === "name" && selectsAny([file], names)) {
+    if (content === undefined) return { files: [file], inner: null };
+    if (pathText([content]) === CONTENT && rest.length > 0)
+      return { files: [file], inner: pathText(rest) };
+  }
+  return { files: null, inner: text };
+}
+
+function selectsAny(steps: readonly KeyStep[], names: readonly string[]): boolean {
+  return names.some((name) => steps.some((step) => fitsKey(JSON.stringify(name), step)));
+}
+
+/** The options inside a file that has one of these names in each folder; null if it is left out. */
+function selectionIn(
+  names: readonly string[],
+  ignored: readonly FileRule[],
+  chosen: readonly FileRule[],
+): Pick<CompareOptions, "ignore" | "only"> | null {
+  const innerOf = (rules: readonly FileRule[]) =>
+    rules
+      .filter(({ files }) => files === null || selectsAny(files, names))
+      .map(({ inner }) => inner);
+  const [ignore, only] = [innerOf(ignored), innerOf(chosen)];
+  const isInner = (name: string | null) => name !== null;
+  if (!ignore.every(isInner) || (chosen.length > 0 && only.length === 0)) return null;
+  return { ignore, only: only.every(isInner) ? only : [] };
+}

@@ -1,0 +1,85 @@
+import { Problem } from "../../base/errors.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import {
+  checkDumps,
+  type DumpPairFindings,
+  UnreadableDumps,
+} from "../../diagnose/check/check_dumps.ts";
+import { maskIgnoredSpans, withOriginalBytes } from "../../files/diff/compare_files.ts";
+import type { ByteSpan, TwoFiles } from "../../files/diff/files_findings.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { versionsOf } from "../../labs/version.ts";
+import { reportOfTwoDumps } from "../../report/build.ts";
+import { caveatDocument } from "../../report/files/match_words.ts";
+import type { Report } from "../../report/schema.ts";
+
+interface LabDumps {
+  readonly names: readonly [a: string, b: string];
+  readonly dumps: TwoFiles;
+  /** Bytes that may differ. */
+  readonly spans: readonly ByteSpan[];
+  /** If false, a known correct dump becomes the expected side even if it comes second. */
+  readonly isOrdered: boolean;
+  /** The command that compares these two files, in this order or in the other. */
+  commandFor(isSwapped: boolean): string;
+}
+
+/** Compares two dumps of a lab, by the names of its fields. Throws a Problem if neither is such a dump. */
+export async function compareInLab(
+  lab: Lab,
+  { names, dumps, spans, isOrdered, commandFor }: LabDumps,
+  runContext?: RunContext,
+): Promise<{ readonly findings: DumpPairFindings; readonly report: Report }> {
+  const [a, b] = names;
+  const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
+    if (!(error instanceof UnreadableDumps)) throw error;
+    const [errorA, errorB] = error.parseErrors;
+    const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${errorA}; in ${b} ${errorB}`;
+    throw new Problem("invalid-parameters", [{ parameter: "expected", detail }]);
+  });
+  const { swapped } = whole;
+  const [expected, actual] = swapped === null ? [a, b] : [b, a];
+  const { findings, ignored, isAllIgnored } = await excludeSpans(spans, whole, runContext);
+  const report = reportOfTwoDumps(findings, await versionsOf(lab), commandFor(swapped !== null));
+  if (swapped !== null && "parseError" in swapped) {
+    report.notes = [
+      `${a} does not read as a dump of ${lab.id} (${swapped.parseError}); ${b} is the expected side`,
+    ];
+  }
+  if (spans.length > 0) {
+    report.files = {
+      expected,
+      actual,
+      read_as: "layout",
+      doc: null,
+      other_order: null,
+      cause: null,
+      elements: null,
+      order: null,
+      ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
+      ignored_total: ignored.length,
+      is_misfit: false,
+      notes: [],
+      ...caveatDocument(isAllIgnored),
+    };
+  }
+  return { findings, report };
+}
+
+/** Removes the differences within `spans` from the findings. Also returns the spans that had differences. */
+async function excludeSpans(
+  spans: readonly ByteSpan[],
+  whole: DumpPairFindings,
+  runContext: RunContext | undefined,
+) {
+  const { lab, expected, actual, swapped } = whole;
+  const masked = maskIgnoredSpans([expected.bytes, actual.bytes], spans, 0);
+  if (masked.differing.length === 0) return { findings: whole, ignored: [], isAllIgnored: false };
+  const rest = await checkDumps(lab, [expected.bytes, masked.actual], true, runContext);
+  const comparison = withOriginalBytes(rest.comparison, 0, actual.bytes);
+  return {
+    findings: { ...rest, actual, swapped, comparison },
+    ignored: masked.differing,
+    isAllIgnored: masked.isAllIgnored,
+  };
+}

@@ -1,0 +1,55 @@
+import { areEqual } from "../../base/bytes.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import { haveSameValues } from "../../files/diff/layout/read_and_compare.ts";
+import { IGNORE_LEFTOVER_KEY } from "../../files/formats/kaitai/layout/field_type.ts";
+import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
+import { describePlace } from "../../report/files/difference_words.ts";
+import { orderDocument } from "../../report/files/order_words.ts";
+import { compareLabDumps } from "../check_recorded.ts";
+
+/** How many names a sentence lists. */
+const LISTED_NAMES = 8;
+
+/** Whether two dumps are equal, apart from fields that may differ. */
+function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Array): boolean {
+  if (areEqual(expected, actual)) return true;
+  return layout !== null && haveSameValues(layout, expected, actual);
+}
+
+/** Describes the output that varies between runs of one command. */
+export interface RunVariation {
+  readonly what: string;
+  /** Selects the advice. For example, a layout can't ignore JSON values. */
+  readonly kind: "fields" | "json" | "order" | "leftover";
+}
+
+/** Compares the dumps from two runs of one command. Returns null if they differ at most in ignored fields. */
+export async function changedBetween(
+  layout: LayoutFile | null,
+  dump: Uint8Array,
+  again: Uint8Array,
+  settings: CompareSettings = { ignoredPaths: [], spans: [] },
+): Promise<RunVariation | null> {
+  if (agree(layout, dump, again)) return null;
+  const findings = await compareLabDumps([dump, again], layout, settings);
+  if (findings.comparison.verdict === "match") return null;
+  if (layout === null && !findings.binary && dump.length !== again.length) {
+    const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;
+    return { what, kind: "fields" };
+  }
+  const order = orderDocument(findings);
+  if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
+  const { text, binary } = findings;
+  const read = binary ?? (text?.format === "json" ? text : null);
+  const values = read?.diff.differences.map(({ path }) => describePlace(path)) ?? [];
+  const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
+    layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
+  );
+  const names = values.length > 0 ? values : fieldsOrKinds;
+  const hidden = names.length - LISTED_NAMES;
+  const more = hidden > 0 ? ` and ${hidden} more` : "";
+  const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
+  const isLeftover = findings.layout?.wrong?.culprit?.includes(IGNORE_LEFTOVER_KEY) === true;
+  if (isLeftover && names.length === 1) return { what, kind: "leftover" };
+  return { what, kind: values.length > 0 && !binary ? "json" : "fields" };
+}

@@ -1,0 +1,50 @@
+import { areEqual } from "../../base/bytes.ts";
+import { countLines } from "../../base/text/input_text.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import type { FormatDiff } from "../../files/diff/format_diff.ts";
+import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
+import type { RecordedLab } from "../../recorded/recorded_lab.ts";
+import { pathText } from "../../trees/path.ts";
+import { compareLabDumps } from "../check_recorded.ts";
+import { absentMembers } from "./field_selection.ts";
+
+/** How two states differ. */
+export interface StateDifference {
+  /** `form`: the values are equal, and only the order of JSON members or the line endings differ. */
+  readonly kind: "values" | "form";
+  /** The JSON members whose values differ. Empty unless there are also differences of form. */
+  readonly only: readonly string[];
+  /** The number of the first wrong line in the actual text; null for anything else. */
+  readonly line: number | null;
+}
+
+/** Compares two states. Returns null if they differ at most in ignored fields. */
+export async function stateDifference(
+  { lab, settings }: { readonly lab: RecordedLab; readonly settings: CompareSettings },
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Promise<StateDifference | null> {
+  if (areEqual(expected, actual)) return null;
+  const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, settings);
+  if (comparison.verdict === "match") return null;
+  if (text === null) return { kind: "values", only: [], line: null };
+  const found = classifyTextDiff(text);
+  // A difference in the root value has no path that `only` could select.
+  const absent = await absentMembers(found.only, [{ bytes: expected }, { bytes: actual }]);
+  return absent.length === 0 ? found : { ...found, only: [] };
+}
+
+function classifyTextDiff({ diff, places, contents }: FormatDiff): StateDifference {
+  const { differences, total } = diff;
+  if (places === null) {
+    const values = differences.filter(({ form }) => form === null);
+    const isForm = differences.length === total && values.length === 0;
+    const only = values.length < differences.length ? values.map(({ path }) => pathText(path)) : [];
+    return { kind: isForm ? "form" : "values", only, line: null };
+  }
+  const isForm =
+    differences.length === total && differences.every(({ form }) => form === LINE_ENDS);
+  const start = places.moved === null ? places.first?.offsets[1] : undefined;
+  const line = start === undefined ? null : countLines(contents[1].bytes, 0, start) + 1;
+  return { kind: isForm ? "form" : "values", only: [], line };
+}

@@ -1,0 +1,108 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { splitAs } from "../../base/pasted/encodings.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import { BINARY_FORMATS } from "../../files/formats/index.ts";
+import type { EncodedFile } from "./already_binary.ts";
+
+export interface NamedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** The user pasted this text instead of giving a file, so it is always decoded. */
+  readonly isPasted?: boolean;
+}
+
+/** A file after any decoding, ready to compare. */
+export interface DecodedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** The text encoding that was decoded, such as hex; null if the file is used unchanged. */
+  readonly form: string | null;
+  /** For a pasted text, the argument that gives the same bytes on a command line. */
+  readonly argument?: string;
+}
+
+/** Whether `as` asks to decode files that are hex, base64 or lists of numbers. */
+export function isDecoding(as: string | undefined): boolean {
+  return splitAs(as).encoding !== undefined || BINARY_FORMATS.some(({ name }) => name === as);
+}
+
+/**
+ * Decodes one or two files as `as` requires. If it names an encoding, every text is decoded. If it names a binary format, texts are
+ * decoded that look encoded and aren't already in that format.
+ * Throws a Problem with an item for each invalid text. Its parameter is `expected` for the first file, else `actual`.
+ */
+export async function decodeFiles<const Files extends readonly NamedFile[]>(
+  files: Files,
+  as: string | undefined,
+  runContext?: RunContext,
+): Promise<{ readonly [I in keyof Files]: DecodedFile }> {
+  const shouldDecode = isDecoding(as);
+  const decoded =
+    shouldDecode || files.some(({ isPasted }) => isPasted)
+      ? await decode(files, as, runContext)
+      : files.map(undecoded);
+  return decoded as { readonly [I in keyof Files]: DecodedFile };
+}
+
+function undecoded({ name, bytes }: NamedFile): DecodedFile {
+  return { name, bytes, form: null };
+}
+
+async function decode(
+  files: readonly NamedFile[],
+  as: string | undefined,
+  runContext: RunContext | undefined,
+) {
+  const reader = await import("../../base/pasted/read_pasted.ts");
+  const { encoding } = splitAs(as);
+  const maxBytes = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
+  const textOf = ({ bytes, isPasted }: NamedFile): string | null => {
+    if (isPasted) return new TextDecoder().decode(bytes);
+    const text = isDecoding(as) ? reader.textIn(bytes) : null;
+    // A protobuf message with a hash in its first field begins with 0a and a length, which looks like white space or a digit.
+    return encoding === undefined && text?.startsWith("\n") && !text.endsWith("\n") ? null : text;
+  };
+  const texts: (string | null)[] = [];
+  for (const file of files) {
+    texts.push(textOf(file));
+    if (runContext?.counter.shouldYieldAfter(file.bytes.length)) await runContext.pause();
+  }
+  const forms = reader.detectNotations(texts, encoding);
+  const decoded: DecodedFile[] = [];
+  const printed: EncodedFile[] = [];
+  const issues: { parameter: string; detail: string }[] = [];
+  for (const [i, file] of files.entries()) {
+    const [text, form] = [texts[i] ?? "", forms[i] ?? null];
+    const { name, isPasted } = file;
+    const refuse = (issue: string) =>
+      issues.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${issue}` });
+    if (form === null) {
+      // PEM stays undecoded, because its format reader parses the text.
+      const isRefused = isPasted && !text.includes("-----BEGIN ");
+      if (isRefused) refuse("can't be read as bytes; expected hex, base64 or a list of numbers");
+      decoded.push(undecoded(file));
+      continue;
+    }
+    if (runContext?.counter.shouldYieldAfter(text.length)) await runContext.pause();
+    const bytes = reader.readPasted(text, form, maxBytes);
+    printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
+    if (bytes instanceof Uint8Array) {
+      const argument = isPasted && { argument: reader.inOneLine(text, form, bytes) };
+      decoded.push({ name, bytes, form: form.name, ...argument });
+      continue;
+    }
+    const { line, column, message } = bytes;
+    const own = reader.detectNotation(text);
+    const other = own !== null && own !== form && reader.readPasted(text, own, maxBytes);
+    const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
+    refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
+  }
+  const row = BINARY_FORMATS.find(({ name }) => name === as);
+  if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
+    const { areAlreadyBinary } = await import("./already_binary.ts");
+    if (await areAlreadyBinary(printed, row, runContext)) return files.map(undecoded);
+  }
+  if (issues.length > 0) throw new Problem("invalid-parameters", issues);
+  return decoded;
+}

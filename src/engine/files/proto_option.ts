@@ -1,0 +1,108 @@
+import type { Type } from "protobufjs";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
+import {
+  declaredSchema,
+  fullNameOf,
+  messagesIn,
+} from "../../files/formats/binary/protobuf/declared_schema.ts";
+import {
+  checkSize,
+  importsOf,
+  ProtoError,
+  type ProtoFile,
+  parseWithImports,
+} from "../../files/formats/binary/protobuf/proto_files.ts";
+import { protobufFormat } from "../../files/formats/binary/protobuf.ts";
+import type { OptionFile } from "./compare_options.ts";
+import { OptionError } from "./option_error.ts";
+
+export interface ParsedProtoOption {
+  readonly reader: BinaryFormat;
+  /** The file that imports the others. */
+  readonly main: OptionFile;
+}
+
+/** Maximum number of message names listed in an error. */
+const MAX_LISTED_MESSAGES = 20;
+
+/** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
+export function* parseProtoOption(
+  files: readonly OptionFile[],
+  name: string | undefined,
+  maxFields: number = LIMITS.proto_fields,
+): Work<ParsedProtoOption> {
+  try {
+    for (const file of files) checkSize(file, maxFields);
+    const main = yield* findMainFile(files);
+    const definitions = yield* parseWithImports(main, (path, from) => {
+      if (main.open === undefined) return resolveImport(path, from, files);
+      // Imports begin at a root, which is the main file's folder or one above it.
+      const found = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
+      if (found !== null) checkSize(found, maxFields);
+      return found;
+    });
+    const message = findMessageType(messagesIn(definitions), main, name);
+    return { reader: protobufFormat(declaredSchema(message, definitions)), main };
+  } catch (error) {
+    if (!(error instanceof ProtoError)) throw error;
+    throw new Problem("invalid-parameters", [{ parameter: "proto", detail: error.message }]);
+  }
+}
+
+function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
+  if (new Set(files.map(({ name }) => name)).size < files.length) {
+    throw new ProtoError(
+      "two .proto files have the same name; expected the paths by which they are imported",
+    );
+  }
+  const unimported = new Set<ProtoFile | null>(files);
+  for (const file of files.length > 1 ? files : []) {
+    for (const path of importsOf(file)) unimported.delete(resolveImport(path, file, files));
+    yield;
+  }
+  const [main, other] = files.filter((file) => unimported.has(file));
+  if (main !== undefined && other === undefined) return main;
+  const issue = other
+    ? `neither ${main?.name} nor ${other.name} is imported`
+    : "the .proto files import each other";
+  throw new ProtoError(`${issue}; expected one file and those that it imports`);
+}
+
+/** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
+function resolveImport(
+  path: string,
+  from: ProtoFile,
+  files: readonly OptionFile[],
+): OptionFile | null {
+  const others = files.filter((file) => file !== from);
+  return (
+    others.find(({ name }) => name === path) ??
+    others.find(({ name }) => name.endsWith(`/${path}`) || path.endsWith(`/${name}`)) ??
+    null
+  );
+}
+
+/** Finds a message type by name. The package and outer messages may be omitted if the rest is unambiguous. */
+function findMessageType(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
+  const own = all.filter(({ filename }) => filename === main.name);
+  const messages = new Set<unknown>(all);
+  const ending = `.${name?.replace(/^\./, "")}`;
+  const fitting =
+    name === undefined
+      ? own.filter(({ parent }) => !messages.has(parent))
+      : all.filter(({ fullName }) => fullName.endsWith(ending));
+  const found =
+    fitting.length === 1 ? fitting[0] : fitting.find(({ fullName }) => fullName === ending);
+  if (found !== undefined) return found;
+  const listed = [fitting, own, all].find(({ length }) => length > 0);
+  if (listed === undefined) throw new ProtoError(`${main.name} declares no message`);
+  const more =
+    listed.length > MAX_LISTED_MESSAGES ? ` and ${listed.length - MAX_LISTED_MESSAGES} more` : "";
+  const expected = `expected one of ${listed.slice(0, MAX_LISTED_MESSAGES).map(fullNameOf).join(", ")}${more}`;
+  if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
+  const issue = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
+  throw new OptionError("message", name, `${issue}; ${expected}`);
+}

@@ -1,0 +1,93 @@
+import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import { splitAs } from "../base/pasted/encodings.ts";
+import type { RunContext } from "../base/run_context.ts";
+import type { CompareOptions } from "../files/diff/compare_options.ts";
+import type { CompareSettings } from "../files/diff/files_findings.ts";
+import { CONFIG_FILE, LabFileError } from "../recorded/lab_files.ts";
+import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
+import { absentMembers, parseCompareSettings } from "./files/field_selection.ts";
+import { OptionError } from "./files/option_error.ts";
+import { withProto } from "./files/with_proto.ts";
+
+/** The comparison settings from a lab's own options. Throws a LabFileError if they are invalid. */
+export async function labSettings(
+  lab: RecordedLab,
+  runContext?: RunContext,
+): Promise<CompareSettings> {
+  try {
+    return await labSettingsWith(lab, {}, runContext);
+  } catch (error) {
+    throw error instanceof Problem ? new LabFileError(`${CONFIG_FILE}: ${error.message}`) : error;
+  }
+}
+
+/** Like {@link labSettings}, merged with the options `given` for one command. Throws a Problem if they are invalid. */
+export async function labSettingsWith(
+  { layout, options: own }: RecordedLab,
+  given: CompareOptions,
+  runContext?: RunContext,
+): Promise<CompareSettings> {
+  const merged = mergeOptions(own, given);
+  if (splitAs(merged.as).encoding !== undefined) {
+    throw new OptionError(
+      "as",
+      merged.as ?? null,
+      "is an encoding; expected a format: the dumps of a lab aren't decoded",
+    );
+  }
+  if (layout !== null && merged.proto !== undefined) {
+    throw new OptionError(
+      "proto",
+      null,
+      "is given, but the lab has a layout; expected one or the other",
+    );
+  }
+  const { options, reader } = await withProto(merged, runContext);
+  return {
+    ...parseCompareSettings(options, layout),
+    ...(reader && { reader }),
+    ...(own.details && { listed: LIMITS.listed_details }),
+  };
+}
+
+/** `ignore` extends the lab's list. Every other option overrides the lab's value. */
+function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
+  const set = Object.entries(given).filter(([, value]) =>
+    Array.isArray(value) ? value.length > 0 : value,
+  );
+  const ignore = [...(own.ignore ?? []), ...(given.ignore ?? [])];
+  return { ...own, ...Object.fromEntries(set), ignore };
+}
+
+/** Throws a LabFileError if a lab's options can't be used. A mistyped name among several of `only` would hide differences. */
+export async function checkLabOptions(lab: RecordedLab): Promise<void> {
+  const { only = [] } = await labSettings(lab);
+  if (lab.layout !== null || only.length < 2) return;
+  let absent = only;
+  for (const one of lab.cases.filter(({ isRejected }) => !isRejected)) {
+    // A dump that is still to be recorded may have the name.
+    const golden = await readGoldenDump(lab, one).catch((error) => {
+      if (error instanceof LabFileError) return null;
+      throw error;
+    });
+    if (golden === null) return;
+    absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
+    if (absent.length === 0) return;
+  }
+  // If no name was found, assume that the dumps have a format whose names can't be checked here.
+  if (absent.length === only.length) return;
+  throw new LabFileError(
+    `${CONFIG_FILE}: "only" names ${JSON.stringify(absent[0])}, which no expected dump has`,
+  );
+}
+
+/** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
+export function ignoresNothing({
+  ignoredPaths,
+  only = [],
+  spans,
+  tolerance,
+}: CompareSettings): boolean {
+  return ignoredPaths.length + only.length + spans.length === 0 && tolerance === undefined;
+}

@@ -1,0 +1,161 @@
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
+import { crossCase } from "../../report/exam/cross_case.ts";
+import type { Case, Cross } from "../../report/exam/exam.ts";
+import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
+import { type CaseVerdict, decideCase, type ProgramTraits } from "./decide_case.ts";
+import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
+
+/** The rule that decides a case in which programs are compared with each other. */
+
+/** A program's outputs in one case. */
+export interface Peer {
+  readonly name: string;
+  readonly outputs: CaseOutputs;
+  readonly digests: DigestList | null;
+  readonly emptyDigests?: Output | undefined;
+  readonly traits: ProgramTraits;
+}
+
+export type DecidedPeer<P extends Peer> = P & {
+  readonly verdict: CaseVerdict;
+  /** The printed hash, or else that of the dump. */
+  readonly sha256: string;
+};
+
+/** A lab supplies these facts and comparisons for one case. */
+export interface CrossRules<P extends Peer> extends Pick<Cross, "flags" | "must_reject"> {
+  readonly name: string;
+  readonly stepName: string;
+  /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
+  readonly hasSpecifiedDigests: boolean;
+  /** Compares the final states; null if no difference counts. */
+  compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;
+  /** Which programs match the lab's own dump and digests. It doesn't change the outcome. */
+  baselineOf(peers: readonly DecidedPeer<P>[]): Promise<Cross["baseline"]>;
+  commandOf(peer: DecidedPeer<P>): string;
+  digestsCommandOf(peer: DecidedPeer<P>): string;
+}
+
+export interface CrossVerdict {
+  readonly result: Case;
+  /** Whether two programs computed their digests differently, so that those weren't compared. */
+  readonly hasOtherDigests: boolean;
+}
+
+/** A case passes if every program passes it alone, and every pair agrees. */
+export async function decideCross<P extends Peer>(
+  peers: readonly P[],
+  rules: CrossRules<P>,
+): Promise<CrossVerdict> {
+  const hasSteps = peers.some(({ digests }) => digests !== null);
+  const decided = peers.map((peer) => decidePeer(hasSteps ? withEmptyDigests(peer) : peer));
+  const answered = decided.filter(({ verdict }) => verdict.trouble === null);
+  const incomparable = new Set<string>();
+  const grouping = await groupOutputs(answered, (a, b) => comparePair(a, b, rules, incomparable));
+  const baseline = await rules.baselineOf(answered);
+  const outputs = answered.map((peer) => ({
+    name: peer.name,
+    command: rules.commandOf(peer),
+    sha256: peer.sha256,
+    digests_command: peer.digests && rules.digestsCommandOf(peer),
+  }));
+  const failures = decided.flatMap((peer) => {
+    const { trouble } = peer.verdict;
+    return trouble === null ? [] : { name: peer.name, command: rules.commandOf(peer), trouble };
+  });
+  // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
+  const own_failures = answered
+    .filter(({ verdict }) => verdict.outcome === "failed")
+    .map(({ name, verdict }) => ({ name, kind: ownFailureOf(verdict) }));
+  const { flags, must_reject } = rules;
+  const cross = {
+    ...grouping,
+    flags,
+    must_reject,
+    outputs,
+    failures,
+    ...(own_failures.length > 0 && { own_failures }),
+    ...(baseline && { baseline }),
+  };
+  const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
+  const notes = decided.flatMap(({ name, verdict: { note } }) => (note ? `${name}: ${note}` : []));
+  const result = {
+    ...crossCase(rules.name, shown?.command ?? "", cross),
+    note: [...notes, ...incomparable].join("; ") || null,
+  };
+  return { result, hasOtherDigests: incomparable.size > 0 };
+}
+
+/** Without an expected output, a program that answers can fail alone in only these two ways. */
+function ownFailureOf({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
+  return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
+}
+
+function decidePeer<P extends Peer>(peer: P): DecidedPeer<P> {
+  const { outputs, traits } = peer;
+  // Programs that correctly reject an input agree, whatever they print.
+  const { sha256 = EMPTY_SHA256 } =
+    givenOutput(outputs, "hash") ?? givenOutput(outputs, "dump") ?? {};
+  return { ...peer, verdict: decideCase(outputs, traits), sha256 };
+}
+
+/** Once another program shows that a case has steps, an empty answer to --digests counts. */
+function withEmptyDigests<P extends Peer>(peer: P): P {
+  const { digests = peer.emptyDigests } = peer.outputs;
+  return { ...peer, outputs: { ...peer.outputs, digests } };
+}
+
+/** Compares the final states and the digests. Adds a note to `incomparable` if the digests couldn't be compared. */
+async function comparePair<P extends Peer>(
+  a: DecidedPeer<P>,
+  b: DecidedPeer<P>,
+  rules: CrossRules<P>,
+  incomparable: Set<string>,
+): Promise<PairDifference | null> {
+  const atEnd = await rules.compare(a, b);
+  if (a.digests === null || b.digests === null) return atEnd;
+  const step = await firstDifferentStep(a.digests, b.digests, rules.hasSpecifiedDigests);
+  if (step === "incomparable") {
+    const pair = `${a.name} and ${b.name}`;
+    incomparable.add(`${pair} share no digest, so only their final dumps were compared`);
+  }
+  if (typeof step !== "number") return atEnd;
+  const digests = { step_name: rules.stepName, first_step: step, has_equal_end: atEnd === null };
+  return { report: null, is_swapped: false, ...atEnd, digests };
+}
+
+/** The first step whose digests differ, or that only one list has; null if the lists are equal. */
+export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecified: boolean) {
+  const check = await compareDigests(a, b);
+  if (check.verdict === "match") return null;
+  if (!isSpecified && !areComparable(a, b, check) && describeStepMismatch(a, b) === null) {
+    return "incomparable";
+  }
+  return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);
+}
+
+/** The result of a failed case that was run again for its dumps. A nondeterministic program may agree the second time. */
+export function afterSecondRun(first: Case, second: Case | null): Case {
+  if (second?.outcome !== "failed") return first;
+  const agreedBefore = (names: readonly string[]) =>
+    first.cross?.groups.some((group) => names.every((name) => group.includes(name)));
+  return second.cross?.groups.every(agreedBefore) ? second : first;
+}
+
+/**
+ * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
+ * pass alone, and agree.
+ */
+export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
+  const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
+  const first = row[0] as Case;
+  const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
+  const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
+  const failsAlone = first.cross?.own_failures?.some(({ name }) => unlisted.includes(name));
+  const isKnown =
+    unlisted.length === 0 ||
+    (!failsAlone && agreeing.some((group) => unlisted.every((name) => group.includes(name))));
+  return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
+}

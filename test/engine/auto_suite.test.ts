@@ -1,0 +1,79 @@
+import { describe, expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { describeChoice, loadAutoSuite, suiteOfChoice } from "../../src/engine/auto_suite.ts";
+import { planSuite } from "../../src/engine/plan/plan_suite.ts";
+import { requestSuite } from "../../src/engine/plan/suite_request.ts";
+import { NO_SETTINGS } from "../../src/engine/verdict/offers.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
+import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
+
+describe.each(LABS)("the suite auto of $id", async (lab) => {
+  const auto = await loadAutoSuite(lab);
+  const own = [...new Set(auto.cases.flatMap(({ scenario }) => ownFlagsOf(scenario)))];
+  const offering = (...names: string[]) =>
+    Object.fromEntries(
+      ["hash", "dump", "digests", ...own].map((name) => [
+        name,
+        names.includes(name) ? "offered" : "missing",
+      ]),
+    );
+  const request = await requestSuite(lab, auto, auto.cases, NO_SETTINGS);
+  const chosenFor = (offers) => [...planSuite(request, offers).keys()];
+  const plain = chosenFor(offering("hash"));
+
+  test("has probes that only add Assay's flags to a published scenario", () => {
+    for (const { scenario } of auto.cases.filter(({ part }) => part === "probes")) {
+      const rest = scenario.query.filter(([name]) => !lab.parameters[name].extension);
+      expect(lab.scenarios).toContain(lab.scenario(new Map(rest)).listed);
+    }
+  });
+
+  test("has the engine's hashes", async () => {
+    for (const { listed, scenario } of auto.cases.filter((one) => one.scenario.listed === null)) {
+      const dump = simulate(scenario);
+      expect([await sha256Hex(dump), dump.length], listed.id).toEqual([
+        listed.sha256,
+        listed.size_bytes,
+      ]);
+    }
+  });
+
+  test("keeps to the published flags and ranges for a program that has no more", () => {
+    const max = lab.published_max?.nodes ?? Number.POSITIVE_INFINITY;
+    expect(
+      plain.filter(
+        ({ scenario }) => ownFlagsOf(scenario).length > 0 || scenario.parameters.nodes > max,
+      ),
+    ).toEqual([]);
+    const shortened = plain.flatMap(
+      ({ scenario }) => scenario.shortened(Math.max(0, scenario.steps - 3)) ?? [],
+    );
+    expect(shortened.filter((one) => ownFlagsOf(one).length === 0).length).toBeGreaterThan(120);
+  });
+
+  test("rules out the known bugs that basic does", () => {
+    const ruledOut = (suite) =>
+      lab.bugs
+        .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
+        .map(({ id }) => id);
+    expect(ruledOut(suiteOfChoice(auto, plain))).toEqual(
+      expect.arrayContaining(ruledOut(lab.suites.find(isBasic))),
+    );
+  });
+
+  test.each([
+    [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
+    [["hash", ...own], "published probes basic thorough short recovery", "--dump"],
+    [["dump", ...own], "published probes basic thorough short recovery", "--digests"],
+    [["hash", "dump", "digests", ...own], "published probes basic thorough short", null],
+  ])("gives a program with %j the parts %s", (names, parts, flag) => {
+    const offers = offering(...names);
+    const choice = describeChoice(auto, chosenFor(offers), offers);
+    expect([choice.parts.map(({ part }) => part).join(" "), choice.next_flag]).toEqual([
+      parts,
+      flag,
+    ]);
+  });
+});

@@ -1,0 +1,220 @@
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { loadAutoSuite } from "../../../src/engine/auto_suite.ts";
+import { expectedHash } from "../../../src/engine/expected.ts";
+import { readFlagSettings } from "../../../src/engine/plan/flag_settings.ts";
+import { casesOf } from "../../../src/engine/plan/suite_case.ts";
+import { requestSuite } from "../../../src/engine/plan/suite_request.ts";
+import { verifySimulatedSuite } from "../../../src/engine/suite/simulated_suite.ts";
+import { suiteOutcome } from "../../../src/engine/verdict/decide_suite.ts";
+import { commonOffers } from "../../../src/engine/verdict/offers.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import { playJob } from "../verdict/played_job.ts";
+
+const WRONG = "e".repeat(64);
+
+describe.each([
+  ["zab", ["outage"]],
+  ["kv", ["cut", "cut-from", "cut-until", "replica"]],
+])("the plan of a suite in %s", async (id, ownFlags) => {
+  const lab = findLab(id);
+  const auto = await loadAutoSuite(lab);
+  const OPTIONAL = ["dump", "digests", ...ownFlags];
+  const known = new Map(
+    auto.cases.toReversed().map(({ scenario, listed }) => [scenario.flags, listed]),
+  );
+  const casesIn = (suite) => suite.cases ?? casesOf(lab, suite);
+
+  /** A program `has` some optional flags, and refuses or `ignores` the others. Its `fault` replaces some answers. */
+  async function answerOf({ has, ignores = false, fault }, line: string) {
+    const faulty = fault?.(line);
+    if (faulty) return faulty;
+    const lacked = [...OPTIONAL.filter((name) => !has.includes(name)), "no-such-flag"];
+    const taken = line
+      .split(/ (?=--)/)
+      .filter((pair) => !lacked.includes(pair.split(" ")[0].slice(2)))
+      .join(" ");
+    if (taken !== line && !ignores) return { code: 2, stderr: "unknown flag" };
+    const [, flags, output] = /^(.*?)(?: --(dump|digests))?$/.exec(taken);
+    if (!known.has(flags)) known.set(flags, { sha256: await hashOf(flags) });
+    const { sha256, digests_sha256 = WRONG } = known.get(flags);
+    return printing(output, output === "digests" ? digests_sha256 : sha256);
+  }
+
+  /** Without the ignored flags, the others may be invalid. */
+  async function hashOf(flags: string) {
+    try {
+      return await expectedHash(scenarioOfFlags(lab, flags));
+    } catch {
+      return WRONG;
+    }
+  }
+
+  const printing = (output: string | undefined, sha256: string) =>
+    output ? { standsFor: { sha256, size: null } } : { stdout: sha256 };
+
+  async function examine(
+    program,
+    suite,
+    { selected = casesIn(suite), required = [], without = [] } = {},
+  ) {
+    const settings = { required, without };
+    const request = await requestSuite(lab, suite === auto ? auto : null, selected, settings);
+    const starts: string[] = [];
+    const { result: exam, requests } = await playJob(
+      (line) => {
+        starts.push(line);
+        return answerOf(program, line);
+      },
+      (posted) =>
+        verifySimulatedSuite(lab, suite, request, { ...settings, posted, located: 0, origin: "" }),
+    );
+    return {
+      exam,
+      requests,
+      starts,
+      passes: suiteOutcome(exam.totals, exam.not_run > 0) === "passed",
+    };
+  }
+
+  const offers = fc.subarray(OPTIONAL);
+  const selections = fc.constantFrom(auto, auto, ...lab.suites).chain((suite) =>
+    fc.record({
+      suite: fc.constant(suite),
+      selected: fc.subarray(casesIn(suite), { minLength: 1, maxLength: 2 }),
+    }),
+  );
+
+  test("a program that fails a case of a fixed suite fails auto, if auto has that case", async () => {
+    const shared = lab.suites.flatMap((suite) => casesIn(suite).map((one) => ({ suite, one })));
+    const outputs = fc.constantFrom(undefined, "dump", "digests");
+    let failures = 0;
+    const property = fc.property(
+      fc.constantFrom(...shared),
+      offers,
+      outputs,
+      fc.boolean(),
+      async ({ suite, one }, has, output, crashes) => {
+        const start = one.scenario.flags + (output ? ` --${output}` : "");
+        const fault = (line) =>
+          line === start && (crashes ? { code: 139 } : printing(output, WRONG));
+        if ((await examine({ has, fault }, suite, { selected: [one] })).passes) return;
+        const selected = auto.cases.filter(
+          ({ name }) => name === one.name || name.endsWith("S001"),
+        );
+        const { exam, passes } = await examine({ has, fault }, auto, { selected });
+        if (!exam.cases.some(({ name }) => name === one.name)) return;
+        failures++;
+        expect(passes).toBe(false);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 60 });
+    expect(failures).toBeGreaterThan(20);
+  });
+
+  test("a missing requirement never passes", async () => {
+    const property = fc.property(
+      selections,
+      offers,
+      fc.constantFrom(...OPTIONAL),
+      fc.boolean(),
+      async ({ suite, selected }, some, missing, ignores) => {
+        const has = some.filter((name) => name !== missing);
+        expect(
+          (await examine({ has, ignores }, suite, { selected, required: [missing] })).passes,
+        ).toBe(false);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 100 });
+  });
+
+  test("a requirement that is met never fails a correct program", async () => {
+    const property = fc.property(
+      selections,
+      offers,
+      offers,
+      async ({ suite, selected }, required, more) => {
+        const program = { has: [...required, ...more] };
+        fc.pre((await examine(program, suite, { selected })).passes);
+        expect((await examine(program, suite, { selected, required })).passes).toBe(true);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 60 });
+  });
+
+  test.each([
+    ["refuses unknown flags", { has: [] }],
+    ["ignores unknown flags", { has: OPTIONAL, ignores: true }],
+    [
+      "panics with all its arguments",
+      {
+        has: [],
+        fault: (line) =>
+          / --(d|no-)/.test(line) && {
+            code: 101,
+            stderr: `thread 'main' panicked at a.rs:1:1:\n${line}`,
+          },
+      },
+    ],
+  ])("a program that %s passes auto in three requests", async (_, program) => {
+    expect(await examine(program, auto, { required: program.has })).toMatchObject({
+      passes: true,
+      requests: 3,
+    });
+  });
+
+  test.each(["dump", "digests", ownFlags.at(-1)])(
+    "an error names --without %s, which leaves it untried",
+    async (name) => {
+      const hasFlag = (line: string) => line.split(" ").includes(`--${name}`);
+      const program = {
+        has: [],
+        fault: (line) => hasFlag(line) && !line.includes("--cut") && { code: 139 },
+      };
+      const clashing = await examine(program, auto);
+      expect([clashing.passes, clashing.exam.notes]).toEqual([
+        false,
+        [expect.stringContaining(`--without ${name} `)],
+      ]);
+      const { passes, starts, exam } = await examine(program, auto, { without: [name] });
+      expect([passes, starts.filter(hasFlag), exam.without]).toEqual([true, [], [`--${name}`]]);
+    },
+  );
+
+  test("a --dump that changes nothing is missing", async () => {
+    const fault = (line) =>
+      line.endsWith(" --dump") && { stdout: known.get(line.slice(0, -7)).sha256 };
+    expect(await examine({ has: [], fault }, lab.suites[0])).toMatchObject({
+      passes: true,
+      exam: { lacks: ["--dump", "--digests"] },
+    });
+  });
+
+  test("a hanging program is started five times, and rules out no bug", async () => {
+    const suite = lab.suites.find((one) => one.id === "thorough");
+    const { exam, starts } = await examine({ fault: () => ({ code: 124 }) }, suite);
+    expect([starts.length, exam.totals.trouble, exam.not_run]).toEqual([
+      5,
+      5,
+      suite.scenarios.length - 5,
+    ]);
+    expect(exam.score.bugs.flatMap(({ ruled_out }) => ruled_out)).toEqual([]);
+  });
+});
+
+test("several programs offer what each of them does", () => {
+  const all = [
+    { hash: "offered", dump: "missing", outage: "offered" },
+    { hash: "offered", dump: "offered" },
+  ];
+  expect(commonOffers(all)).toEqual({ hash: "offered", dump: "missing" });
+});
+
+test.each([
+  [{ without: ["hash"] }, findLab("zab"), /leave out "hash"/],
+  [{ without: ["dump"], require: ["--dump"] }, findLab("zab"), /both require dump/],
+  [{ without: ["dump"] }, { cases: [{}] }, /leave out "dump"/],
+])("%j is refused", (given, lab, message) => {
+  expect(() => readFlagSettings((option) => given[option], lab)).toThrow(message);
+});

@@ -1,0 +1,92 @@
+import { expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { finished } from "../../src/base/work.ts";
+import { findDumpOfHash } from "../../src/diagnose/dump/dump_of_hash.ts";
+import { observeStep } from "../../src/diagnose/events/observed_step.ts";
+import { caseEvidence } from "../../src/diagnose/program/evidence.ts";
+import { fieldsOf } from "../../src/dumps/layout/fields.ts";
+import { chooseRuns } from "../../src/engine/shorter_runs/choose_runs.ts";
+import { findUnbegunRun } from "../../src/engine/shorter_runs/unbegun_run.ts";
+import { findWrongLength } from "../../src/engine/shorter_runs/wrong_length.ts";
+import { scenarioOfFlags } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+
+const ZERO = "0".repeat(64);
+const cluster = (rounds: number, proposals = 0) =>
+  scenarioOfFlags(zab, `--seed 1 --nodes 3 --rounds ${rounds} --proposals ${proposals}`);
+
+/** A program whose hash is wrong where `isWrong` says so. `rounds` has the number of starts in each round. */
+function probeOf(isWrong) {
+  const rounds = [];
+  return {
+    rounds,
+    prepare: ({ length }) => rounds.push(length) > 0,
+    hash: async (scenario) => (isWrong(scenario) ? ZERO : sha256Hex(simulate(scenario))),
+  };
+}
+
+test.each([
+  [40, 0, true],
+  [40, 17, true],
+  [900, 12, true],
+  [900, 431, false],
+  [3000, 3000, false],
+])(
+  "a run of %i ticks that is wrong from length %i on takes two rounds",
+  async (ticks, length, isFirst) => {
+    const probe = probeOf(({ steps }) => steps >= length);
+    const found = await findWrongLength(cluster(ticks), probe);
+    expect([found.wrong.steps, found.right?.steps ?? -1, found.isFirst]).toEqual([
+      length,
+      length - 1,
+      isFirst,
+    ]);
+    expect(probe.rounds.length).toBeLessThanOrEqual(2);
+  },
+);
+
+test("a tick isn't called the first if an earlier one healed unseen", async () => {
+  const found = await findWrongLength(
+    cluster(900),
+    probeOf(({ steps }) => steps === 7 || steps > 500),
+  );
+  expect([found.wrong.steps, found.isFirst]).toEqual([501, false]);
+});
+
+test("nothing is found if shorter runs give no hash, or none is wrong", async () => {
+  expect(
+    await findWrongLength(cluster(30), { prepare: () => true, hash: async () => null }),
+  ).toBeNull();
+  expect(
+    await findWrongLength(
+      cluster(30),
+      probeOf(() => false),
+    ),
+  ).toBeNull();
+});
+
+test("a run that can't be shortened is replaced by a small failing one that can", async () => {
+  const probe = probeOf(({ steps, parameters }) => steps > 12 && parameters.proposals > 0);
+  const [other] = await chooseRuns([cluster(1000, 5)], {}, probe);
+  expect(other.steps).toBeLessThan(100);
+  expect(other.shortened(13).flags).toContain("--rounds 13 --proposals 12");
+});
+
+test("only an equal hash reveals a dump", async () => {
+  const step = finished(observeStep(cluster(40, 39), 25));
+  const { offset } = fieldsOf(zab.field_map, step.after).find(
+    ({ path }) => path === "nodes[1].accepted_epoch",
+  );
+  const found = async (dump) => findDumpOfHash(zab.field_map, step, await sha256Hex(dump));
+  for (const dump of [step.before, step.after.with(offset, 2)])
+    expect(await found(dump)).toEqual(dump);
+  expect(await found(step.after.with(offset, 177))).toBeNull();
+});
+
+test("no run has begun only if every case ends in its initial state", async () => {
+  const initial = await sha256Hex(simulate(cluster(0)));
+  const seen = [cluster(20), cluster(30)].map((one) => caseEvidence(one, initial, false));
+  expect(await findUnbegunRun("p", seen)).toMatchObject({ is_foundation: true, rule: null });
+  expect(await findUnbegunRun("p", [...seen, caseEvidence(cluster(40), ZERO, false)])).toBeNull();
+});

@@ -1,0 +1,188 @@
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { KnownFailing } from "../../../src/cli/exam/known_failing.ts";
+import {
+  afterSecondRun,
+  decideCross,
+  firstDifferentStep,
+  mergeOutcomes,
+} from "../../../src/engine/verdict/decide_cross.ts";
+import { decideSuite, EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
+import { findIgnoredRequirements } from "../../../src/engine/verdict/ignored_flags.ts";
+import { givenOutput, OUTPUT_NAMES } from "../../../src/engine/verdict/outputs.ts";
+import { readPrintedDigests } from "../../../src/engine/verdict/printed_digests.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { describeGroups } from "../../../src/report/exam/cross_words.ts";
+import { CASES, offeredBy, programs } from "./drawn_program.ts";
+import { answersOf, byJob, cases } from "./drawn_suite.ts";
+
+const RIGHT = Array(CASES).fill("right");
+const CORRECT = { unknown: "exit code 2", hash: RIGHT, dump: RIGHT, digests: RIGHT, logLines: 0 };
+
+const RULES = {
+  name: "kv/a",
+  stepName: "op",
+  hasSpecifiedDigests: true,
+  compare: async (a, b) => (a.sha256 === b.sha256 ? null : { report: null, is_swapped: false }),
+  baselineOf: async () => undefined,
+  commandOf: ({ name }) => name,
+  digestsCommandOf: ({ name }) => name,
+};
+
+/** With --cross nothing is expected, so only the other programs can show a wrong output. */
+function unchecked(outputs) {
+  const given = OUTPUT_NAMES.filter((name) => givenOutput(outputs, name)).map((name) => [
+    name,
+    { kind: "given", sha256: outputs[name].sha256, isExpected: null },
+  ]);
+  return { ...outputs, ...Object.fromEntries(given) };
+}
+
+/** A drawn program as a peer in each case. The job only hashes digests, so they are read again. */
+async function peerOf(name: string, program, required: string[] = []) {
+  const answers = answersOf(program);
+  const read = (await byJob(answers)).outputs.map(unchecked).map(async (outputs, i) => {
+    if (!givenOutput(outputs, "digests")) return { outputs, digests: null };
+    const stdout = Buffer.from(answers.get(`${cases[i].scenario.flags} --digests`).stdout);
+    const { output, list } = await readPrintedDigests({ kind: "output", stdout, stderr: "" });
+    return { outputs: { ...outputs, digests: output }, digests: list };
+  });
+  const runs = await Promise.all(read);
+  const all = runs.map(({ outputs }) => outputs);
+  const { tally } = decideSuite(all, { ...EMPTY_TALLY, required });
+  return runs.map((run) => ({ ...run, name, traits: tally }));
+}
+
+async function passes(...peers): Promise<boolean> {
+  const rows = cases.map((_, i) => peers.map((peer) => peer[i]));
+  const verdicts = await Promise.all(rows.map((row) => decideCross(row, RULES)));
+  return verdicts.every(({ result }) => result.outcome === "passed");
+}
+
+const correct = await peerOf("correct", CORRECT);
+const alsoCorrect = await peerOf("also correct", CORRECT);
+
+describe("beside a correct peer", () => {
+  test("every correct program passes, and no wrong one, in any place", async () => {
+    const property = fc.asyncProperty(
+      programs,
+      fc.nat(2),
+      fc.boolean(),
+      async (program, at, more) => {
+        const others = more ? [correct, alsoCorrect] : [correct];
+        const all = others.toSpliced(at, 0, await peerOf("drawn", program));
+        expect(await passes(...all)).toBe(offeredBy(program) !== null);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 400 });
+  });
+
+  test("a correct program passes exactly if it has the required outputs", async () => {
+    const property = fc.asyncProperty(
+      programs.filter((program) => offeredBy(program) !== null),
+      fc.subarray([...OUTPUT_NAMES]),
+      async (program, required) => {
+        const isMet = required.every((name) => offeredBy(program).includes(name));
+        expect(await passes(correct, await peerOf("drawn", program, required))).toBe(isMet);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 100 });
+  });
+
+  test("digests that are all wrong fail, unless the lab leaves their form open", async () => {
+    const [one] = correct;
+    const words = one.digests.words.map((word) => `0${word}`);
+    const row = [one, { ...one, name: "other", digests: { ...one.digests, words } }];
+    expect((await decideCross(row, RULES)).result.outcome).toBe("failed");
+    expect(await decideCross(row, { ...RULES, hasSpecifiedDigests: false })).toMatchObject({
+      result: { outcome: "passed" },
+      hasOtherDigests: true,
+    });
+  });
+});
+
+test("programs that agree fail if they ignore a required flag of the case", async () => {
+  const [one] = correct;
+  const outcomeWith = async (flags: string[]) => {
+    const peer = {
+      ...one,
+      outputs: { ...one.outputs, flags },
+      traits: { ...one.traits, required: ["outage"], ignored: ["outage"] },
+    };
+    return (await decideCross([peer, { ...peer, name: "other" }], RULES)).result.outcome;
+  };
+  expect([await outcomeWith(["outage"]), await outcomeWith([])]).toEqual(["failed", "passed"]);
+});
+
+test("a required flag is ignored if it changes no hash of a program, whatever its rules", async () => {
+  const flags = "--seed 1 --nodes 3 --rounds 900 --proposals 9 --outage 0,900,0,2,0,900,1,2";
+  const probes = [scenarioOfFlags(zab, flags)];
+  const ignoredBy = (hash) =>
+    findIgnoredRequirements(zab, ["outage"], new Map(), probes, { hash, prepare: () => true });
+  expect(await ignoredBy(async ({ flags }) => flags.split(" --outage")[0])).toEqual(["outage"]);
+  expect(await ignoredBy(async ({ flags }) => flags)).toEqual([]);
+});
+
+test("a second run never undoes a failure, or a difference between two programs", () => {
+  const failed = (...groups: string[][]) => ({ outcome: "failed", cross: { groups } });
+  const [first, second] = [failed(["a"], ["b"], ["c"]), failed(["c"], ["b"], ["a"])];
+  expect(afterSecondRun(first, second)).toBe(second);
+  const others = [{ outcome: "passed" }, { outcome: "trouble" }, null, failed(["a", "b"], ["c"])];
+  for (const other of others) expect(afterSecondRun(first, other)).toBe(first);
+});
+
+describe("with a list of known failures", () => {
+  const [peer] = correct;
+  const given = (digit: string) => ({ kind: "given", sha256: digit.repeat(64), isExpected: null });
+  const printing = (hash: string, dump = hash) => ({
+    outputs: { ...peer.outputs, hash: given(hash), dump: given(dump), flags: ["outage"] },
+  });
+  const KINDS = {
+    "one state": printing("1"),
+    "another state": printing("2"),
+    "a hash that isn't its dump's": printing("1", "2"),
+    "an ignored flag": { ...printing("1"), traits: { ...peer.traits, ignored: ["outage"] } },
+  };
+  const ports = fc.record({ kind: fc.constantFrom(...Object.keys(KINDS)), isListed: fc.boolean() });
+
+  async function decide(all) {
+    const peers = all.map(({ kind }, i) => ({ ...peer, ...KINDS[kind], name: `p${i}` }));
+    return (await decideCross(peers, RULES)).result;
+  }
+
+  test("an entry excuses only its own program", async () => {
+    const property = fc.asyncProperty(
+      fc.array(ports, { minLength: 2, maxLength: 4 }),
+      async (all) => {
+        const result = await decide(all);
+        fc.pre(result.outcome === "failed");
+        const names = all.map((_, i) => `p${i}`);
+        const list = names.filter((_, i) => all[i].isListed).map((name) => `${name}:kv/a`);
+        const known = new KnownFailing(list.join("\n"), "known.txt", [], names);
+        const { outcome } = mergeOutcomes(known.check(names.map(() => result)), names);
+        const unlisted = new Set(all.filter(({ isListed }) => !isListed).map(({ kind }) => kind));
+        const isExcused =
+          unlisted.size <= 1 && [...unlisted].every((kind) => kind.endsWith("state"));
+        expect(outcome).toBe(isExcused ? "known-failing" : "failed");
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 300 });
+  });
+
+  test.each([
+    [
+      "a hash that isn't its dump's",
+      "p0 and p1 agree; p1 prints a hash that isn't that of its dump",
+    ],
+    ["an ignored flag", "p0 and p1 agree; p1 ignores a required flag"],
+  ])("a case that fails by %s says so", async (kind, reason) => {
+    expect(describeGroups((await decide([{ kind: "one state" }, { kind }])).cross)).toBe(reason);
+  });
+});
+
+test("a list of digests that ends early differs in its first missing step", async () => {
+  const list = (...words: string[]) => ({ first: 0, words });
+  expect(await firstDifferentStep(list("a", "b"), list("a"), false)).toBe(1);
+  expect(await firstDifferentStep(list("a"), list("a"), true)).toBeNull();
+});

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { decideSuite, suiteOutcome } from "../../../src/engine/verdict/decide_suite.ts";
+import { failedOutput } from "../../../src/engine/verdict/outputs.ts";
+
+test("an empty or unfinished suite never passes", () => {
+  for (const totals of [{ passed: 3 }, { known_failing: 1 }])
+    expect([suiteOutcome(totals), suiteOutcome(totals, true)]).toEqual(["passed", "trouble"]);
+  expect(suiteOutcome({})).toBe("trouble");
+});
+
+test("rejections count only if the program accepts a valid input", () => {
+  const rejected = failedOutput({ kind: "rejected", message: "exit code 1", stderr: "" });
+  const accepted = { kind: "given", sha256: "0".repeat(64), isExpected: true };
+  const rejectionBeside = (dump) =>
+    decideSuite([
+      { required: "dump", input: "invalid", dump: rejected },
+      { required: "dump", input: "valid", dump },
+    ]).verdicts[0].outcome;
+  expect(rejectionBeside(accepted)).toBe("passed");
+  expect(rejectionBeside(rejected)).not.toBe("passed");
+});

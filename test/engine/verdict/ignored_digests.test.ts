@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { outputsOf } from "../../../src/engine/verdict/case_starts.ts";
+import { decideSuite, EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
+import { readDigestList, readState } from "../../../src/engine/verdict/read_outputs.ts";
+
+const HASH = "ab".repeat(32);
+const DUMP = "\0\x01\x02";
+const DIGESTS = "0 a\n1 b\n";
+
+const startOf = (text: string) =>
+  ({ kind: "output", stdout: new TextEncoder().encode(text), stderr: "" }) as const;
+
+/** A case of a program that prints `usual` without a flag, and with an unknown one. */
+async function outputsWith(usual: string, withDigests: string) {
+  const [start, digests] = [startOf(usual), startOf(withDigests)];
+  return outputsOf(
+    { flags: "1", required: "either", outputs: ["hash", "dump", "digests"] },
+    {
+      hash: { start, output: await readState(start, "hash", true) },
+      dump: { start, output: await readState(start, "dump", true) },
+      digests: { start: digests, output: (await readDigestList(digests)).output },
+      unknown: { start },
+    },
+  );
+}
+
+test.each([
+  ["its hash", HASH, [HASH, HASH], [], ["passed", "passed"], "missing"],
+  ["its dump", DUMP, [DUMP, DUMP], [], ["passed", "passed"], "missing"],
+  ["its hash, and they are required", HASH, [HASH], ["digests"], ["trouble"], "missing"],
+  ["its hash in only one case", HASH, [HASH, DIGESTS], [], ["trouble", "passed"], "offered"],
+  ["broken digests", HASH, ["0=a\n1=b\n"], [], ["trouble"], "offered"],
+])("with --digests, a program prints %s", async (_, usual, answers, required, outcomes, offer) => {
+  const cases = await Promise.all(answers.map((answer) => outputsWith(usual, answer)));
+  const { verdicts, tally } = decideSuite(cases, { ...EMPTY_TALLY, required });
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
+  expect(tally.offers.digests).toBe(offer);
+  expect(verdicts.filter(({ outcome, note }) => outcome === "passed" && note !== null)).toEqual([]);
+});
+
+test("a pass has a note if --digests prints anything else", async () => {
+  const { verdicts } = decideSuite([await outputsWith(HASH, "something else")]);
+  expect(verdicts).toMatchObject([{ outcome: "passed", note: expect.any(String) }]);
+});

@@ -1,0 +1,37 @@
+import { hash } from "node:crypto";
+import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
+import type { Answer } from "./drawn_program.ts";
+
+/** What the job posts about a start. */
+export function postedStart({ code = 0, stdout = "", stderr = "", standsFor }: Answer) {
+  const bytes = Buffer.from(stdout);
+  const head = Buffer.from(bytes.toString("latin1", 0, 80).split("\0")[0], "latin1");
+  return {
+    code,
+    stderr,
+    output: { sha256: hash("sha256", bytes), size: bytes.length, head, ...standsFor },
+  };
+}
+
+/** Follows the instructions of `examine` as the job does, but starts no process: `program` answers each line of flags. */
+export async function playJob(program: (flags: string) => Answer | Promise<Answer>, examine) {
+  const [starts, outputs, notes] = [new Map(), new Map(), new Map()];
+  let files = new Map();
+  /** The names of the whole outputs in each post. */
+  const posts: string[][] = [];
+  for (let requests = 1; requests < 10; requests++) {
+    const posted = new PostedSuite({ program: "program", starts, files, notes }, true);
+    posts.push([...files.keys()]);
+    const result = await examine(posted);
+    if (!posted.isPending) return { result, requests, posts };
+    for (const { name, flags } of posted.instructions.runs.values()) {
+      const answer = await program(flags);
+      outputs.set(name, Buffer.from(answer.stdout ?? ""));
+      starts.set(name, postedStart(answer));
+      if (answer.code === 124) break;
+    }
+    for (const [name, word] of posted.instructions.notes) notes.set(name, word);
+    files = new Map([...posted.instructions.sends].map((name) => [name, outputs.get(name)]));
+  }
+  throw new Error("the job doesn't end");
+}

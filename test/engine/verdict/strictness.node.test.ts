@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { asStart, expectedHashIn } from "../../../src/engine/suite/posted_starts.ts";
+import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
+import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/answers.ts";
+import { decideSuite, EMPTY_TALLY, largeRunOf } from "../../../src/engine/verdict/decide_suite.ts";
+import { postedStart } from "./played_job.ts";
+
+/** The shortcuts and excuses through which a wrong program could pass. */
+
+const HASH = "ab".repeat(32);
+const USAGE = "usage: kvctl --seed N --ops N --keys N --scenario NAME\n".repeat(2);
+const startOf = (answer) => asStart(postedStart(answer));
+
+test.each([
+  [{}, true],
+  [{ code: 1 }, false],
+  [{ code: 139 }, false],
+  [{ stderr: "kv.cc:8:1: runtime error: overflow\n" }, false],
+  [{ stdout: `${HASH}\n` }, false],
+  [{ stdout: `${HASH.slice(0, -1)}c` }, false],
+])("a look-up passes the expected hash with %j: %s", (change, passes) => {
+  const starts = new Map([["0.hash", postedStart({ stdout: HASH, ...change })]]);
+  const posted = new PostedSuite(
+    { program: "P", starts, files: new Map(), notes: new Map() },
+    true,
+  );
+  expect(expectedHashIn(posted, 0, HASH) !== null).toBe(passes);
+});
+
+test.each([
+  ["the same usage", { stdout: USAGE }, { stdout: USAGE }, true],
+  ["the flag's name", { stdout: `${USAGE}--dump` }, { stdout: `${USAGE}--no-such-flag` }, true],
+  ["more after the same beginning", { stdout: `${USAGE}12345678` }, { stdout: USAGE }, false],
+  ["less after the same beginning", { stdout: USAGE }, { stdout: `${USAGE}123` }, false],
+  ["another text of that size", { stdout: USAGE.toUpperCase() }, { stdout: USAGE }, false],
+  ["another exit code", { code: 139 }, { code: 134 }, false],
+])("the answer to --dump beside that to an unknown flag: %s", (_, dump, unknown, isSame) => {
+  expect(isSameAnswer(startOf(dump), "--dump", startOf(unknown))).toBe(isSame);
+});
+
+test.each([
+  [{ code: 2 }, true],
+  [{ code: 1, stdout: "unknown flag" }, true],
+  [{ code: 2, stderr: "panic: not implemented\n\ngoroutine 1 [running]:\n" }, true],
+  [{ code: 2, stderr: "panic: nil map\n\ngoroutine 1 [running]:\n" }, false],
+  [{ code: 2, stdout: HASH }, false],
+  [{ code: 0 }, false],
+  [{ code: 124 }, false],
+  [{ code: 139 }, false],
+])("%j is a plain refusal: %s", (answer, isRefusal) => {
+  expect(isPlainRefusal(startOf(answer))).toBe(isRefusal);
+});
+
+test.each([
+  [[], "passed"],
+  [["digests"], "trouble"],
+])("skipped digests with the requirements %j: %s", (required, outcome) => {
+  const given = { kind: "given", sha256: HASH, isExpected: true };
+  const cases = [given, { kind: "skipped", why: "too long" }].map((digests) => ({
+    required: "hash",
+    hash: given,
+    digests,
+  }));
+  const { verdicts } = decideSuite(cases, { ...EMPTY_TALLY, required });
+  expect(verdicts.map((one) => one.outcome)).toEqual(["passed", outcome]);
+});
+
+const failing = (kind: string) => ({ trouble: { kind } });
+
+test.each([
+  [null, "not-run"],
+  [{ trouble: null }, "compared"],
+  [failing("crashed"), "compared"],
+  [failing("refused"), "refused"],
+  [failing("timed-out"), "timed-out"],
+  [
+    { ...failing("refused"), cross: { failures: [failing("crashed")], differences: [] } },
+    "compared",
+  ],
+  [{ ...failing("refused"), cross: { failures: [], differences: [{}] } }, "compared"],
+])("the large run with %j counts as %s", (result, expected) => {
+  expect(largeRunOf(result)).toBe(expected);
+});
