@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 bash scripts/ci/setup_tools.sh
-. scripts/setup.sh
+. scripts/support/setup.sh
 . scripts/ci/steps.sh
 
 quick_tests() {
@@ -12,7 +12,7 @@ quick_tests() {
 }
 
 generated_files() {
-  step "dry run of a deployment" node scripts/dry_run.ts
+  step "dry run of a deployment" node scripts/ci/dry_run.ts
   step "bindings" node scripts/ci/bindings.ts --check
   counted deep_exam node scripts/exam/deep_exam.ts examples
 }

@@ -3,7 +3,7 @@
 # bash and npm. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-. scripts/setup.sh
+. scripts/support/setup.sh
 . scripts/ci/steps.sh
 
 # Tests start these. If a build fails here, it fails again in the tests, which say why.

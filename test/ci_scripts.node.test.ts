@@ -11,7 +11,7 @@ const RUN_WHOLE = [
   "bash scripts/integration.sh",
   "npm run deep",
   "npm run nightly",
-  "node scripts/judge.ts",
+  "node scripts/judge/main.ts",
 ];
 
 test("CI runs every script that CONTRIBUTING.md names", () => {

@@ -10,7 +10,7 @@
  *      the next call continues from there.
  *   -- FOLDER…: only these labs' folders instead of all in src/labs.
  * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
- * same files. Run `node scripts/mutants.ts classify` afterwards to measure the suites.
+ * same files. Run `node scripts/mutants/main.ts classify` afterwards to measure the suites.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";

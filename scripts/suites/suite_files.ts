@@ -25,7 +25,7 @@ import { bugVariantsOf, killColumn, killsOf } from "./bug_kills.ts";
 import { digestsSha256 } from "./digests_hash.ts";
 import { titleOf } from "./suite_search.ts";
 
-/** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants.ts classify`. */
+/** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants/main.ts classify`. */
 
 /** A suite as a search returns it. */
 export type FoundSuite = Pick<Suite, "version" | "scenarios">;

@@ -23,5 +23,5 @@ process.exit(major > 22 || (major === 22 && minor >= 12) || (major === 20 && min
 if [ -x "$own" ] || node -e "$is_recent"; then
   once is_built build || return 2
 else
-  . scripts/setup.sh
+  . scripts/support/setup.sh
 fi

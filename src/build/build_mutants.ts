@@ -98,7 +98,7 @@ layoutBugs: ${JSON.stringify(lab === undefined ? null : findLayoutBugs(lab))},
 },`;
 }
 
-/** Reads the lab's mutation table, written by `node scripts/mutants.ts classify`; null if it doesn't exist. */
+/** Reads the lab's mutation table, written by `node scripts/mutants/main.ts classify`; null if it doesn't exist. */
 export function readTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;

@@ -6,7 +6,7 @@ import { type Claim, type MemoryPool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
-/** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst.ts`). */
+/** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst/main.ts`). */
 const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 /** A request that may need more memory than this is heavy. */
 const LIGHT_BYTES = 256 * 1024;

@@ -1,7 +1,7 @@
 import type { BugVariant } from "./bug.ts";
 
 /**
- * The contents of data/<lab>/changes.json: the results of `node scripts/mutants.ts classify` for all mutations of a lab's simulation
+ * The contents of data/<lab>/changes.json: the results of `node scripts/mutants/main.ts classify` for all mutations of a lab's simulation
  * (src/labs/mutations). Each mutation has a short key, see {@link keyOf}; keys are joined without a separator. A missing mutation is
  * newer than the file. Mutations with the same dumps and digests in all listed scenarios form a class.
  */

@@ -11,7 +11,7 @@ export interface SuiteData {
   readonly kills: Readonly<Record<string, string>>;
   /** {@link Suite.ambiguous} for all suites, with spaces between the ids. */
   readonly ambiguous: string;
-  /** Null until `node scripts/mutants.ts classify` has tried the mutations. */
+  /** Null until `node scripts/mutants/main.ts classify` has tried the mutations. */
   readonly mutation: MutationScoreData | null;
 }
 

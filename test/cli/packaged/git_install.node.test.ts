@@ -104,7 +104,7 @@ test.each(NPM_VERSIONS)(
       expect(answered).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
     }
 
-    // scripts/pack_try.ts tests the package with this Node version.
+    // scripts/package/pack_try.ts tests the package with this Node version.
     const node = installNode(22, base, { ...process.env, PATH });
     expect((await run(node, ["--version"])).stdout).toMatch(/^v22\./);
     // This folder is so large that the usual cleanup hook would time out.

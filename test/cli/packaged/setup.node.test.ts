@@ -36,7 +36,7 @@ const runsIn = (folder: string): number =>
 const WHOLE = [0, ["@b", "a", ""]];
 
 async function setup(folder: string): Promise<unknown> {
-  const script = `PATH=${folder}/bin:$PATH; . scripts/setup.sh; ls node_modules`;
+  const script = `PATH=${folder}/bin:$PATH; . scripts/support/setup.sh; ls node_modules`;
   const { code, stdout } = await run("bash", ["-ec", script], { cwd: folder });
   return [code, stdout.split("\n").filter((line) => !line.includes("..."))];
 }

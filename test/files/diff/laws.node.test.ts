@@ -5,7 +5,7 @@ import { COMPARE_OPTIONS } from "../../../src/engine/files/compare_options.ts";
 import { verdictOn } from "../../support/binary.ts";
 import { testRows } from "../../support/deep.ts";
 
-// A sample. `node scripts/laws.ts` checks 100,000 pairs.
+// A sample. `node scripts/laws/main.ts` checks 100,000 pairs.
 testRows(3, Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
   const seed = Object.keys(LAW_FORMATS).indexOf(format);
   const results = [];

@@ -157,7 +157,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
   test("give the suites the scores in the table", async ({ skip }) => {
     const mutations = await ofLab(lab);
     const table = readTable(lab.id) as MutationTable;
-    // A suite that is newer than the last `node scripts/mutants.ts classify` isn't in the table yet.
+    // A suite that is newer than the last `node scripts/mutants/main.ts classify` isn't in the table yet.
     const listed = listedScenarios(lab).map(({ id }) => id);
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
     expect(table.scenarios).toEqual(listed);

@@ -6,7 +6,7 @@ import found from "./suites.json" with { type: "json" };
  * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These commands write that file:
  *
  *   npm run suites -- catalogue src/labs/<id>
- *   node scripts/mutants.ts classify <id> 100
+ *   node scripts/mutants/main.ts classify <id> 100
  *   npm run suites -- thorough src/labs/<id> --seconds 1200
  *
  * `catalogue` searches for a few small scenarios that together show every known bug. If it can't show one, the bug, its `is_observable`

@@ -5,7 +5,7 @@ import { type ParsedBinary, parseBinary } from "../../formats/binary/binary_tree
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { DetectedBy, FormatCandidate } from "../../formats/index.ts";
 
-/** The bits of evidence that a format needs without a magic number or file name. scripts/wrong_guesses.ts measures the error rate. */
+/** The bits of evidence that a format needs without a magic number or file name. scripts/measure/wrong_guesses.ts measures the error rate. */
 const MIN_BITS_TO_RECOGNISE = 20;
 /** With fewer bits, the format isn't even suggested. */
 const MIN_BITS_TO_SUGGEST = 8;

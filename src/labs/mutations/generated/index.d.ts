@@ -4,7 +4,7 @@ import type { LayoutBugs } from "../layout_mutations.ts";
 import type { MutationColumns } from "../mutation_columns.ts";
 import type { Switch } from "../switch.ts";
 
-/** The simulation that `node scripts/mutants.ts` generates from a lab's sources. The modules beside this file are not committed. */
+/** The simulation that `node scripts/mutants/main.ts` generates from a lab's sources. The modules beside this file are not committed. */
 export interface InstrumentedLab {
   readonly $: Switch;
   /** Turns parsed values into the parameters of a run. Throws the same errors as the lab's own `resolve`. */

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./ci/worker_size.ts";
+import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./worker_size.ts";
 
 const ENVIRONMENTS = [
   ["the free plan", ""],

@@ -1,22 +1,22 @@
 /**
- * `node scripts/several.ts [COUNT [LAB…]]` tests how well several changes at once are explained. For each lab it makes COUNT random
+ * `node scripts/measure/several.ts [COUNT [LAB…]]` tests how well several changes at once are explained. For each lab it makes COUNT random
  * programs (10 by default) with two known bugs, two mutations, and three known bugs. It prints a line for each program and
  * a table, and fails if a wrong explanation was called proven.
  */
 
-import { WorkLimitError } from "../src/base/errors.ts";
-import { buildMutants } from "../src/build/build_mutants.ts";
-import { ChangedRuns } from "../src/diagnose/hypotheses/changed_runs.ts";
-import type { Hypothesis } from "../src/diagnose/hypotheses/hypotheses.ts";
-import { combinableHypotheses } from "../src/diagnose/hypotheses/hypotheses.ts";
-import type { Evidence } from "../src/diagnose/program/evidence.ts";
-import { type SetSearchResult, searchChangeSets } from "../src/diagnose/program/set_search.ts";
-import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
-import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
-import { findLab, LABS } from "../src/labs/index.ts";
-import { Draws } from "../src/labs/kernel/draws.ts";
-import type { Lab, Run } from "../src/labs/lab.ts";
-import { MutantAborted } from "../src/labs/mutations/run.ts";
+import { WorkLimitError } from "../../src/base/errors.ts";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { ChangedRuns } from "../../src/diagnose/hypotheses/changed_runs.ts";
+import type { Hypothesis } from "../../src/diagnose/hypotheses/hypotheses.ts";
+import { combinableHypotheses } from "../../src/diagnose/hypotheses/hypotheses.ts";
+import type { Evidence } from "../../src/diagnose/program/evidence.ts";
+import { type SetSearchResult, searchChangeSets } from "../../src/diagnose/program/set_search.ts";
+import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { stateSha256 } from "../../src/labs/digests/state_hashes.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import type { Lab, Run } from "../../src/labs/lab.ts";
+import { MutantAborted } from "../../src/labs/mutations/run.ts";
 
 const WORK_BUDGET = 60_000_000;
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # `npm run check`: checks format, lint and types within seconds.
 set -euo pipefail
-cd "$(dirname "$0")/.."
-. scripts/setup.sh
+cd "$(dirname "$0")/../.."
+. scripts/support/setup.sh
 . scripts/ci/steps.sh
 
 step "format and lint" biome check --error-on-warnings .

@@ -1,18 +1,18 @@
 /**
- * `node scripts/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the mutations that all suites miss, and known bugs
+ * `node scripts/measure/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the mutations that all suites miss, and known bugs
  * marked as unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
- * adds them to the suite `thorough`, and `node scripts/mutants.ts update` to the tables. The same seed gives the same scenarios.
+ * adds them to the suite `thorough`, and `node scripts/mutants/main.ts update` to the tables. The same seed gives the same scenarios.
  */
 
-import { buildMutants, readTable } from "../src/build/build_mutants.ts";
-import { findLab } from "../src/labs/index.ts";
-import { Draws } from "../src/labs/kernel/draws.ts";
-import type { Scenario } from "../src/labs/lab.ts";
-import { mutationsOf } from "../src/labs/mutations/index.ts";
-import { isWrongDumpLetter, keyOf } from "../src/labs/parts/mutation_table.ts";
-import { MutationGroups } from "./mutants/mutation_groups.ts";
-import { MutationRunner, protocolVariants } from "./mutants/mutation_runner.ts";
-import { rareScenarios } from "./suites/rare_scenarios.ts";
+import { buildMutants, readTable } from "../../src/build/build_mutants.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import type { Scenario } from "../../src/labs/lab.ts";
+import { mutationsOf } from "../../src/labs/mutations/index.ts";
+import { isWrongDumpLetter, keyOf } from "../../src/labs/parts/mutation_table.ts";
+import { MutationGroups } from "../mutants/mutation_groups.ts";
+import { MutationRunner, protocolVariants } from "../mutants/mutation_runner.ts";
+import { rareScenarios } from "../suites/rare_scenarios.ts";
 
 const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);

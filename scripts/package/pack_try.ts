@@ -1,5 +1,5 @@
 /**
- * `node scripts/pack_try.ts` tests the package from installation to the first verdict. It packs Assay, installs the tarball in an
+ * `node scripts/package/pack_try.ts` tests the package from installation to the first verdict. It packs Assay, installs the tarball in an
  * empty folder without a network, and examines a program, with this Node and with Node 22. Node 22 comes from the npm package
  * `node`, which needs a network; if it can't be installed, that counts as a failure. The program is a port if one is built,
  * otherwise the package's own.
@@ -8,10 +8,10 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { LABS } from "../src/labs/index.ts";
-import type { Lab } from "../src/labs/lab.ts";
-import { PORTS, programOf } from "./exam/ports.ts";
-import { install, installNode, pack } from "./package/packed.ts";
+import { LABS } from "../../src/labs/index.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+import { PORTS, programOf } from "../exam/ports.ts";
+import { install, installNode, pack } from "./packed.ts";
 
 const OLDER_NODE_VERSION = 22;
 

@@ -1,7 +1,7 @@
-// Checks the laws of --ignore, --only and --tolerance on seeded pairs of files: node scripts/laws.ts [PAIRS] [--seed N]
+// Checks the laws of --ignore, --only and --tolerance on seeded pairs of files: node scripts/laws/main.ts [PAIRS] [--seed N]
 import { parseArgs } from "node:util";
-import { checkLaws } from "./laws/check.ts";
-import { LAW_FORMATS } from "./laws/formats.ts";
+import { checkLaws } from "./check.ts";
+import { LAW_FORMATS } from "./formats.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -9,7 +9,7 @@ const { values, positionals } = parseArgs({
 });
 const [pairs, seed] = [Number(positionals[0] ?? 100_000), Number(values.seed)];
 if (!Number.isInteger(pairs) || pairs < 1 || !Number.isInteger(seed)) {
-  console.error("usage: node scripts/laws.ts [PAIRS] [--seed N]");
+  console.error("usage: node scripts/laws/main.ts [PAIRS] [--seed N]");
   process.exit(2);
 }
 

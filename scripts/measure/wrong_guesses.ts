@@ -1,15 +1,17 @@
 /**
- * `node scripts/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two binary files of an unknown format for a known
+ * `node scripts/measure/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two binary files of an unknown format for a known
  * format, and how often it suggests a format. The files of a pair differ in one byte.
  */
-import { compareBinary } from "../src/files/diff/binary/compare_binary.ts";
-import { detectFormats } from "../src/files/formats/index.ts";
-import { Draws } from "../src/labs/kernel/draws.ts";
+import { compareBinary } from "../../src/files/diff/binary/compare_binary.ts";
+import { detectFormats } from "../../src/files/formats/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 
 const pairs = Number(process.argv[2] ?? 100_000);
 const seed = Number(process.argv[3] ?? 1);
 if (!Number.isSafeInteger(pairs) || pairs < 1 || !Number.isSafeInteger(seed)) {
-  console.error("usage: node scripts/wrong_guesses.ts [pairs] [seed]; expected whole numbers");
+  console.error(
+    "usage: node scripts/measure/wrong_guesses.ts [pairs] [seed]; expected whole numbers",
+  );
   process.exit(2);
 }
 const draws = new Draws({ hi: 0, lo: seed });

@@ -1,5 +1,5 @@
 /**
- * `node scripts/mutants.ts` writes the instrumented simulations, if their sources are newer.
+ * `node scripts/mutants/main.ts` writes the instrumented simulations, if their sources are newer.
  *   -- measure: prints how many mutations there are, how long they take, and their size.
  *   -- classify [LAB] [RANDOM [LISTED]]: runs them in the listed scenarios and in RANDOM random ones (5000 by default), writes
  *      their outcomes to data/<lab>/changes.json, and prints how many can be seen. --seconds N (3600 by default) ends the random
@@ -14,19 +14,19 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { minifySync } from "vite";
-import { buildMutants, GENERATED, publishNames, readTable } from "../src/build/build_mutants.ts";
-import { ROOT } from "../src/cli/oracles/local_oracle.ts";
-import { scenarioById } from "../src/labs/define.ts";
-import { runOf } from "../src/labs/expected.ts";
-import { LABS } from "../src/labs/index.ts";
-import type { Lab } from "../src/labs/lab.ts";
-import { type Mutations, mutationsOf } from "../src/labs/mutations/index.ts";
-import { MutantAborted } from "../src/labs/mutations/run.ts";
-import type { MutationTable } from "../src/labs/parts/mutation_table.ts";
-import { classify, scoresOf } from "./mutants/classify.ts";
-import { writeTable } from "./mutants/mutation_file.ts";
-import { updateTable } from "./mutants/update_table.ts";
-import { suiteFileOf, writeScores } from "./suites/suite_files.ts";
+import { buildMutants, GENERATED, publishNames, readTable } from "../../src/build/build_mutants.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import { runOf } from "../../src/labs/expected.ts";
+import { LABS } from "../../src/labs/index.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+import { type Mutations, mutationsOf } from "../../src/labs/mutations/index.ts";
+import { MutantAborted } from "../../src/labs/mutations/run.ts";
+import type { MutationTable } from "../../src/labs/parts/mutation_table.ts";
+import { suiteFileOf, writeScores } from "../suites/suite_files.ts";
+import { classify, scoresOf } from "./classify.ts";
+import { writeTable } from "./mutation_file.ts";
+import { updateTable } from "./update_table.ts";
 
 const SEED = 1;
 const { values: options, positionals } = parseArgs({
@@ -48,7 +48,7 @@ const isValidUsage =
     isCount(options.seconds));
 if (!isValidUsage) {
   console.error(
-    "usage: node scripts/mutants.ts [measure | scores | update [LAB] | classify [LAB] [RANDOM [LISTED]] [--seconds N]]",
+    "usage: node scripts/mutants/main.ts [measure | scores | update [LAB] | classify [LAB] [RANDOM [LISTED]] [--seconds N]]",
   );
   process.exit(2);
 }
@@ -167,7 +167,7 @@ function rewriteScores(): void {
 function tableOf(lab: Lab): MutationTable {
   const table = readTable(lab.id);
   if (table === null)
-    throw new Error(`${lab.id} has no table yet: node scripts/mutants.ts classify`);
+    throw new Error(`${lab.id} has no table yet: node scripts/mutants/main.ts classify`);
   return table;
 }
 

@@ -2,19 +2,19 @@
 # `npm run nightly`: the checks that take hours, for a nightly job and before a release. Has the same needs as cross_test.sh. Ends
 # with `=== OK ===`.
 set -euo pipefail
-cd "$(dirname "$0")/.."
-. scripts/setup.sh
+cd "$(dirname "$0")/../.."
+. scripts/support/setup.sh
 . scripts/ci/steps.sh
 
 # Where .ci/run takes a sample, check everything.
 export TEST_EXHAUSTIVE=1
 
 step "the Worker starts within its budget" node scripts/bench/main.ts startup
-counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
-counted laws node scripts/laws.ts 100000 --seed "$(date +%s)"
+counted judge node scripts/judge/main.ts 1000000 --seed "$(date +%s)"
+counted laws node scripts/laws/main.ts 100000 --seed "$(date +%s)"
 tests exhaustive core,package
 counted deep_exam node scripts/exam/deep_exam.ts sanitizers mistakes
-step "the cause index is current" node scripts/causes.ts --check
+step "the cause index is current" node scripts/causes/main.ts --check
 step "planted bugs: nothing else is called proven" node scripts/planted/main.ts
 finish nightly
 echo "=== OK ==="

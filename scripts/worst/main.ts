@@ -1,7 +1,7 @@
 /**
- * `node scripts/worst.ts` runs the most expensive valid requests that we know against the Worker in workerd, each alone and eight
+ * `node scripts/worst/main.ts` runs the most expensive valid requests that we know against the Worker in workerd, each alone and eight
  * times at once, and also mixed requests. Meanwhile it sends small requests. It prints the cost of each row and how long the
- * small requests waited, and fails if a row misses a goal. `node scripts/worst.ts TEXT` only runs rows whose names contain TEXT.
+ * small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT` only runs rows whose names contain TEXT.
  *
  * Memory is measured in two ways, both as the highest value above idle in MB. "held" is what counts for a Worker's limit: the
  * isolate's heap objects, including garbage, and its buffers, as the inspector reports them between two time slices. "RSS"
@@ -12,12 +12,12 @@
  * waiting time, and the CPU time that workerd used meanwhile.
  */
 
-import { CONCURRENT_LOADS } from "./worst/concurrent_loads.ts";
-import { measureCost, measurePeakMemory } from "./worst/costs.ts";
-import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
-import { LAB_ROWS } from "./worst/lab_rows.ts";
-import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type RequestRow, times } from "./worst/row.ts";
-import { stopCachedOracles } from "./worst/started_oracle.ts";
+import { CONCURRENT_LOADS } from "./concurrent_loads.ts";
+import { measureCost, measurePeakMemory } from "./costs.ts";
+import { BINARY_ROWS, DIFF_ROWS } from "./diff_rows.ts";
+import { LAB_ROWS } from "./lab_rows.ts";
+import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type RequestRow, times } from "./row.ts";
+import { stopCachedOracles } from "./started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
 

@@ -1,21 +1,21 @@
 /**
- * `node scripts/planted_together.ts` builds the programs in conformance/planted/together.txt, which have two or three planted bugs each,
+ * `node scripts/measure/planted_together.ts` builds the programs in conformance/planted/together.txt, which have two or three planted bugs each,
  * and runs `assay explain` on them. It prints a line for each and totals, and fails if a wrong explanation was called proven.
  * build/planted keeps the builds for the next run.
  *   -- PATTERN…: only programs whose line contains one of these words.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildMutants } from "../src/build/build_mutants.ts";
-import { findLab } from "../src/labs/index.ts";
-import { buildPlanted } from "./planted/planted_builds.ts";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { buildPlanted } from "../planted/planted_builds.ts";
 import {
   nameOf,
   namesAllBugs,
   namesOnlyPlantedBugs,
   runExplain,
-} from "./planted/planted_explained.ts";
-import { combined, PLANTED, type PlantedBug, readPlantedBugs } from "./planted/planted_patches.ts";
+} from "../planted/planted_explained.ts";
+import { combined, PLANTED, type PlantedBug, readPlantedBugs } from "../planted/planted_patches.ts";
 
 const BUDGET_SECONDS = 120;
 

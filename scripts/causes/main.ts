@@ -1,19 +1,19 @@
 /**
- * `node scripts/causes.ts [LAB]` writes the cause index, data/causes/. It runs every known bug and mutation in every listed scenario,
+ * `node scripts/causes/main.ts [LAB]` writes the cause index, data/causes/. It runs every known bug and mutation in every listed scenario,
  * which takes a few minutes. With --check it writes nothing, and fails if a file would change.
  */
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { DATA } from "../src/build/build_cause_index.ts";
-import { buildMutants } from "../src/build/build_mutants.ts";
-import { indexPath } from "../src/diagnose/cause_index/index_file.ts";
-import { makeDigestsTable } from "../src/diagnose/cause_index/make_digests_table.ts";
-import { makeIndex } from "../src/diagnose/cause_index/make_index.ts";
-import { digestsTablePath } from "../src/diagnose/cause_index/suite_table.ts";
-import { offeredScenarios, scenarioOfSuite } from "../src/labs/define.ts";
-import { LABS } from "../src/labs/index.ts";
+import { DATA } from "../../src/build/build_cause_index.ts";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { indexPath } from "../../src/diagnose/cause_index/index_file.ts";
+import { makeDigestsTable } from "../../src/diagnose/cause_index/make_digests_table.ts";
+import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
+import { digestsTablePath } from "../../src/diagnose/cause_index/suite_table.ts";
+import { offeredScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { LABS } from "../../src/labs/index.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -21,7 +21,9 @@ const { values, positionals } = parseArgs({
 });
 const labs = LABS.filter(({ id }) => positionals.every((name) => name === id));
 if (labs.length === 0) {
-  console.error(`usage: node scripts/causes.ts [${LABS.map(({ id }) => id).join("|")}] [--check]`);
+  console.error(
+    `usage: node scripts/causes/main.ts [${LABS.map(({ id }) => id).join("|")}] [--check]`,
+  );
   process.exit(2);
 }
 

@@ -1,5 +1,5 @@
 /**
- * `node scripts/screenshots.ts` takes screenshots of the web UI in Chromium, to be checked by eye: every state in light, dark and
+ * `node scripts/docs/screenshots.ts` takes screenshots of the web UI in Chromium, to be checked by eye: every state in light, dark and
  * forced colours, in a desktop and a phone size. They go to build/screenshots, and those for the documents to docs/images. With
  * arguments, for example `explore dark` or `docs/images`, it only takes screenshots whose names contain all of them. No test
  * compares the images, because fonts differ between machines.
@@ -7,8 +7,8 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { ROOT, startOracle } from "../src/cli/oracles/local_oracle.ts";
-import { dropFile, dropFiles, openPage, startBrowser } from "./support/browser.ts";
+import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { dropFile, dropFiles, openPage, startBrowser } from "../support/browser.ts";
 
 const SCREENSHOTS_FOLDER = join(ROOT, "build/screenshots");
 const IMAGES = join(ROOT, "docs/images");

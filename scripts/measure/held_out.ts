@@ -1,5 +1,5 @@
 /**
- * `node scripts/held_out.ts [LAB]` compares the suite `basic` with random scenarios that its search hasn't seen. Both have only
+ * `node scripts/measure/held_out.ts [LAB]` compares the suite `basic` with random scenarios that its search hasn't seen. Both have only
  * published flags, and only final hashes count. It names every wrong program that only the random scenarios catch. A crash or the
  * work limit counts as caught. Options:
  *   --count N: how many scenarios (5000).
@@ -7,11 +7,11 @@
  *   --alone: runs each mutation alone, not in groups in which one may hide another. Much slower.
  */
 import { parseArgs } from "node:util";
-import { buildMutants } from "../src/build/build_mutants.ts";
-import { basicScenarios, scenarioOfSuite } from "../src/labs/define.ts";
-import { LABS } from "../src/labs/index.ts";
-import { compareWithRandom } from "./suites/basic/held_out.ts";
-import { TARGET_KINDS, type Target } from "./suites/basic/targets.ts";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { basicScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { compareWithRandom } from "../suites/basic/held_out.ts";
+import { TARGET_KINDS, type Target } from "../suites/basic/targets.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -24,7 +24,9 @@ const { values, positionals } = parseArgs({
 const labs = LABS.filter(({ id }) => positionals.every((name) => name === id));
 if (labs.length === 0 || ![values.count, values.seed].every((text) => /^\d{1,9}$/.test(text))) {
   const ids = LABS.map(({ id }) => id).join("|");
-  console.error(`usage: node scripts/held_out.ts [${ids}] [--count N] [--seed N] [--alone]`);
+  console.error(
+    `usage: node scripts/measure/held_out.ts [${ids}] [--count N] [--seed N] [--alone]`,
+  );
   process.exit(2);
 }
 
