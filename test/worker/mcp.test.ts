@@ -104,7 +104,7 @@ describe("an MCP client", () => {
       "Content-Type": "application/octet-stream",
     });
     expect((await use("verify", { ...named, dump_base64: base64 })).text).toBe(await of.text());
-    const hash = await use("verify", { ...named, sha256: "0".repeat(64), format: "json" });
+    const hash = await use("verify", { ...named, sha256: `${"0".repeat(64)}\n`, format: "json" });
     expect(JSON.parse(hash.text)).toMatchObject({ verdict: "mismatch" });
     const digestLines = await (await call("/v1/labs/zab/digests?scenario=D")).text();
     const digests = digestLines.replace(/^7 \w{8}/m, "7 deadbeef");

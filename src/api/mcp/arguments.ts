@@ -59,7 +59,9 @@ function violatedConstraint(schema: ArgumentSchema, value: unknown): string | nu
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
   if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;
   if (choices?.includes(value as string) === false) return `one of ${choices.join(", ")}`;
-  if (pattern !== undefined && !new RegExp(pattern).test(`${value}`)) return `the form ${pattern}`;
+  // Digits that were read from a file or a pipe end in a newline.
+  if (pattern !== undefined && !new RegExp(pattern).test(`${value}`.replace(/\r?\n$/, "")))
+    return `the form ${pattern}`;
   if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;
   const missed = anyOf?.map((one) => violatedConstraint(one, value));
   return missed === undefined || missed.includes(null) ? null : missed.join(" or ");

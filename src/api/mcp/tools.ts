@@ -1,5 +1,5 @@
 import { bytesOfBase64 } from "../../base/base64.ts";
-import { SENT_SHA256 } from "../../base/hash_text.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { bytesOfHex } from "../../base/hex.ts";
 import {
   COMPARE_OPTIONS,
@@ -90,7 +90,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           after: AFTER,
           sha256: {
             type: "string",
-            pattern: SENT_SHA256.source,
+            pattern: SHA256_DIGITS.source,
             description: "The dump's hash, without the dump",
           },
           dump_hex: { type: "string", pattern: "^([0-9A-Fa-f]{2})*$", description: "The dump" },
@@ -144,17 +144,17 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
                 ...SCENARIO,
                 sha256: {
                   type: "string",
-                  pattern: SENT_SHA256.source,
+                  pattern: SHA256_DIGITS.source,
                   description: "The hash of its dump",
                 },
                 digests_sha256: {
                   type: "string",
-                  pattern: SENT_SHA256.source,
+                  pattern: SHA256_DIGITS.source,
                   description: "SHA-256 of its whole output with --digests",
                 },
                 digests: {
                   type: "array",
-                  items: { type: "string", pattern: SENT_SHA256.source },
+                  items: { type: "string", pattern: SHA256_DIGITS.source },
                   description: "The hash after each step",
                 },
               },
@@ -253,7 +253,8 @@ function verifyRequest(given: Arguments): ApiRequest {
   if (name === "sha256") {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }
-  const body = name === "dump_hex" ? bytesOfHex(submission) : fromBase64(submission, name);
+  const body =
+    name === "dump_hex" ? bytesOfHex(submission.trimEnd()) : fromBase64(submission, name);
   return { path, type: "application/octet-stream", body };
 }
 
