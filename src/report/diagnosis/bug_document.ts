@@ -91,7 +91,7 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
   const { real = [], differences = [] } = Object.groupBy(bugs, (bug) =>
     differenceOf(lab, bug) ? "differences" : "real",
   );
-  const known = listText(lab, `${lab.id}: ${plural(real.length, "known bug")}`, real);
+  const known = listText(lab, `${lab.id}: known bugs`, real);
   if (differences.length === 0) return known;
   const title = `${lab.id}: ${plural(differences.length, "difference")} from Assay's specification. ${STANCE_CAVEAT}`;
   return `${known}\n${listText(lab, title, differences)}`;

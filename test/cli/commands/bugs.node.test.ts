@@ -16,7 +16,7 @@ describe("assay bugs", () => {
 
   test("names the first suite that shows a bug, and its scenarios", async () => {
     const { stdout } = await bugs("--lab", "zab");
-    expect(stdout).toMatch(/^zab: 34 known bugs$/m);
+    expect(stdout).toMatch(/^zab: known bugs$/m);
     expect(stdout).toMatch(/^zab: 11 differences from Assay's specification/m);
     expect(stdout).toMatch(/^ {2}propose-no-try-commit {2,}\S.* {2,}published D$/m);
     expect(stdout).toMatch(

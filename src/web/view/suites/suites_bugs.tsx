@@ -22,7 +22,7 @@ export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: Su
   return (
     <details class="known-bugs">
       <summary>
-        <h3>Which scenario catches which of {bugs.length - differences.length} known bugs</h3>
+        <h3>Which scenario catches which known bug</h3>
       </summary>
       <section aria-label={`Known bugs and scenarios of ${id}`}>
         {groups.map(
