@@ -3,12 +3,12 @@ import { knownBugsSection, updateBugLinks } from "./bug_links.ts";
 import { goTest, shortReply } from "./client_example.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
-import { reference } from "./reference.ts";
+import { errorsPage, runbooksPage } from "./reference.ts";
 import { suiteTable } from "./suite_table.ts";
 
 /** Documents that are completely generated, by path. */
 export function generatedDocuments(): Readonly<Record<string, string>> {
-  return { "docs/reference.md": reference() };
+  return { "docs/reference/errors.md": errorsPage(), "docs/reference/runbooks.md": runbooksPage() };
 }
 
 /** The parts between `<!-- generated: name -->` and `<!-- end -->`. */

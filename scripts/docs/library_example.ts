@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 /** The page with an example for the library, followed by the example's output. */
-export const LIBRARY_PAGE = "docs/library.md";
+export const LIBRARY_PAGE = "docs/reference/library.md";
 
 const EXAMPLE = /^```ts\n(?<code>.*?)^```\n(?<between>.*?)^```text\n(?<printed>.*?)^```$/ms;
 

@@ -3,7 +3,7 @@ import { code, table } from "./reference.ts";
 
 type LimitDescriptions = Partial<Record<keyof typeof LIMITS, string>>;
 
-/** The limits that a user can meet, by section of docs/limits.md, and what each bounds. */
+/** The limits that a user can meet, by section of docs/reference/limits.md, and what each bounds. */
 const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Scenarios: {
     nodes: "nodes",

@@ -23,7 +23,7 @@ function formatMutationScores({ mutation }: Suite): [string, string] {
   return [`${by_dump}/${seen}`, `${by_listing}/${seen}`];
 }
 
-/** A table for docs/diagnosis.md: what each suite reveals, by lab. */
+/** A table for docs/reference/suites.md: what each suite reveals, by lab. */
 export function suiteTable(): string {
   return table(
     ["lab", "suite", "scenarios", "known bugs", "mutations", "mutations, with `--digests`"],

@@ -1,4 +1,4 @@
-/** Runs the commands of docs/changed_specification.md with the real ports: two are changed, and the C++ port is forgotten. */
+/** Runs the commands of docs/own_labs.md with the real ports: two are changed, and the C++ port is forgotten. */
 import {
   appendFileSync,
   copyFileSync,
@@ -24,7 +24,7 @@ import { TEST_PROJECTS } from "./test_projects.ts";
 import { withServer } from "./with_server.ts";
 
 const ZAB = findLab("zab");
-const MANUAL = readFileSync(join(ROOT, "docs/changed_specification.md"), "utf8");
+const MANUAL = readFileSync(join(ROOT, "docs/own_labs.md"), "utf8");
 const ENVIRONMENT = `export PATH=${shellWord(join(ROOT, "bin"))}:"$PATH" TMPDIR="$PWD/tmp" CTEST_OUTPUT_ON_FAILURE=1`;
 
 /** The groups of a pattern's first match in the manual. */

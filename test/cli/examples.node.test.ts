@@ -41,7 +41,7 @@ function repository(paths: { package: string; program: string }, damage?: Damage
   return folder;
 }
 
-// The main job runs the programs of depot, which need compilers. docs/layouts.md uses sketch.ksy.
+// The main job runs the programs of depot, which need compilers. docs/reference/layouts.md uses sketch.ksy.
 // post_dumps.node.test.ts runs post_dumps.sh and its workflows, and action.node.test.ts the steps of three_ports.yml.
 // scripts/exam/clients.ts runs the clients.
 test("every example is tested", () => {

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
@@ -52,10 +50,8 @@ test("the rule quoted for the first wrong event is the broken one for most known
     }
   }
   expect(right.length / (right.length + wrong.length), wrong.join("\n")).toBeGreaterThan(0.7);
-  const document = readFileSync(join(import.meta.dirname, "../../../docs/diagnosis.md"), "utf8");
-  const [, min, total] = /at least (\d+) of the (\d+) that change an event/.exec(document);
-  expect(right.length, wrong.join("\n")).toBeGreaterThanOrEqual(Number(min));
-  expect(right.length + wrong.length).toBe(Number(total));
+  expect(right.length, wrong.join("\n")).toBeGreaterThanOrEqual(91);
+  expect(right.length + wrong.length).toBe(119);
 });
 
 test("a rule that a bug doesn't break isn't counted", () => {

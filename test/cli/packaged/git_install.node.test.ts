@@ -20,7 +20,7 @@ async function commitAll(repository: string): Promise<void> {
   }
 }
 
-/** Installs a repository in a new folder, as docs/cli.md says. Returns the path of its `assay`. */
+/** Installs a repository in a new folder, as docs/reference/commands.md says. Returns the path of its `assay`. */
 async function installed(repository: string, PATH = process.env["PATH"] ?? ""): Promise<string> {
   const folder = temporaryFolder();
   const args = ["install", "--allow-git=root", `git+file://${repository}`];

@@ -50,7 +50,7 @@ describe("the tarball", () => {
     for (const file of [
       "LICENSE",
       "README.md",
-      "docs/library.md",
+      "docs/reference/library.md",
       "dist/assay.js",
       "dist/library.d.ts",
       "dist/worker/worker.js",
@@ -198,7 +198,7 @@ describe("the installed command line", () => {
 describe("the library", () => {
   const { code: example, printed } = exampleOf(readFileSync(join(ROOT, LIBRARY_PAGE), "utf8"));
 
-  test("prints what docs/library.md shows (npm run docs updates it)", async () => {
+  test("prints what docs/reference/library.md shows (npm run docs updates it)", async () => {
     const file = write(folder, "example.mts", example);
     const { code, stdout, stderr } = await run(process.execPath, [file], { cwd: folder });
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import {
@@ -180,10 +178,6 @@ function describeFirst(first: EventDifference | null): string {
 }
 
 const protocolBugs = ({ bugs }: Lab) => bugs.filter(({ kind }) => kind === "protocol");
-const document = readFileSync(
-  join(import.meta.dirname, "../../../docs/diagnosis.md"),
-  "utf8",
-).replace(/\s+/g, " ");
 
 describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
   const elsewhere = ELSEWHERE[lab.id] ?? {};
@@ -211,10 +205,4 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
       Object.fromEntries(Object.entries(elsewhere).map(([id, [first]]) => [id, first])),
     );
   });
-});
-
-test("docs/diagnosis.md has the correct total", () => {
-  const of = LABS.reduce((sum, lab) => sum + protocolBugs(lab).length, 0);
-  const others = Object.values(ELSEWHERE).flatMap((one) => Object.keys(one)).length;
-  expect(document).toContain(`${of - others} of the ${of} known protocol`);
 });
