@@ -163,8 +163,7 @@ export function describeLogs({
     ...before.map((text) => ["both", `| ${text}`]),
     ...[from, name].map((side, i) => [side, lines[i] === null ? "(ends here)" : `| ${lines[i]}`]),
   ];
-  const forms = line === 1 ? ["These are their first lines, so the logs may differ in form."] : [];
-  return [`${logs} first differ in line ${line}:`, ...columnLines(rows), ...forms];
+  return [`${logs} first differ in line ${line}:`, ...columnLines(rows)];
 }
 
 /** The table of an exam, with its heading: the hashes if all programs agree, else the groups. */

@@ -23,7 +23,7 @@ const NINE = logging("a", "seq 9");
 test.each([
   ["a line", "seq 9 | sed s/7/x/", { line: 7, before: ["4", "5", "6"], lines: ["7", "x"] }, ""],
   ["the end", "seq 8", { line: 9, lines: ["9", null] }, "(ends here)"],
-  ["the form", "seq -f 'tick %g' 9", { line: 1, before: [] }, "may differ in form"],
+  ["the form", "seq -f 'tick %g' 9", { line: 1, before: [] }, "| tick 1"],
   ["nothing", "seq 9", { line: null, is_whole: true }, "are equal in this run"],
 ])("logs that differ in %s", async (_, events, found, words) => {
   const { code, stdout, exam: report } = await exam(NINE, logging("b", events));
