@@ -52,11 +52,13 @@ export function collectFindings(exam: Exam, failure: Case | undefined): ExamFind
     return { ...NONE, observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
   }
   if (conclusion === null) return NONE;
-  const { is_published_exam, first_fault, diagnosis } = conclusion;
-  // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
-  const other = is_published_exam && first_fault?.shorter_runs ? first_fault : null;
-  // Shorter runs compare hashes. If those aren't of the dump, they show nothing.
+  const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
+  // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
+  // A hash that isn't the dump's is a bug by any rules, so a mere difference from Assay's must not hide it.
+  const isDoubtful = first_fault?.shorter_runs ? is_published_exam : hasOtherHash && beyond_course;
+  const other = (isDoubtful && first_fault) || null;
+  // Shorter runs compare hashes. If those aren't of the dump, they show nothing.
   const trusted =
     other || (hasOtherHash && first_fault?.shorter_runs)
       ? { ...conclusion, first_fault: undefined }

@@ -25,6 +25,7 @@ export function rankFailures(
     hasWrongPublishedHash,
     ({ command }) => ignored_flags.some((flag) => command.includes(` ${flag} `)),
     ({ report }) => summarizeDumpCause(report) !== null,
+    ({ dump_fault }) => dump_fault === "other-hash" && conclusion?.beyond_course === true,
     ({ name }) => name === conclusion?.first_fault?.case,
     ({ dump_fault }) => dump_fault === "other-hash",
     hasDump,

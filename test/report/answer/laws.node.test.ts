@@ -55,6 +55,8 @@ const reproducing = ({ conclusion }) =>
 const brokenInvariants = ({ cases }) =>
   cases.flatMap(({ report }) => report?.violations.filter((one) => !one.course_may_break) ?? []);
 
+const hasOtherHash = ({ cases }) => cases.some(({ dump_fault }) => dump_fault === "other-hash");
+
 /** The log without the case in trouble, which has a run of its own. */
 const withoutTrouble = (log: string) => log.replace(/^TROUBLE {2}.*?(\n\n|$(?![\s\S]))/ms, "");
 
@@ -78,7 +80,9 @@ const LAWS = {
     expect(causes.length).toBeLessThanOrEqual(1);
     expect(labelled(log, "wrong").length).toBeLessThanOrEqual(1);
     if (reproducing(exam)) expectInEveryFormat(exam, reproducing(exam).title);
-    if (wrong?.section && !diagnosis?.findings.length) expectInEveryFormat(exam, wrong.sentence);
+    const mayHideBug = exam.conclusion?.beyond_course && hasOtherHash(exam);
+    if (wrong?.section && !diagnosis?.findings.length && !mayHideBug)
+      expectInEveryFormat(exam, wrong.sentence);
     // Only a state may follow a cause, and only one that is in doubt.
     if (causes.length > 0 && labelled(log, "wrong").length > 0) {
       expect(wrong.section).toBeNull();
@@ -96,14 +100,18 @@ const LAWS = {
     expect(reproducing(exam)).toBeUndefined();
   },
 
-  "a broken invariant has one line, and precedes a wrong state"(_, exam, log: string) {
+  "a broken invariant has one line, and precedes a wrong state without a rule"(
+    _,
+    exam,
+    log: string,
+  ) {
     const broken = brokenInvariants(exam);
     if (broken.length === 0) return;
     const lines = labelled(log, "broken|harm").filter((line) =>
       broken.some(({ invariant }) => line.includes(invariant)),
     );
     expect(lines).toHaveLength(1);
-    if (exam.conclusion.first_fault?.section === null && labelled(log, "cause").length === 0)
+    if (exam.conclusion.first_fault?.section === null && labelled(log, "cause|rule").length === 0)
       expect(log).not.toMatch(/^wrong .*^broken /ms);
   },
 
@@ -168,9 +176,9 @@ const LAWS = {
   "the details have every finding"(_, exam) {
     const { first_fault, diagnosis } = exam.conclusion ?? {};
     const details = renderExamText(exam, { isDetailed: true });
-    const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
     if (diagnosis?.findings[0]) expect(details).toContain(diagnosis.findings[0].title);
-    if (first_fault && !hasOtherHash) expect(details).toContain(first_fault.sentence);
+    if (first_fault && !(first_fault.shorter_runs && hasOtherHash(exam)))
+      expect(details).toContain(first_fault.sentence);
   },
 
   "the course gets one line, after the answer"({ mistake, outputs }, exam, log: string) {
@@ -236,6 +244,7 @@ describe("the answer keeps its laws", () => {
     ["several of the course", "an impossible state", ["dump"]],
     ["several of the course", "a crash", []],
     ["several of the course", "a hash that isn't its dump's", ["dump"]],
+    ["one of the course", "a hash that isn't its dump's", ["dump", "events"]],
     ["several of the course", "a known bug", ["dump"]],
     ["several of the course", "a wrong published dump", ["dump", "events"]],
     ["assay", "a known bug", ["dump"]],
