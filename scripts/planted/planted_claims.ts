@@ -37,7 +37,7 @@ export interface CaseOutput {
 }
 
 /** The folders of src/ that decide what is reported. */
-const ENGINE = ["base", "formats", "diff", "labs", "diagnose"].map((folder) => `src/${folder}`);
+const ENGINE = ["base", "trees", "dumps", "labs", "diagnose"].map((folder) => `src/${folder}`);
 
 /** Runs the engine in this process. Results are cached until its sources change. */
 export class CachedEngine {
