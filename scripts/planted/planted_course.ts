@@ -12,6 +12,9 @@ import { PLANTED, type PlantedBug } from "./planted_patches.ts";
 const [LAB, PORT] = ["zab", "go"];
 const OTHER_RULES = readFileSync(join(PLANTED, "other_rules.diff"), "utf8");
 
+/** On a slow machine, the job names the command that it is running. */
+const PROGRESS = /^post_dumps\.sh: .*/gm;
+
 /** The bugs that can be built into that port, each with the port's rules. */
 export function withOtherRules(plants: readonly PlantedBug[]): PlantedBug[] {
   return plants
@@ -28,7 +31,7 @@ export async function findMisleadingCommands(
   const hashOf = (program: string, flags: string) =>
     execFileSync("sh", ["-c", `${program} ${flags}`], { encoding: "utf8" });
   return outcomes.flatMap(({ plant, kind, log }) =>
-    [...new Set(log.match(/--seed \d+( --[a-z]+ [\d,]+)+/g))]
+    [...new Set(log.replace(PROGRESS, "").match(/--seed \d+( --[a-z]+ [\d,]+)+/g))]
       .filter(
         (flags) =>
           hashOf(programs.get(plant) as string, flags) ===
