@@ -44,7 +44,7 @@ function guardProcess(id: number): () => void {
   return () => void input?.write(`- ${id}\n`);
 }
 
-/** Runs `work`, and guards each workerd that it starts until that ends. A test that embeds an oracle may start other processes meanwhile. */
+/** Runs `work`, and guards each workerd that it starts. Other processes may belong to a user's test, so they aren't guarded. */
 export async function withGuardedRuntime<T>(work: () => Promise<T>): Promise<T> {
   const onChild = (message: unknown): void => {
     const { process: child } = message as { readonly process: ChildProcess };

@@ -57,7 +57,7 @@ export interface CaseRow extends SummarizedCase {
   readonly isFailing: boolean;
   /** The report's verdict, or `listing` if only the digests are wrong. */
   readonly verdict: string | null;
-  /** What is wrong, in one line. */
+  /** The report or the run failure, in one line. */
   readonly reason: string;
   /** The causes that reproduce its output, in a few words. Empty if there are none. */
   readonly cause: string;

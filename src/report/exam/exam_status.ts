@@ -3,7 +3,7 @@ import { joinList } from "../../labs/parts/narration.ts";
 import type { Exam } from "./exam.ts";
 import { shownName } from "./summary.ts";
 
-/** Whether an exam passed. The exit code and every format go by this. */
+/** Decides whether an exam passed. Every format prints this status, and the exit code must agree with it. */
 
 export type ExamStatus = NonNullable<Exam["status"]>;
 
