@@ -76,7 +76,7 @@ const KV: InvalidLines = {
     ["--ops", ...INVALID_NUMBERS, ABOVE_U32],
     ["--keys", ...INVALID_NUMBERS, ABOVE_U32, "0"],
     ["--scenario", "''", "Default", "default --cut 3,4", "default --cut-from 1"],
-    ["--scenario", "default --cut-until 9"],
+    ["--scenario", "default --cut-until 9", "default --stop heal"],
   ],
   more: [
     ...INVALID_SUFFIXES,
@@ -91,6 +91,14 @@ const KV: InvalidLines = {
     "--replica",
     "--replica 5",
     "--replica 0,1",
+    "--stop",
+    ...["''", "Heal", "cut", "7", "heal,heal", "heal --stop heal"].map((stop) => `--stop ${stop}`),
+    // These runs heal in operation 7, so they have 8 steps.
+    "--stop heal --dump-after 8",
+    "--stop heal --events --events-until 9",
+    "--stop heal --events --events-from 9",
+    // This one never heals.
+    "--stop heal --cut-until 10 --dump-after 10",
   ],
 };
 

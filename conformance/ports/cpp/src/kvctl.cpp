@@ -44,7 +44,8 @@ int main(int argc, char* argv[]) try {
     const std::vector<std::string_view> words(argv + std::min(argc, 1), argv + argc);
     const cli::Flags flags(words, kv::flag_names);
     const kv::Parameters parameters = kv::parse_parameters(flags);
-    const Output output = cli::parse_output(flags, "--ops", parameters.ops);
+    const std::string_view steps_flag = parameters.ends_at_heal() ? "--cut-until + 1" : "--ops";
+    const Output output = cli::parse_output(flags, steps_flag, parameters.steps());
 
     run(parameters, output);
     if (!std::cout.flush()) {

@@ -58,6 +58,9 @@ void Workload::step() {
     }
     if (cut_ && i_ == cut_->until) {
         cluster_.heal();
+        if (cut_->stops_at_heal) {
+            return;
+        }
     }
     if (log_ != nullptr) {
         propose_and_tell(draw_op());

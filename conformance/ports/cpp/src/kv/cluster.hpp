@@ -42,7 +42,7 @@ public:
     // Reports all events from now on.
     void observe(events::Log& log) { log_ = &log; }
 
-    // Runs the next operation; there are `ops` of them.
+    // Runs the next iteration; there are Parameters::steps() of them.
     void step();
 
     std::span<const Replica, replica_count> replicas() const { return cluster_.replicas(); }

@@ -24,7 +24,11 @@ Cut parse_cut(const cli::Flags& flags, std::uint32_t ops) {
         .ids = {3, 4},
         .from = ops / 4,
         .until = static_cast<std::uint32_t>(std::uint64_t{ops} * 3 / 4),
+        .stops_at_heal = flags.has("--stop"),
     };
+    if (cut.stops_at_heal && flags.value("--stop") != "heal") {
+        throw flags.refusal("--stop", "heal");
+    }
     if (flags.has("--cut")) {
         cut.ids = parse_cut_ids(flags);
     }
@@ -50,7 +54,7 @@ std::optional<Cut> parse_scenario(const cli::Flags& flags, std::uint32_t ops) {
     if (scenario != "default") {
         throw flags.refusal("--scenario", "default or partition");
     }
-    for (const std::string_view flag : {"--cut", "--cut-from", "--cut-until"}) {
+    for (const std::string_view flag : {"--cut", "--cut-from", "--cut-until", "--stop"}) {
         if (flags.has(flag)) {
             throw cli::FlagError(flag, "expected only with --scenario partition");
         }

@@ -21,6 +21,7 @@ struct Cut {
     std::set<ReplicaId> ids;
     std::uint32_t from;
     std::uint32_t until;
+    bool stops_at_heal;  // `--stop heal`: the run ends when heal() has returned
 };
 
 struct Parameters {
@@ -29,10 +30,15 @@ struct Parameters {
     std::uint32_t keys;
     std::optional<Cut> cut;  // none in the scenario `default`
     ReplicaId replica;
+
+    bool ends_at_heal() const { return cut && cut->stops_at_heal && cut->until < ops; }
+    // The number of iterations of the run.
+    std::uint32_t steps() const { return ends_at_heal() ? cut->until + 1 : ops; }
 };
 
-inline constexpr std::array<std::string_view, 8> flag_names = {
-    "--seed", "--ops", "--keys", "--scenario", "--cut", "--cut-from", "--cut-until", "--replica"};
+inline constexpr std::array<std::string_view, 9> flag_names = {
+    "--seed", "--ops", "--keys", "--scenario",
+    "--cut", "--cut-from", "--cut-until", "--replica", "--stop"};
 
 // Throws cli::FlagError if the specification doesn't allow a value.
 Parameters parse_parameters(const cli::Flags& flags);

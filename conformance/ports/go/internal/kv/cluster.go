@@ -41,6 +41,9 @@ func (c *Cluster) Step() {
 		}
 		if c.op == c.parameters.CutUntil {
 			c.heal()
+			if c.parameters.Stop == AtHeal {
+				return
+			}
 		}
 	}
 	op := c.drawOp()

@@ -22,8 +22,14 @@ const (
 	Partition Scenario = "partition" // replicas are cut off for a while
 )
 
-// Parameters of a run ("Parameters"). Cut, CutFrom and CutUntil matter in the
-// scenario partition only.
+// Stop says where a run ends. Without one, it has all its operations.
+type Stop string
+
+// AtHeal ends the run when heal has returned.
+const AtHeal Stop = "heal"
+
+// Parameters of a run ("Parameters"). Cut, CutFrom, CutUntil and Stop matter in
+// the scenario partition only.
 type Parameters struct {
 	Seed     uint64
 	Ops      uint32
@@ -33,13 +39,22 @@ type Parameters struct {
 	CutFrom  uint32
 	CutUntil uint32
 	Replica  uint32
+	Stop     Stop
+}
+
+// steps is the number of iterations of the run.
+func (p Parameters) steps() uint32 {
+	if p.Stop == AtHeal && p.CutUntil < p.Ops {
+		return p.CutUntil + 1
+	}
+	return p.Ops
 }
 
 // ParseParameters reads the command line of kvctl.
 func ParseParameters(args []string) (Parameters, kernel.Output, error) {
 	f, err := kernel.ParseFlags(args,
 		[]string{"--seed", "--ops", "--keys", "--scenario"},
-		[]string{"--cut", "--cut-from", "--cut-until", "--replica"})
+		[]string{"--cut", "--cut-from", "--cut-until", "--replica", "--stop"})
 	if err != nil {
 		return Parameters{}, kernel.Output{}, err
 	}
@@ -53,11 +68,15 @@ func ParseParameters(args []string) (Parameters, kernel.Output, error) {
 		CutFrom:  f.Uint32Or("--cut-from", 0, math.MaxUint32, ops/4),
 		CutUntil: f.Uint32Or("--cut-until", 0, math.MaxUint32, uint32(uint64(ops)*3/4)),
 		Replica:  f.Uint32Or("--replica", 0, replicas-1, 0),
+		Stop:     Stop(f.String("--stop")),
 	}
 	if p.Scenario != Default && p.Scenario != Partition {
 		f.Refuse("--scenario", "default or partition")
 	}
-	for _, name := range []string{"--cut", "--cut-from", "--cut-until"} {
+	if f.Has("--stop") && p.Stop != AtHeal {
+		f.Refuse("--stop", "heal")
+	}
+	for _, name := range []string{"--cut", "--cut-from", "--cut-until", "--stop"} {
 		if f.Has(name) && p.Scenario != Partition {
 			f.Refuse(name, "--scenario partition with it")
 		}
@@ -69,7 +88,7 @@ func ParseParameters(args []string) (Parameters, kernel.Output, error) {
 		}
 		f.Refuse(name, "--cut-from (default ops/4) <= --cut-until (default ops*3/4)")
 	}
-	output := f.Output(p.Ops)
+	output := f.Output(p.steps())
 	return p, output, f.Err()
 }
 

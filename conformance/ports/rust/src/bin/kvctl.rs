@@ -19,18 +19,19 @@ fn main() -> ExitCode {
 fn kvctl(words: Vec<String>, out: &mut impl Write) -> Result<(), Failure> {
     let flags = Flags::parse(words, &FLAGS)?;
     let parameters = Parameters::from_flags(&flags)?;
-    let output = flags.output(parameters.ops)?;
+    let steps = parameters.steps();
+    let output = flags.output(steps)?;
 
     let mut workload = Workload::new(&parameters);
     let replica = parameters.replica as usize;
     match output {
         Output::Hash => {
-            workload.run(parameters.ops);
+            workload.run(steps);
             let dump = snapshot(&workload.cluster.replicas[replica]);
             write!(out, "{}", sha256(&dump))?;
         }
         Output::Dump => {
-            workload.run(parameters.ops);
+            workload.run(steps);
             out.write_all(&snapshot(&workload.cluster.replicas[replica]))?;
         }
         Output::DumpAfter(i) => {
@@ -38,7 +39,7 @@ fn kvctl(words: Vec<String>, out: &mut impl Write) -> Result<(), Failure> {
             out.write_all(&snapshot(&workload.cluster.replicas[replica]))?;
         }
         Output::Digests => {
-            for i in 0..parameters.ops {
+            for i in 0..steps {
                 workload.op();
                 writeln!(out, "{i} {}", sha256(&all_snapshots(&workload.cluster)))?;
             }

@@ -106,6 +106,9 @@ impl Workload {
             }
             if self.next_op == cut.until {
                 self.cluster.heal();
+                if cut.stops_at_heal {
+                    return;
+                }
             }
         }
         let op = self.draw();

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::replica::{LEADER, REPLICAS, ReplicaId};
 use crate::flags::{Flags, Refusal};
 
-pub const FLAGS: [&str; 8] = [
+pub const FLAGS: [&str; 9] = [
     "--seed",
     "--ops",
     "--keys",
@@ -14,6 +14,7 @@ pub const FLAGS: [&str; 8] = [
     "--cut-from",
     "--cut-until",
     "--replica",
+    "--stop",
 ];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,6 +35,8 @@ pub struct Cut {
     pub replicas: BTreeSet<ReplicaId>,
     pub from: u32,
     pub until: u32,
+    /// Whether the run ends when `heal` has returned (`--stop heal`).
+    pub stops_at_heal: bool,
 }
 
 impl Parameters {
@@ -47,13 +50,21 @@ impl Parameters {
             replica: flags.number_or("--replica", 0..=REPLICAS - 1, LEADER)?,
         })
     }
+
+    /// The number of iterations of the run.
+    pub fn steps(&self) -> u32 {
+        match &self.cut {
+            Some(cut) if cut.stops_at_heal && cut.until < self.ops => cut.until + 1,
+            _ => self.ops,
+        }
+    }
 }
 
 fn cut(flags: &Flags, ops: u32) -> Result<Option<Cut>, Refusal> {
     match flags.value("--scenario") {
         Some("partition") => {}
         Some("default") => {
-            let mut cut_flags = ["--cut", "--cut-from", "--cut-until"].into_iter();
+            let mut cut_flags = ["--cut", "--cut-from", "--cut-until", "--stop"].into_iter();
             return match cut_flags.find(|flag| flags.value(flag).is_some()) {
                 None => Ok(None),
                 Some(flag) => Err(flags.refusal(flag, "to be used with --scenario partition only")),
@@ -73,10 +84,16 @@ fn cut(flags: &Flags, ops: u32) -> Result<Option<Cut>, Refusal> {
         });
     }
     let replicas = cut_replicas(flags)?;
+    let stops_at_heal = match flags.value("--stop") {
+        None => false,
+        Some("heal") => true,
+        Some(_) => return Err(flags.refusal("--stop", "heal")),
+    };
     Ok(Some(Cut {
         replicas,
         from,
         until,
+        stops_at_heal,
     }))
 }
 
