@@ -11,7 +11,7 @@ import * as assay from "./index.ts";
 import { afterStep } from "./labs/define.ts";
 import type { Scenario } from "./labs/lab.ts";
 import { findLabIn } from "./labs/lab_entry.ts";
-import { findScenario } from "./labs/named_scenarios.ts";
+import { conflictsWithName, findScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
@@ -106,13 +106,12 @@ async function scenarioOf({
 }: ScenarioRequest): Promise<Scenario> {
   // Loaded on first use: `require` refuses a module that awaits at its top level.
   const lab = await findLabIn(REGISTRY, String(id)).load();
-  if (scenario !== undefined && parameters !== undefined) {
+  if (scenario !== undefined && conflictsWithName(lab, Object.keys(parameters ?? {})).length > 0) {
     throw invalidArgument("parameters", parameters, "either scenario or parameters");
   }
+  const given = textsOf(parameters ?? {});
   const whole =
-    scenario === undefined
-      ? lab.scenario(textsOf(parameters ?? {}))
-      : await findScenario(lab, scenario);
+    scenario === undefined ? lab.scenario(given) : await findScenario(lab, scenario, given);
   return after === undefined ? whole : afterStep(whole, String(after));
 }
 

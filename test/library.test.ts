@@ -66,7 +66,12 @@ describe("verify", () => {
 test.each([
   ["an unknown lab", { lab: "x" }, "not-found", 'there is no lab "x"; expected one of '],
   ["an unknown scenario", { lab: "zab", scenario: "Z" }, "invalid-parameters", 'scenario is "Z"'],
-  ["both ways", { ...D, parameters: {} }, "invalid-parameters", "either scenario or parameters"],
+  [
+    "both ways",
+    { ...D, parameters: { seed: 1 } },
+    "invalid-parameters",
+    "either scenario or parameters",
+  ],
   ["no parameters", { lab: "zab" }, "invalid-parameters", "seed is missing"],
   ["a fraction", { lab: "zab", parameters: { seed: 1.5 } }, "invalid-parameters", "seed is 1.5"],
   ["too large", { lab: "zab", parameters: { seed: 2 ** 60 } }, "invalid-parameters", "seed is "],

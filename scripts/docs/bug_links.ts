@@ -2,7 +2,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { differenceOf } from "../../src/labs/parts/course.ts";
-import { describeDetection, firstSuiteDetecting } from "../../src/labs/parts/suite.ts";
+import { describeDetection, nameOfSuiteDetecting } from "../../src/labs/parts/suite.ts";
 import { describeStance } from "../../src/report/course/course_words.ts";
 import { code, table } from "./reference.ts";
 
@@ -11,7 +11,7 @@ import { code, table } from "./reference.ts";
  * that bug fails. The link leads to the table at the end of the lab's page.
  */
 export function bugLinkText({ suites }: Pick<Lab, "suites">, bug: Bug): string {
-  return firstSuiteDetecting(suites, bug)?.id ?? "no suite";
+  return nameOfSuiteDetecting(suites, bug) ?? "no suite";
 }
 
 /** The anchor of a bug on its lab's page. */
@@ -19,7 +19,8 @@ export function anchorOf(lab: Lab, bug: Bug): string {
   return `${lab.id}-${bug.id}`;
 }
 
-const BUG_LINK = /\[(\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
+const BUG_LINK =
+  /\[(\w+: )?(?:published|catalogue|thorough|auto|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
 
 const LINK_TEXTS = new Map(
   LABS.flatMap((lab) =>

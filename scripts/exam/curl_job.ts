@@ -25,6 +25,14 @@ const STALE_COMMIT: Edit = {
 const FIRST_DIVERGENCE = "nodes[0].last_committed.counter is 13, expected 14";
 const RULE = '"Ack{z}": try_commit';
 
+/** heal() replays only the first follower that was cut off. The next proposal repairs the other, so only --stop heal shows it. */
+const FIRST_FOLLOWER_ONLY: Edit = {
+  file: "internal/kv/cluster.go",
+  from: "id != leaderID {\n\t\t\tr.truncateAndReplay(leader.log, leader.commitIndex)\n",
+  to: "id != leaderID {\n\t\t\tr.truncateAndReplay(leader.log, leader.commitIndex)\n\t\t\tbreak\n",
+};
+const NOT_CONVERGED = "Replica 4 hasn't converged after heal()";
+
 interface JobResult {
   readonly code: number | null;
   readonly log: string;
@@ -92,7 +100,25 @@ async function examineHashOnly(
   printPlanted("go zabctl with only its hash", isFound ? `after ${tick}` : null);
 }
 
-/** The job must pass every port in every lab, and name the first wrong field of the Go port with a bug. */
+/** A port with only its hash, --replica and --stop must get the follower that heal() has missed. */
+async function examineWrongHeal(tally: Tally, origin: string, go: Port): Promise<void> {
+  const lab = findLab("kv");
+  const folder = mkdtempSync(join(tmpdir(), "assay-broken-"));
+  try {
+    const program = await buildBroken(go, lab, folder, FIRST_FOLLOWER_ONLY);
+    const command = asKind(lab, `./${lab.program}`, "hash", ["--replica", "--stop"]);
+    const { code, log } = await runJob(origin, lab, dirname(program), command, "auto");
+    const isFound = tally.check(
+      code === 1 && log.includes(NOT_CONVERGED),
+      `the curl job with a wrong heal() ended with ${code}; expected 1 and "${NOT_CONVERGED}":\n${log}`,
+    );
+    printPlanted("go kvctl with only its hash", isFound ? NOT_CONVERGED : null);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** The job must pass every port in every lab, and find the bugs that are planted in the Go port. */
 export async function examineCurlJob(
   tally: Tally,
   origin: string,
@@ -106,5 +132,7 @@ export async function examineCurlJob(
     );
   }
   const go = ports.find(({ name }) => name === "go");
-  if (go !== undefined) await examineWrongPort(tally, origin, go);
+  if (go === undefined) return;
+  await examineWrongPort(tally, origin, go);
+  await examineWrongHeal(tally, origin, go);
 }

@@ -8,15 +8,22 @@ import type { Lab } from "../../src/labs/lab.ts";
 export const PROGRAM_KINDS = ["hash", "dump", "everything"] as const;
 export type ProgramKind = (typeof PROGRAM_KINDS)[number];
 
-/** The command for a program of that kind: it refuses the other flags of `command`. */
-export function asKind({ id, parameters }: Lab, command: string, kind: ProgramKind): string {
+/** The command for a program of that kind: it refuses the other flags of `command`, except for `more`. */
+export function asKind(
+  { id, parameters }: Lab,
+  command: string,
+  kind: ProgramKind,
+  more: readonly string[] = [],
+): string {
   if (kind === "everything") return command;
   const flags = Object.values(parameters)
-    .filter(({ extension, is_opt_in }) => (kind === "hash" ? !extension : !is_opt_in))
+    .filter(({ extension, is_opt_in, is_view }) =>
+      kind === "hash" ? !extension : !is_opt_in || is_view,
+    )
     .map(({ flag }) => flag)
-    .concat(kind === "dump" ? ["--dump"] : []);
+    .concat(kind === "dump" ? ["--dump"] : [], more);
   const folder = join(ROOT, "build/kinds");
-  const file = join(folder, `${id}_${kind}.sh`);
+  const file = join(folder, `${id}_${kind}${more.join("")}.sh`);
   const check = `case $word in ${flags.join("|")}) ;; --*) echo "unknown flag $word" >&2; exit 2 ;; esac`;
   mkdirSync(folder, { recursive: true });
   // Another job may be running it.

@@ -52,7 +52,7 @@ export function searchSuite(
   given: readonly Scenario[],
   seed: number,
 ): SearchResult {
-  const search = new Search(variants.filter(({ bug }) => bug.is_observable));
+  const search = new Search(variants.filter(({ bug }) => bug.is_observable && !bug.auto_flags));
   const draws = new Draws({ hi: 0, lo: seed });
   for (const scenario of given) search.add(scenario);
   for (let i = 0; i < RANDOM_SCENARIOS; i++) search.add(lab.scenario(lab.random(draws)));

@@ -86,7 +86,7 @@ export interface Finding {
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
   readonly support: FindingEvidence;
-  /** Whether it rests on too little for an exam's short log. */
+  /** Whether it rests on too little for a short report. */
   readonly isWeak?: true;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];

@@ -4,7 +4,7 @@ import { readAutoLine } from "../labs/named_scenarios.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
-import { ownFlagsOf } from "../labs/scenario_flags.ts";
+import { catchUpFlagsOf, ownFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
 import { lacks, type Offers } from "./verdict/offers.ts";
@@ -20,6 +20,8 @@ export interface AutoSuite {
   readonly version: string;
   /** Every case that some program gets. */
   readonly cases: readonly AutoCase[];
+  /** The part `heal`, and the known bugs that it shows. */
+  readonly heal: Pick<Suite, "scenarios" | "kills">;
 }
 
 const loaded = new WeakMap<Lab, AutoSuite>();
@@ -30,6 +32,7 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   const data = known ? undefined : (await AUTO_SUITES[lab.id]?.())?.auto;
   if (data === undefined) return known ?? null;
   const basic = data.basic.split(" ");
+  const heal = { scenarios: (data.heal ?? []).map(readAutoLine), kills: data.heal_kills ?? {} };
   const parts: [AutoPart, readonly SuiteScenario[]][] = [
     ["published", lab.scenarios],
     ["probes", data.probes.map(readAutoLine)],
@@ -37,11 +40,12 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
     ["thorough", listedScenarios(lab).filter((one) => !lab.scenarios.includes(one))],
     ["short", data.short.map(readAutoLine)],
     ["recovery", data.recovery.map(readAutoLine)],
+    ["heal", heal.scenarios],
   ];
   const cases = parts.flatMap(([part, scenarios]) =>
     casesOf(lab, { scenarios }).map((one) => ({ ...one, part })),
   );
-  const suite = { lab, version: data.version, cases };
+  const suite = { lab, version: data.version, cases, heal };
   loaded.set(lab, suite);
   return suite;
 }
@@ -79,14 +83,21 @@ export function describeChoice(
 
 const suites = new Map<string, Suite>();
 
-/** The chosen cases as a suite, for a score. Only the scenarios of other suites are known to rule out bugs. */
-export function suiteOfChoice({ lab, version }: AutoSuite, chosen: readonly LabCase[]): Suite {
+/** The chosen cases as a suite, for a score. Only the scenarios of other suites and of the part `heal` are known to rule out bugs. */
+export function suiteOfChoice(
+  { lab, version, heal }: AutoSuite,
+  chosen: readonly LabCase[],
+  offers: Offers,
+): Suite {
   const scenarios = chosen.flatMap(({ listed }) => listed ?? []);
-  const key = `${lab.id} ${scenarios.map(({ id }) => id)}`;
+  // A program that ignores unknown flags may have printed its leader every time.
+  const hasFollowers = !lacks(offers, catchUpFlagsOf(lab)?.replica ?? "");
+  const measured = [...lab.suites, ...(hasFollowers ? [heal] : [])];
+  const key = `${lab.id} ${hasFollowers} ${scenarios.map(({ id }) => id)}`;
   const known = suites.get(key);
   if (known !== undefined) return known;
   const columns = scenarios.map((one) => {
-    const suite = lab.suites.find((other) => other.scenarios.includes(one));
+    const suite = measured.find((other) => other.scenarios.includes(one));
     return suite && { kills: suite.kills, at: suite.scenarios.indexOf(one) };
   });
   const rowOf = (bug: string, variant: number): string =>

@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { didYouMean } from "../base/text/near_names.ts";
-import { offeredScenarios, parameterOfFlag, scenarioOfSuite } from "./define.ts";
+import { offeredScenarios, parameterOfFlag } from "./define.ts";
 import type { Lab, Scenario } from "./lab.ts";
 import { idInLab, type SuiteScenario } from "./parts/suite.ts";
 import { pairsOf } from "./parts/suite_data.ts";
@@ -29,8 +29,13 @@ const loaded = new WeakMap<Lab, readonly NamedScenario[]>();
 export async function unlistedScenarios(lab: Lab): Promise<readonly NamedScenario[]> {
   const known = loaded.get(lab);
   if (known !== undefined) return known;
-  const { probes = [], short = [], recovery = [] } = (await AUTO_SUITES[lab.id]?.())?.auto ?? {};
-  const all: NamedScenario[] = [...probes, ...short, ...recovery].map(readAutoLine);
+  const {
+    probes = [],
+    short = [],
+    recovery = [],
+    heal = [],
+  } = (await AUTO_SUITES[lab.id]?.())?.auto ?? {};
+  const all: NamedScenario[] = [...probes, ...short, ...recovery, ...heal].map(readAutoLine);
   if (lab.large !== undefined) all.push({ id: LARGE, parameters: Object.fromEntries(lab.large) });
   loaded.set(lab, all);
   return all;
@@ -45,10 +50,22 @@ export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScena
   );
 }
 
-/** Like {@link lookUpScenario}, ready to run. Throws a Problem that lists the valid names. */
-export async function findScenario(lab: Lab, name: string): Promise<Scenario> {
+/** The parameters that can't be combined with a scenario's name, because they would make it another run. */
+export function conflictsWithName({ parameters }: Lab, names: Iterable<string>): string[] {
+  return [...names].filter((name) => !parameters[name]?.is_view);
+}
+
+/**
+ * Like {@link lookUpScenario}, ready to run. `view` has parameters without {@link conflictsWithName}, which replace the scenario's own.
+ * Throws a Problem that lists the valid names.
+ */
+export async function findScenario(
+  lab: Lab,
+  name: string,
+  view: Iterable<readonly [name: string, text: string]> = [],
+): Promise<Scenario> {
   const found = await lookUpScenario(lab, name);
-  if (found !== null) return scenarioOfSuite(lab, found);
+  if (found !== null) return lab.scenario(new Map([...Object.entries(found.parameters), ...view]));
   const shown = name.slice(0, 80);
   const detail = `scenario is ${JSON.stringify(shown)}; expected ${await describeScenarioNames(lab, shown)}`;
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);

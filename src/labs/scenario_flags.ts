@@ -37,3 +37,13 @@ export function ownFlagsIn(lab: Lab, names: readonly string[]): string[] {
     return parameter?.extension ? parameter.flag.slice(2) : [];
   });
 }
+
+/** The flags that choose a replica and end a run after its heal, without dashes; null if the lab has none. */
+export function catchUpFlagsOf(
+  lab: Lab,
+): { readonly replica: string; readonly stop: string } | null {
+  if (lab.catch_up === undefined) return null;
+  const { replica, stop } = lab.catch_up.parameters;
+  const [replicaFlag = "", stopFlag = ""] = ownFlagsIn(lab, [replica, stop]);
+  return { replica: replicaFlag, stop: stopFlag };
+}

@@ -23,6 +23,8 @@ export interface ReportSummary {
   readonly rule: QuotedRule | null;
   /** The likeliest first. */
   readonly causes: readonly Cause[];
+  /** Causes that may fit by chance. Only the details name them. */
+  readonly doubtful?: readonly Cause[];
   /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
   readonly seen: string | null;
   /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
@@ -95,7 +97,7 @@ export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   return causesAmong(diagnosis, (one) => one.certainty === "consistent" && !one.is_weak);
 }
 
-/** The causes that only an exam's details name. */
+/** The causes that only the details name. */
 export function weakCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   return causesAmong(diagnosis, ({ is_weak }) => is_weak === true);
 }
@@ -127,14 +129,17 @@ export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">):
 export function summarizeReport(report: Report): ReportSummary {
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
-  const seen = report.diagnosis === null ? null : what;
   const causes = causesOfDump(report);
+  const doubtful = weakCauses(report.diagnosis);
+  // "Not found" would be false beside a doubtful cause.
+  const seen = report.diagnosis === null || doubtful.length > 0 ? null : what;
   // The case of an exam has the diagnosis of the program's whole output.
   const isOfExam = causes[0]?.findings[0]?.gives === "output";
   const summary = {
     ...EMPTY_SUMMARY,
     seen,
     causes: isOfExam ? causes : fromOneScenario(causes, report),
+    ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),
   };
   return withWhoseRule(summary, isMalformed(report) || unexcusedViolation(report) ? {} : report);

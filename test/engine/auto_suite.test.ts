@@ -58,16 +58,25 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
       lab.bugs
         .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
         .map(({ id }) => id);
-    expect(ruledOut(suiteOfChoice(auto, plain))).toEqual(
+    expect(ruledOut(suiteOfChoice(auto, plain, offering("hash")))).toEqual(
       expect.arrayContaining(ruledOut(lab.suites.find(isBasic))),
     );
   });
 
+  test("rules out every bug that can be seen, for a program with all flags", () => {
+    const offers = offering("hash", ...own);
+    const suite = suiteOfChoice(auto, chosenFor(offers), offers);
+    const all = new Set(suite.scenarios.map(({ id }) => id));
+    const missed = lab.bugs.filter((bug) => !isRuledOut(suite, bug, all));
+    expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
+  });
+
+  const heal = lab.catch_up ? " heal" : "";
   test.each([
     [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
-    [["hash", ...own], "published probes basic thorough short recovery", "--dump"],
-    [["dump", ...own], "published probes basic thorough short recovery", "--digests"],
-    [["hash", "dump", "digests", ...own], "published probes basic thorough short", null],
+    [["hash", ...own], `published probes basic thorough short recovery${heal}`, "--dump"],
+    [["dump", ...own], `published probes basic thorough short recovery${heal}`, "--digests"],
+    [["hash", "dump", "digests", ...own], `published probes basic thorough short${heal}`, null],
   ])("gives a program with %j the parts %s", (names, parts, flag) => {
     const offers = offering(...names);
     const choice = describeChoice(auto, chosenFor(offers), offers);

@@ -87,7 +87,7 @@ describe.each(LABS)("the catalogue suite of $id", (lab) => {
   const all = new Set(suite.scenarios.map(({ id }) => id));
 
   test("fails every visible bug in each of its variants, except those left to thorough", () => {
-    const observable = lab.bugs.filter((bug) => bug.is_observable);
+    const observable = lab.bugs.filter((bug) => bug.is_observable && !bug.auto_flags);
     const missed = observable.filter((bug) => !isRuledOut(suite, bug, all)).map(({ id }) => id);
     expect(missed).toEqual(ONLY_IN_THOROUGH[lab.id] ?? []);
     expect(observable.length).toBeGreaterThan(20);
@@ -128,7 +128,7 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
 
     test("fails every visible bug in each of its variants", () => {
       const all = new Set(suite.scenarios.map(({ id }) => id));
-      const observable = lab.bugs.filter((bug) => bug.is_observable);
+      const observable = lab.bugs.filter((bug) => bug.is_observable && !bug.auto_flags);
       expect(observable.filter((bug) => !isRuledOut(suite, bug, all))).toEqual([]);
     });
 
@@ -161,7 +161,7 @@ test("an unknown id finds no suite", () => {
 test("an invisible bug changes neither dumps nor digests", () => {
   const draws = new Draws({ hi: 0, lo: 19 });
   for (const lab of LABS) {
-    const unseen = bugVariantsOf(lab).filter(({ bug }) => !bug.is_observable);
+    const unseen = bugVariantsOf(lab).filter(({ bug }) => !bug.is_observable && !bug.auto_flags);
     const scenarios: Scenario[] = [];
     while (unseen.length > 0 && scenarios.length < 10) {
       const scenario = lab.scenario(lab.random(draws));

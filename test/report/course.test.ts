@@ -27,14 +27,15 @@ test.each<[string, Partial<Cause> | null, boolean]>([
   expect(mayFollowCourse({}, causes)).toBe(false);
 });
 
-test("the course fixes the published dumps, and in kv all dumps with the published flags", () => {
+test("the course fixes the published dumps, and in kv all dumps with the published flags, and healed followers", () => {
   const flags = { seed: "5", ops: "9", keys: "2", workload: "partition" };
   const ofKv = (more = {}) => kv.scenario(new Map(Object.entries({ ...flags, ...more })));
-  expect([published(zab, "A"), ofKv()].some(isBeyondCourse)).toBe(false);
+  expect([published(zab, "A"), ofKv(), ofKv({ replica: "3" })].some(isBeyondCourse)).toBe(false);
   const others = [
     published(zab, "B03"),
     afterStep(published(zab, "A"), "5"),
-    ofKv({ replica: "3" }),
+    ofKv({ replica: "3", cut_until: "9" }),
+    afterStep(ofKv({ replica: "3" }), "5"),
   ];
   expect(others.every(isBeyondCourse)).toBe(true);
 });

@@ -29,3 +29,8 @@ export const ONLY_IN_THOROUGH: Record<string, string[]> = {
     "reject-jumps-back",
   ],
 };
+
+/** The known bugs that no fixed suite shows, by lab. */
+export const ONLY_IN_AUTO: Readonly<Record<string, readonly string[]>> = {
+  kv: ["heal-forgotten", "heal-live-log"],
+};

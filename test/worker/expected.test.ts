@@ -156,3 +156,11 @@ test("an annotated dump that is too large is rejected, not cut off", async () =>
   expect(response.status).toBe(400);
   expect(await response.json()).toMatchObject({ code: "work-limit-exceeded" });
 });
+
+test("a scenario's name can be combined with replica and stop", async () => {
+  const ask = (query: string) => call(`/v1/labs/kv/expected?${query}&format=text`);
+  expect(await (await ask("scenario=B&replica=3&stop=heal")).text()).toMatch(/^0b1a11b8/);
+  expect(await (await ask("scenario=B")).text()).toMatch(/^272af5b4/);
+  expect((await ask("scenario=A&stop=heal")).status).toBe(400);
+  expect((await ask("scenario=B&replica=3&ops=9")).status).toBe(400);
+});

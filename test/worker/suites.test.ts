@@ -4,7 +4,7 @@ import { catalogueOf } from "../../src/diagnose/transport/transports.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
-import { dumpWith, ONLY_IN_THOROUGH } from "../support/bugs.ts";
+import { dumpWith, ONLY_IN_AUTO, ONLY_IN_THOROUGH } from "../support/bugs.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 
 interface Scored {
@@ -107,7 +107,7 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
       expect(scored.scenarios.every(({ verdict }) => verdict === "passed")).toBe(true);
       if (suite.id === "catalogue") {
         expect(scored.score.bugs.map(({ possible }) => possible)).toEqual([
-          ONLY_IN_THOROUGH[lab] ?? [],
+          [...(ONLY_IN_AUTO[lab] ?? []), ...(ONLY_IN_THOROUGH[lab] ?? [])],
           [],
         ]);
       }
@@ -340,7 +340,7 @@ describe("known bugs", () => {
         { suite: "basic" },
       ],
     });
-    expect(await getJson("/v1/labs/kv/bugs/heal-forgotten")).toMatchObject({
+    expect(await getJson("/v1/labs/kv/bugs/replay-keeps-state")).toMatchObject({
       is_observable: false,
       fails: [
         { always: [], sometimes: [] },

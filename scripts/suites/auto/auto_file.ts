@@ -9,6 +9,7 @@ import { pairsOf } from "../../../src/labs/parts/suite_data.ts";
 import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
+import { bugVariantsOf, killColumn, killsOf } from "../bug_kills.ts";
 import { queryOf } from "../suite_files.ts";
 import { CLUSTER_RUNS } from "./cluster_runs.ts";
 import { STORE_RUNS } from "./store_runs.ts";
@@ -22,6 +23,8 @@ export interface RunDrawer {
   readonly probed: string;
   short(lab: Lab, draws: Draws): Scenario;
   recovery(lab: Lab, draws: Draws): Scenario;
+  /** The runs that end when a cut has healed, if the lab can stop there. */
+  heal?(lab: Lab): Scenario[];
 }
 
 const SHORT_RUNS = 200;
@@ -57,9 +60,16 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
       "R",
       drawRuns(RECOVERY_RUNS, (draws) => drawer.recovery(lab, draws)),
     ),
+    ...(drawer.heal && healData(lab, drawer.heal(lab))),
   };
   const isSame = JSON.stringify(drawn) === JSON.stringify(before);
   return isSame ? before : { ...drawn, version: String(Number(before.version) + 1) };
+}
+
+function healData(lab: Lab, runs: readonly Scenario[]): Pick<AutoSuiteData, "heal" | "heal_kills"> {
+  const variants = bugVariantsOf(lab);
+  const columns = runs.map((scenario) => killColumn(runOf(scenario), scenario, variants));
+  return { heal: linesOf("H", runs), heal_kills: killsOf(variants, columns) };
 }
 
 function isWithinRanges({ lab, parameters }: Scenario): boolean {

@@ -1,6 +1,19 @@
 import type { Draws } from "../../../src/labs/kernel/draws.ts";
 import { REPLICAS } from "../../../src/labs/kv/parameters.ts";
+import { pairsOf } from "../../../src/labs/parts/suite_data.ts";
 import type { RunDrawer } from "./auto_file.ts";
+
+const HEAL_WORKLOADS = [
+  // With few keys, a Del during the cut removes an older key.
+  "seed=1&ops=12&keys=4",
+  "seed=2&ops=60&keys=10",
+  // With many, no entry hides another.
+  "seed=3&ops=200&keys=5000",
+  // Scenario B
+  "seed=7&ops=2000&keys=128",
+  // Only a cut without a quorum leaves entries that heal() must not apply.
+  "seed=4&ops=40&keys=6&cut=1,2,3",
+];
 
 export const STORE_RUNS: RunDrawer = {
   probes: [
@@ -9,6 +22,7 @@ export const STORE_RUNS: RunDrawer = {
     "cut_until=1600",
     "replica=4",
     "cut=2&cut_from=2&cut_until=9999&replica=2",
+    "stop=heal",
   ],
   probed: "B",
 
@@ -35,6 +49,14 @@ export const STORE_RUNS: RunDrawer = {
       given.set("cut_from", String(draws.below(until))).set("cut_until", String(until)),
     );
   },
+
+  // The course doesn't say who is cut off. So these runs look at every replica, and all but the last leave the cut to the program.
+  heal: (lab) =>
+    HEAL_WORKLOADS.flatMap((query) =>
+      Array.from({ length: REPLICAS }, (_, id) =>
+        lab.scenario(new Map(pairsOf(`${query}&workload=partition&replica=${id}&stop=heal`))),
+      ),
+    ),
 };
 
 function workload(draws: Draws, ops: number, keys: number, name: string): Map<string, string> {

@@ -2,6 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import {
+  conflictsWithName,
   describeScenarioNames,
   findScenario,
   isOwnScenarioFlag,
@@ -54,7 +55,8 @@ export async function wholeScenario(
   const known = given.size === 1 ? byId.get(lab)?.get(id) : undefined;
   if (known !== undefined) return known;
   if (await isOwnScenarioFlag(lab, id, given.size > 1)) return lab.scenario(given);
-  const others = [...given.keys()].filter((name) => name !== "scenario");
+  const view = new Map([...given].filter(([name]) => name !== "scenario"));
+  const others = conflictsWithName(lab, view.keys());
   if (others.length > 0) {
     throw new Problem(
       "invalid-parameters",
@@ -64,7 +66,8 @@ export async function wholeScenario(
       })),
     );
   }
-  const scenario = await findScenario(lab, id);
+  const scenario = await findScenario(lab, id, view);
+  if (view.size > 0) return scenario;
   const scenarios = byId.get(lab) ?? new Map<string, Scenario>();
   byId.set(lab, scenarios.set(id, scenario));
   return scenario;

@@ -2,7 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { findScenario } from "../../labs/named_scenarios.ts";
+import { conflictsWithName, findScenario } from "../../labs/named_scenarios.ts";
 import {
   explainRequestSchema,
   explainResponseSchema,
@@ -152,7 +152,8 @@ async function scenarioOf(
   { scenario, parameters }: SubmittedObservation,
 ): Promise<Scenario> {
   if (scenario === null) return lab.scenario(new Map(Object.entries(parameters)));
-  if (Object.keys(parameters).length === 0) return findScenario(lab, scenario);
+  if (conflictsWithName(lab, Object.keys(parameters)).length === 0)
+    return findScenario(lab, scenario, Object.entries(parameters));
   throw new Problem("invalid-body", [
     { detail: "it has both scenario and parameters; expected one of them" },
   ]);

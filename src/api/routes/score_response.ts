@@ -88,14 +88,17 @@ async function scoredDocument(
     return { id, title, verdict, ...hashes, diagnosis };
   });
   const cases = checked.scenarios.map(({ scenario, verdict, actual }, i) => {
-    if (verdict === "missing") return { outcome: "trouble" as const, report: null };
+    const name = scenario.id;
+    if (verdict === "missing") return { name, outcome: "trouble" as const, report: null };
+    const run = scenarioOfSuite(lab, scenario);
     const report = {
-      scenario: scenario.id,
+      scenario: name,
+      parameters: run.parameters,
       verdict: actual === scenario.sha256 ? ("match" as const) : ("mismatch" as const),
       diagnosis: scenarios[i]?.diagnosis ?? null,
-      ...courseMarkOfDump(scenarioOfSuite(lab, scenario)),
+      ...courseMarkOfDump(run),
     };
-    return { outcome: verdict, report };
+    return { name, outcome: verdict, report };
   });
   const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {

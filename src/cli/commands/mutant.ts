@@ -1,11 +1,16 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { afterStep, parameterOfFlag, scenarioOfFlags } from "../../labs/define.ts";
+import {
+  afterStep,
+  parameterOfFlag,
+  parametersOfFlags,
+  scenarioOfFlags,
+} from "../../labs/define.ts";
 import { digestsOf } from "../../labs/digests/digests.ts";
 import { runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
-import { findScenario } from "../../labs/named_scenarios.ts";
+import { conflictsWithName, findScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
 import { builtInLab, readValue } from "../options.ts";
@@ -64,14 +69,19 @@ export async function run({ args }: Invocation): Promise<number> {
 }
 
 /**
- * Reads the flags of the lab's program, or `--scenario ID` alone. Some programs have their own --scenario, but always with other
- * flags.
+ * Reads the flags of the lab's program, or `--scenario ID` with those that a name allows. Some programs have their own --scenario,
+ * but always with other flags.
  */
 async function scenarioIn(lab: Lab, flags: string): Promise<Scenario> {
-  const [, id] = /^--scenario[ =](\S+)$/.exec(flags) ?? [];
-  if (id !== undefined) return findScenario(lab, id);
-  rejectMisusedFlags(lab, flags);
+  const named = /(?:^| )--scenario[ =](\S+)/.exec(flags);
+  const others = flags.replace(named?.[0] ?? "", "").trim();
+  const names = (others.match(/(?<=^|\s)--\S+/g) ?? []).map(
+    (flag) => parameterOfFlag(lab, flag) ?? flag,
+  );
+  const isNamed = named !== null && conflictsWithName(lab, names).length === 0;
+  if (!isNamed) rejectMisusedFlags(lab, flags);
   try {
+    if (isNamed) return await findScenario(lab, named[1] as string, parametersOfFlags(lab, others));
     return scenarioOfFlags(lab, flags);
   } catch (error) {
     throw error instanceof Problem ? error : new UsageError((error as Error).message);

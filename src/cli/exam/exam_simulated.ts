@@ -1,4 +1,5 @@
 import { describeChoice, suiteOfChoice } from "../../engine/auto_suite.ts";
+import { findUntestedHeal } from "../../engine/heal_coverage.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownOffers } from "../../engine/verdict/decide_suite.ts";
@@ -76,14 +77,22 @@ export async function simulatedExam(
               jobs,
               interruption,
             };
-            if (auto === null) return concludeExam(context, results, namedSuite(lab, suite));
+            const examined = results.map(({ one: { scenario }, result }) => ({ scenario, result }));
+            const heal = findUntestedHeal(lab, examined, tally.opening);
+            if (auto === null)
+              return { ...(await concludeExam(context, results, namedSuite(lab, suite))), ...heal };
             // A score compares the selection with the whole suite.
             const whole = planSuite(await requestSuite(lab, auto, own, settings), tally.opening);
             const ran = results.map(({ one }) => one);
-            const scored = suiteOfChoice(auto, [...new Set([...whole.keys(), ...ran])]);
+            const scored = suiteOfChoice(
+              auto,
+              [...new Set([...whole.keys(), ...ran])],
+              tally.opening,
+            );
             return {
               ...(await concludeExam(context, results, scored)),
               auto: describeChoice(auto, ran, tally.opening, tally.without),
+              ...heal,
             };
           },
         };

@@ -92,12 +92,10 @@ export async function checkDumps(
     swapped,
     right_in: (swapped === null ? firstScenario : secondScenario) ?? null,
     comparison,
-    ...findRunbookRows(
-      lab,
-      expected.bytes,
-      comparison,
-      differencesByKind(lab, expected.bytes, actual.bytes),
-    ),
+    ...findRunbookRows(lab, expected.bytes, comparison, {
+      actual: actual.bytes,
+      kinds: differencesByKind(lab, expected.bytes, actual.bytes),
+    }),
     alignment,
     ...(shift === null ? found : { shift, entry: null }),
   };

@@ -10,6 +10,7 @@ import {
 import type { Comparison, Verdict } from "../../dumps/compare/comparator.ts";
 import { isReadable } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
+import { isHealedFollower } from "../../labs/healed.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import {
   type DifferenceShape,
@@ -150,7 +151,11 @@ function locateDifference(
   const kinds = differencesByKind(scenario.lab, dump, bytes);
   const other = bytes && findLabByMagic(registry, bytes);
   const isForeign = other !== null && other.id !== scenario.lab.id;
-  const rows = findRunbookRows(scenario.lab, dump, comparison, kinds);
+  const rows = findRunbookRows(scenario.lab, dump, comparison, {
+    actual: bytes,
+    kinds,
+    is_healed_follower: isHealedFollower(scenario),
+  });
   const row = isForeign ? wrongLabRow(other) : rows.row;
   return {
     expected,

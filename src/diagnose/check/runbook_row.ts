@@ -4,6 +4,7 @@ import type { Comparison } from "../../dumps/compare/comparator.ts";
 import type { Leaf } from "../../dumps/layout/field_map.ts";
 import { fieldsOf } from "../../dumps/layout/fields.ts";
 import { isIntegerType, readInteger } from "../../dumps/layout/numbers.ts";
+import { readDump } from "../../dumps/layout/read_dump.ts";
 import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
 import type { LabEntry } from "../../labs/lab_entry.ts";
 
@@ -46,12 +47,21 @@ export interface RunbookRows {
 
 const NO_ROWS: RunbookRows = { row: null, published_row: null };
 
-/** `comparison` is null for a hash. `kinds` has all differing fields if they are known; some rows depend on them. */
+/** What some rows depend on, besides the first difference. */
+interface RowContext {
+  /** The submission; null if it wasn't buffered. */
+  readonly actual: Uint8Array | null;
+  /** All differing fields, if they are known. */
+  readonly kinds: readonly KindDifferences[] | null;
+  readonly is_healed_follower?: boolean;
+}
+
+/** `comparison` is null for a hash. */
 export function findRunbookRows(
   lab: Lab,
   expected: Uint8Array,
   comparison: Comparison | null,
-  kinds: readonly KindDifferences[] | null,
+  { actual, ...context }: RowContext,
 ): RunbookRows {
   if (comparison === null || comparison.first === null) return NO_ROWS;
   const { first, verdict, actual_size_bytes } = comparison;
@@ -66,7 +76,8 @@ export function findRunbookRows(
     expected_size_bytes: expected.length,
     actual_size_bytes,
     is_named: leaf && isEnumMember(leaf, first.actual),
-    kinds,
+    ...context,
+    readDumps: () => readDumps(lab, expected, actual),
   };
   const matching = lab.runbook
     .filter((row) => row.matches(place))
@@ -75,6 +86,14 @@ export function findRunbookRows(
     row: matching[0] ?? null,
     published_row: matching.find(({ source }) => source === "published") ?? null,
   };
+}
+
+function readDumps({ layout }: Lab, expectedBytes: Uint8Array, actualBytes: Uint8Array | null) {
+  if (actualBytes === null) return null;
+  if (Math.max(expectedBytes.length, actualBytes.length) > LIMITS.weighed_dump_bytes) return null;
+  const actual = readDump(layout, actualBytes);
+  const expected = actual && readDump(layout, expectedBytes);
+  return actual && expected && { expected, actual };
 }
 
 /** The advice for a dump that was sent to the wrong lab. */

@@ -6,6 +6,7 @@ import { unitsOfDump, type Work } from "../../base/work.ts";
 import type { Comparison } from "../../dumps/compare/comparator.ts";
 import { dumpParseError, isWellFormed } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
+import { isHealedFollower } from "../../labs/healed.ts";
 import type { Lab, RunbookRow } from "../../labs/lab.ts";
 import { findLabByMagic, loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
@@ -41,6 +42,7 @@ import {
 import { Budget, type Matches, type SkippedSearch } from "./budget.ts";
 import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
 import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
+import { weighForLaggingFollower } from "./lagging_follower.ts";
 import { type SingleCauses, searchCauses } from "./single_causes.ts";
 import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./submission_matcher.ts";
 import {
@@ -189,8 +191,9 @@ class DumpDiagnoser {
       const wrapped = this.corruptionFindings();
       findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
     }
-    const diagnosis = await this.buildDiagnosis(findings, classes);
-    const { bytes } = this.mismatch;
+    const { bytes, comparison } = this.mismatch;
+    const weighed = weighForLaggingFollower(findings, this.expected.scenario, comparison);
+    const diagnosis = await this.buildDiagnosis(weighed, classes);
     const { field_map } = this.lab;
     const isBroken = this.isUnexplained && bytes !== null && !isWellFormed(field_map, bytes);
     const unreadable = isBroken && dumpParseError(field_map, bytes);
@@ -431,7 +434,8 @@ class DumpDiagnoser {
 
   private addStepMatches(matches: Matches<number>): void {
     const found = this.recordSearch("steps", matches);
-    if (found.length === 0) return;
+    // A follower that hasn't caught up has the state of an earlier step too.
+    if (found.length === 0 || isHealedFollower(this.expected.scenario)) return;
     const total = this.expected.scenario.steps;
     this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
   }

@@ -35,9 +35,11 @@ export function readFlagSettings(
 
 function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[]> {
   const optional = Object.values(parameters).filter(({ required }) => !required);
+  // No fixed suite has an opt-in parameter, but `auto` probes every view.
+  const checked = optional.filter(({ is_opt_in, is_view }) => !is_opt_in || is_view);
   const namesOf = (some: typeof optional) => some.map(({ flag }) => flag.slice(2));
   return {
-    require: [...OUTPUT_NAMES, ...namesOf(optional.filter(({ is_opt_in }) => !is_opt_in))],
+    require: [...OUTPUT_NAMES, ...namesOf(checked)],
     without: [...OUTPUT_FLAGS, ...namesOf(optional.filter(({ extension }) => extension))],
   };
 }

@@ -1,5 +1,10 @@
 import type { Lab } from "../../labs/lab.ts";
-import { leftOutFlagOf, ownFlagsIn, ownFlagsOf } from "../../labs/scenario_flags.ts";
+import {
+  catchUpFlagsOf,
+  leftOutFlagOf,
+  ownFlagsIn,
+  ownFlagsOf,
+} from "../../labs/scenario_flags.ts";
 import type { PlannedCase } from "../verdict/case_starts.ts";
 import { type FlagSettings, lacks, type Offers } from "../verdict/offers.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
@@ -83,7 +88,7 @@ export function usesAny(flags: readonly string[], one: LabCase): boolean {
 
 /** A case that `auto` shares with a fixed suite gets all outputs, as it does there. The others mostly need one start. */
 export function comparesEveryOutput({ part }: LabCase): boolean {
-  return part !== "probes" && part !== "short" && part !== "recovery";
+  return part !== "probes" && part !== "short" && part !== "recovery" && part !== "heal";
 }
 
 function suits({ part, scenario }: LabCase, offers: Offers): boolean {
@@ -92,7 +97,10 @@ function suits({ part, scenario }: LabCase, offers: Offers): boolean {
   if (!has("hash") && !has("dump")) return part === "published";
   if (part === "thorough" && !hasOwnFlag(scenario.lab, offers)) return false;
   if (part === "recovery" && has("digests")) return false;
-  return ownFlagsOf(scenario).every(has);
+  // After a heal all replicas are equal, so no probe need show the flag that chooses one. A program without it passes anyway.
+  const mayHave = (name: string): boolean =>
+    part === "heal" && name === catchUpFlagsOf(scenario.lab)?.replica && offers[name] === "ignored";
+  return ownFlagsOf(scenario).every((name) => has(name) || mayHave(name));
 }
 
 /** A program with none of Assay's own flags may also refuse values beyond the published ranges. */

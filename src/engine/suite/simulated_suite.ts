@@ -12,6 +12,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type AutoSuite, describeChoice, suiteOfChoice } from "../auto_suite.ts";
+import { findUntestedHeal } from "../heal_coverage.ts";
 import {
   candidatesOf,
   EVERY_OUTPUT,
@@ -68,7 +69,7 @@ export async function verifySimulatedSuite(
   const read = await reader.readAll(plan);
   if (posted.isPending) return null;
 
-  const scored = isAuto ? suiteOfChoice(suite, [...plan.keys()]) : suite;
+  const scored = isAuto ? suiteOfChoice(suite, [...plan.keys()], before.opening) : suite;
   const isStopped = reader.timeouts.isReached;
   const exam = await decideScenarios(lab, scored, read, { ...before, isStopped }, context);
   const auto = isAuto && { auto: describeChoice(suite, read, before.opening, request.without) };
@@ -97,6 +98,7 @@ async function decideScenarios(
   const cases = results.map(({ result }) => result);
   const exam = examOf({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
     ...findingsOf(tally, lab.large !== undefined),
+    ...findUntestedHeal(lab, results, tally.opening),
     score: scoreDocument(scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
   });
   if (suiteOutcome(exam.totals) === "passed") return exam;

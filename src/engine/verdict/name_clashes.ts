@@ -26,10 +26,16 @@ export function findUnusableFlags(
     (name) =>
       opening[name] === "offered" &&
       cases.some((_, i) => passes(i)) &&
+      cases.some((_, i) => !passes(i) && !isWrongByCourse(verdicts[i])) &&
       !cases.some((one, i) => one.isProbe && one.flags?.includes(name) && passes(i)) &&
       cases.every((one, i) => one.flags?.includes(name) || passes(i)),
   );
   return [...outputs, ...flags].filter((name) => !required.includes(name));
+}
+
+/** The course fixes some states that only Assay's flags show, such as a follower's after a heal. Leaving out the flag would hide a bug. */
+function isWrongByCourse(verdict: CaseVerdict | undefined): boolean {
+  return verdict?.report?.verdict === "mismatch" && !verdict.report.beyond_course;
 }
 
 export function adviseWithout(names: readonly string[]): string {

@@ -4,7 +4,12 @@ import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.
  * Says which outputs and optional flags a program has. The keys are their names without dashes, such as `dump` and `outage`.
  * One is missing only if the program declined it wherever it was tried. One that wasn't tried has no entry.
  */
-export type Offers = Readonly<Record<string, "offered" | "missing">>;
+export type Offers = Readonly<Record<string, Offer>>;
+
+/** `ignored`: a scenario's flag had no effect, like an unknown one. The program may still have it, if the flag needn't have had any. */
+type Offer = (typeof BY_STRENGTH)[number];
+
+const BY_STRENGTH = ["missing", "ignored", "offered"] as const;
 
 /** What the user says about a program's outputs and optional flags, by the same names. */
 export interface FlagSettings {
@@ -43,36 +48,45 @@ export function untriedOffers({ without }: Pick<FlagSettings, "without">): Offer
 
 /** What several programs all offer. A flag is missing if one of them lacks it. */
 export function commonOffers(all: readonly Offers[]): Offers {
-  const isCommon = ([name, offer]: [string, string]) =>
-    offer === "missing" || all.every((offers) => offers[name] === offer);
-  return Object.fromEntries(all.flatMap((offers) => Object.entries(offers)).filter(isCommon));
+  const names = new Set(all.flatMap((offers) => Object.keys(offers)));
+  const common = [...names].flatMap((name) => {
+    const weakest = BY_STRENGTH.find((offer) => all.some((offers) => offers[name] === offer));
+    const isKnown = weakest !== "offered" || all.every((offers) => name in offers);
+    return weakest && isKnown ? [[name, weakest] as const] : [];
+  });
+  return Object.fromEntries(common);
 }
 
 /** Adds what one more case shows. */
 export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
   let offers = before;
-  const note = (name: string, isMissing: boolean): void => {
-    offers = withAnswer(offers, name, isMissing);
-  };
   const { flags = [], refusesFlags } = outputs;
-  if (refusesFlags !== undefined) for (const name of flags) note(name, refusesFlags);
+  const declined = hasState(outputs) ? "ignored" : "missing";
+  for (const name of refusesFlags === undefined ? [] : flags)
+    offers = withOffer(offers, name, refusesFlags ? declined : "offered");
   // Without a final state, the program may never have come to its output.
   if (!hasState(outputs) || refusesFlags) return offers;
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
-    if (output !== undefined && output.kind !== "skipped") note(name, isDeclined(output));
+    if (output !== undefined && output.kind !== "skipped")
+      offers = withAnswer(offers, name, isDeclined(output));
   }
   return offers;
 }
 
 /** Adds the program's answer to one flag. */
 export function withAnswer(offers: Offers, name: string, isMissing: boolean): Offers {
-  const offer = isMissing && offers[name] !== "offered" ? "missing" : "offered";
-  return offers[name] === offer ? offers : { ...offers, [name]: offer };
+  return withOffer(offers, name, isMissing ? "missing" : "offered");
+}
+
+function withOffer(offers: Offers, name: string, offer: Offer): Offers {
+  const known = offers[name];
+  const isNews = known === undefined || BY_STRENGTH.indexOf(offer) > BY_STRENGTH.indexOf(known);
+  return isNews ? { ...offers, [name]: offer } : offers;
 }
 
 export function lacks(offers: Offers, name: string): boolean {
-  return offers[name] === "missing";
+  return offers[name] === "missing" || offers[name] === "ignored";
 }
 
 /** The flags that choose an output, in the order in which a program should get them. */

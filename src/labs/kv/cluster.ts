@@ -138,4 +138,12 @@ export class Cluster {
       replica.truncateAndReplay(log_length, commit, replayEmptiesState);
     }
   }
+
+  /** Runs the last iteration of a run with `stop`. It ends when heal() returns. */
+  stepUntilHealed(): void {
+    const { cut, cut_from } = this.parameters;
+    if (this.op_index === cut_from) this.partitioned = new Set(cut?.map(({ id }) => id));
+    this.heal();
+    this.op_index++;
+  }
 }

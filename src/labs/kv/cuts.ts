@@ -18,7 +18,7 @@ interface ReplicaCut {
 }
 
 const CUT_PARAMETERS = ["cut", "cut_from", "cut_until"];
-const REPLACED_PARAMETERS = ["workload", ...CUT_PARAMETERS];
+const REPLACED_PARAMETERS = ["workload", ...CUT_PARAMETERS, "stop"];
 
 /** The workload `partition` cuts off replicas until heal() runs (docs/specification/kv.md, "Workload"). */
 export const cuts: CutPlan = {

@@ -4,6 +4,7 @@ import { defineLab } from "../define.ts";
 import { knownBugs } from "../parts/bug.ts";
 import type { PublishedScenario } from "../parts/suite.ts";
 import { suitesOf } from "../parts/suite_data.ts";
+import { catchUp } from "./catch_up.ts";
 import { cuts } from "./cuts.ts";
 import { dumpInvariants } from "./dump_invariants.ts";
 import { encodingBugs } from "./encoding_bugs.ts";
@@ -13,7 +14,7 @@ import { layout } from "./layout.ts";
 import { layoutChanges } from "./map_orders.ts";
 import { misreadings } from "./misreadings.ts";
 import { narration, tracking } from "./narration.ts";
-import { declaration, type KvParameters, REPLICAS, resolve } from "./parameters.ts";
+import { declaration, type KvParameters, REPLICAS, resolve, stepsOf } from "./parameters.ts";
 import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import { directedScenario, randomScenario } from "./random.ts";
@@ -58,7 +59,7 @@ export const kv = defineLab({
   parameters: declaration,
   resolve,
   normalize,
-  steps: ({ ops }) => ops,
+  steps: stepsOf,
   start,
   shortening,
   // Each operation needs memory for a log entry, a key and an entry of the snapshot.
@@ -82,6 +83,7 @@ export const kv = defineLab({
   narration,
   tracking,
   cuts,
+  catch_up: catchUp,
   runbook,
   ...knownBugs(protocolBugs, encodingBugs),
   misreadings,
@@ -94,7 +96,7 @@ export const kv = defineLab({
   course: { fixes: "published-flags", may_break: [] },
   not_pinned: [
     "Which replicas are cut off, and when the cut begins. The course only says that heal() comes at ops*3/4; cut and cut_from are our choice.",
-    "That heal() replays followers. Without it, the proposal of the same operation repairs the gap.",
+    "That heal() replays followers. Without it, the proposal of the same operation repairs the gap. Only --stop heal shows the state between the two.",
     "Snapshots of the followers. Both published hashes are of replica 0.",
   ],
 });

@@ -92,6 +92,12 @@ export class MisreadCluster extends Cluster {
     this.op_index++;
   }
 
+  override stepUntilHealed(): void {
+    const { parts } = this.variant;
+    for (const part of parts.slice(0, parts.indexOf("heal") + 1)) this.run(part);
+    this.op_index++;
+  }
+
   private run(part: Part): void {
     const { workload, cut, cut_from, cut_until } = this.parameters;
     if (part === "operation") this.operate();

@@ -8,11 +8,14 @@ import {
   type NodeRows,
   nounWithIds,
 } from "../parts/narration.ts";
+import type { Values } from "../parts/parameter_types.ts";
+import { type declaration, resolve, stopOf } from "./parameters.ts";
 
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 
 /** Describes ranges of committed and uncommitted operations: docs/specification/kv.md, "Workload". */
-export const narration: Narration = (_, first, emit) => new KvNarrator(first, emit);
+export const narration: Narration = ({ values }, first, emit) =>
+  new KvNarrator(first, emit, stopOf(resolve(values as Values<typeof declaration>)));
 
 interface OperationRange {
   readonly from: number;
@@ -23,13 +26,16 @@ interface OperationRange {
 
 class KvNarrator implements Narrator {
   private readonly emit: (episode: Episode) => void;
+  /** The step that only heals. */
+  private readonly stop: number | null;
   private rows: NodeRows;
   private range: OperationRange | null = null;
   private committed = false;
   private cutFrom = -1;
   private stepsMade = 0;
 
-  constructor(first: NodeRows, emit: (episode: Episode) => void) {
+  constructor(first: NodeRows, emit: (episode: Episode) => void, stop: number | null) {
+    this.stop = stop;
     this.rows = first;
     this.emit = emit;
   }
@@ -47,6 +53,7 @@ class KvNarrator implements Narrator {
     if (cut.length > 0 && formerly.length === 0) this.cutFrom = step;
     if (cut.length === 0 && formerly.length > 0)
       this.emitCut(formerly, step, `The cut ends in operation ${step}.`);
+    if (step === this.stop) return;
     const { range, committed } = this;
     const isSame =
       range !== null && range.committed === committed && range.cut.join() === cut.join();

@@ -17,6 +17,7 @@ export interface KvParameters {
   readonly cut_from: number | undefined;
   readonly cut_until: number | undefined;
   readonly replica: number;
+  readonly stop?: "heal" | undefined;
 }
 
 const DEFAULT_CUT = [{ id: 3 }, { id: 4 }];
@@ -79,20 +80,31 @@ export const declaration = {
   },
   replica: {
     ...extension,
+    is_view: true,
     default: "0",
     type: u32(0, REPLICAS - 1),
     flag: "--replica",
     description: "Whose snapshot is dumped.",
     example: "0",
   },
+  stop: {
+    ...extension,
+    is_opt_in: true,
+    is_view: true,
+    default: "after the last operation",
+    type: choice("heal"),
+    flag: "--stop",
+    description: "With `heal`, the run ends when heal() returns.",
+    example: "heal",
+  },
 } satisfies Readonly<Record<keyof KvParameters, Parameter<unknown>>>;
 
 /** Applies defaults and checks rules that involve several parameters. Throws a Problem. */
 export function resolve(values: Values<typeof declaration>): KvParameters {
-  const { seed, ops, keys, workload, cut, cut_from, cut_until, replica = 0 } = values;
+  const { seed, ops, keys, workload, cut, cut_from, cut_until, replica = 0, stop } = values;
   const problems: ProblemItem[] = [];
   if (workload === "default") {
-    for (const [name, value] of Object.entries({ cut, cut_from, cut_until })) {
+    for (const [name, value] of Object.entries({ cut, cut_from, cut_until, stop })) {
       if (value === undefined) continue;
       problems.push({
         parameter: name,
@@ -123,7 +135,7 @@ export function resolve(values: Values<typeof declaration>): KvParameters {
     });
   }
   throwIfAny(problems);
-  return { seed, ops, keys, workload, cut: ids, cut_from: from, cut_until: until, replica };
+  return { seed, ops, keys, workload, cut: ids, cut_from: from, cut_until: until, replica, stop };
 }
 
 function defaultCutFrom(ops: number): number {
@@ -132,6 +144,16 @@ function defaultCutFrom(ops: number): number {
 
 function defaultCutUntil(ops: number): number {
   return Math.floor((ops * 3) / 4);
+}
+
+/** The operation that ends the run when heal() returns; null if the run has all its operations. */
+export function stopOf({ ops, cut_until, stop }: KvParameters): number | null {
+  return stop === "heal" && cut_until !== undefined && cut_until < ops ? cut_until : null;
+}
+
+export function stepsOf(parameters: KvParameters): number {
+  const stop = stopOf(parameters);
+  return stop === null ? parameters.ops : stop + 1;
 }
 
 function throwIfAny(problems: readonly ProblemItem[]): void {

@@ -4,6 +4,8 @@ import { RIGHT, type Rules } from "./rules.ts";
 
 const correctExcept = withChanges(RIGHT);
 
+const HEAL_FLAGS = ["--replica", "--stop"];
+
 /** Known bugs that each break a rule of docs/specification/kv.md. */
 export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
@@ -124,29 +126,31 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "heal-forgotten",
     title: "heal() replays nobody",
     description: "heal() ends the partition and replays no follower.",
-    effect: "None: the proposal of the same iteration repairs the gap.",
+    effect:
+      "The followers that were cut off are still behind when heal() returns. Only the next proposal repairs them.",
     cause: "heal() only clears the set.",
     runbook: "followers",
     fix: "Replay every follower that was cut off.",
     variants: correctExcept({ healReplays: false }),
-    is_observable: false,
+    auto_flags: HEAL_FLAGS,
   },
   {
     id: "heal-live-log",
     title: "heal() replays up to the follower's own commit_index",
     description: "heal() replays each follower only up to its own old commit_index.",
-    effect: "None: the proposal of the same iteration commits the rest.",
+    effect:
+      "The followers that were cut off haven't applied the newer entries when heal() returns. Only the next proposal commits them.",
     cause: "The follower's commit_index is used instead of the leader's.",
     runbook: "followers",
     fix: "Copy the leader's log and commit_index first, and replay up to that.",
     variants: correctExcept({ healReplaysToLeader: false }),
-    is_observable: false,
+    auto_flags: HEAL_FLAGS,
   },
   {
     id: "replay-keeps-state",
-    title: "A replay keeps the old state",
+    title: "A replay keeps the old state, which can't change a snapshot",
     description: "truncate_and_replay does not empty the state machine.",
-    effect: "None: the replay writes all its keys again.",
+    effect: "None: the replay writes or deletes every old key again, so no snapshot changes.",
     cause: "The state machine is not cleared.",
     runbook: "followers",
     fix: "Empty the state machine before the replay.",

@@ -16,7 +16,7 @@ import { keyText } from "./key_slots.ts";
 import { layout, type Snapshot } from "./layout.ts";
 import { MisreadCluster } from "./misread_cluster.ts";
 import { misreadings } from "./misreadings.ts";
-import type { KvParameters } from "./parameters.ts";
+import { type KvParameters, stepsOf, stopOf } from "./parameters.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import type { Replica } from "./replica.ts";
 import { ReplicaStates } from "./replica_states.ts";
@@ -27,6 +27,7 @@ import type { StateMachine } from "./state_machine.ts";
 class KvRun implements Run {
   readonly steps: number;
   private readonly parameters: KvParameters;
+  private readonly stop: number | null;
   private readonly cluster: Cluster;
   private readonly states: ReplicaStates;
   /** The cluster if it misreads the specification; otherwise null. */
@@ -34,7 +35,8 @@ class KvRun implements Run {
   private checker: InvariantChecker | null = null;
 
   constructor(parameters: KvParameters, { bugs = [], misreading, observer }: RunOptions) {
-    this.steps = parameters.ops;
+    this.steps = stepsOf(parameters);
+    this.stop = stopOf(parameters);
     this.parameters = parameters;
     const rules = rulesWith(RIGHT, protocolBugs, bugs);
     const options = { rules, observer };
@@ -51,7 +53,8 @@ class KvRun implements Run {
   }
 
   get messages(): number {
-    return this.cluster.op_index;
+    const { op_index } = this.cluster;
+    return this.stop !== null && op_index > this.stop ? op_index - 1 : op_index;
   }
 
   observe(observer: Observer | null): void {
@@ -64,8 +67,9 @@ class KvRun implements Run {
     if (!healCopiesLog && cluster.op_index === parameters.cut_until) {
       this.states.eraseLeaderLog(parameters.cut?.map(({ id }) => id) ?? []);
     }
-    if (callsPropose) cluster.step();
-    else cluster.op_index++;
+    if (!callsPropose) cluster.op_index++;
+    else if (cluster.op_index === this.stop) cluster.stepUntilHealed();
+    else cluster.step();
   }
 
   dump(encoding?: Encoding): Uint8Array {

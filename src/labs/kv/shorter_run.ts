@@ -5,7 +5,7 @@ import type { KvParameters } from "./parameters.ts";
 export const shortening: Shortening<KvParameters> = {
   shorten: (parameters, ops) => ({ ...boundsOf(parameters), ops: String(ops) }),
   pin: boundsOf,
-  steady: () => [{ workload: "default", cut: null, cut_from: null, cut_until: null }],
+  steady: () => [{ workload: "default", cut: null, cut_from: null, cut_until: null, stop: null }],
 };
 
 function boundsOf({ workload, cut_from, cut_until }: KvParameters) {

@@ -20,6 +20,8 @@ export const simulation: SimulationSources = {
     // Dividing long work into time slices isn't a rule either.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
+    // Mutations are classified in the fixed suites, which never stop early.
+    "stepUntilHealed",
     // A mutation of these would only repeat a known bug.
     "RULES_OF_RUN",
   ],

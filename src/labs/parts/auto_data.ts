@@ -9,6 +9,10 @@ export interface AutoSuiteData {
   readonly short: readonly string[];
   /** Runs that end just after a heal or an election, before a wrong state can recover. */
   readonly recovery: readonly string[];
+  /** In a lab with `catch_up`: runs that end when the cut has healed, once for each replica. */
+  readonly heal?: readonly string[];
+  /** What the known bugs do in those runs, in the form of a suite's `kills`. */
+  readonly heal_kills?: Readonly<Record<string, readonly string[]>>;
 }
 
 export const AUTO = "auto";

@@ -16,6 +16,8 @@ export interface BugText {
   readonly unsafe_in?: string;
   /** Set if the bug is that a run does nothing at all. */
   readonly skips_run?: true;
+  /** Given if only the suite `auto` shows the bug: the flags that a program needs for that. */
+  readonly auto_flags?: readonly string[];
   /** Why programmers make this mistake: a language, an idiom or an oversight. */
   readonly cause: string;
   /** The id of the runbook row that leads to this bug; null if there is none. */

@@ -1,3 +1,4 @@
+import { healBefore, isHealedFollower } from "../healed.ts";
 import type { Lab, Scenario } from "../lab.ts";
 import type { Bug, CourseStance } from "./bug.ts";
 import { firstSuiteDetecting, type Suite } from "./suite.ts";
@@ -18,8 +19,10 @@ export function differenceOf(
 }
 
 /** Whether a program that follows the course may have another dump than Assay in this scenario. */
-export function isBeyondCourse({ lab, published, after, query }: Scenario): boolean {
-  if (lab.course === undefined) return false;
+export function isBeyondCourse(scenario: Scenario): boolean {
+  const { lab, published, after, query } = scenario;
+  // The course requires equal snapshots after a heal.
+  if (lab.course === undefined || isHealedFollower(scenario)) return false;
   if (after !== null) return true;
   if (published !== null) return false;
   return (
@@ -36,6 +39,11 @@ export function courseMarkOfDump(scenario: Scenario): { beyond_course?: true } {
 /** The member that marks a mismatch in digests or events. The course publishes neither. */
 export function courseMarkOfSteps({ course }: Lab): { beyond_course?: true } {
   return course === undefined ? {} : { beyond_course: true };
+}
+
+/** The same for a wrong state after a step. Once a cut has healed, the course fixes the states of all replicas. */
+export function courseMarkOfState(scenario: Scenario, step: number): { beyond_course?: true } {
+  return healBefore({ ...scenario, after: step }) ? {} : courseMarkOfSteps(scenario.lab);
 }
 
 /** A program's final dump in one scenario. */

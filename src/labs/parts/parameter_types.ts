@@ -41,8 +41,10 @@ export interface Parameter<T> {
   readonly default: string | null;
   /** Whether Assay added the parameter to the published lab. */
   readonly extension: boolean;
-  /** Whether only users set the parameter, so programs need not support it. Reports and diagnosis ignore it unless it is set. */
+  /** Whether no fixed suite and no random scenario has the parameter. Reports and diagnosis ignore it unless it is set. */
   readonly is_opt_in?: boolean;
+  /** Whether it only chooses which state of a run is dumped, so that it can be combined with a scenario's name. */
+  readonly is_view?: boolean;
 }
 
 export type ParameterDeclarations = Readonly<Record<string, Parameter<unknown>>>;

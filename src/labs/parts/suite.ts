@@ -1,3 +1,4 @@
+import { AUTO } from "./auto_data.ts";
 import type { Bug, BugVariant } from "./bug.ts";
 
 /** A scenario of a suite: its parameters as text, and the hashes and size of the expected dump. */
@@ -224,8 +225,14 @@ export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite |
   return found ?? null;
 }
 
+/** The name of the first suite that detects the bug, which may be `auto`; null if there is none. */
+export function nameOfSuiteDetecting(suites: readonly Suite[], bug: Bug): string | null {
+  return bug.auto_flags ? AUTO : (firstSuiteDetecting(suites, bug)?.id ?? null);
+}
+
 /** The scenarios of that suite that detect the bug, for example `published A C E (F in some readings)`; empty if none does. */
 export function describeDetection(suites: readonly Suite[], bug: Bug): string {
+  if (bug.auto_flags) return `${AUTO}, with ${bug.auto_flags.join(" and ")}`;
   const suite = firstSuiteDetecting(suites, bug);
   if (suite === null) return "";
   const { always, sometimes } = failingScenariosOf(suite, bug.id);

@@ -6,6 +6,7 @@ import type { Block } from "../words/block.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
 import type { LeadKind } from "./choose_lead.ts";
 import type { FailureClass } from "./failure_class.ts";
+import type { Pattern } from "./pattern.ts";
 
 /** What Assay says about one program. Every format prints this, and chooses nothing itself. */
 export interface Answer {
@@ -34,6 +35,8 @@ export interface Answer {
   readonly leadKind: LeadKind | null;
   /** A finding that is no diagnosis: an ignored flag, or a nondeterministic program. */
   readonly observation: readonly Block[];
+  /** What the failures share. It leads, or follows a cause that is found. */
+  readonly pattern: Pattern | null;
   /** The cause and the divergence in the short log, and whose rule it is. */
   readonly lead: ReportSummary;
   /** The causes and the divergence that need --details. */

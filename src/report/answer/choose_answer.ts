@@ -25,6 +25,7 @@ import { chooseLead } from "./choose_lead.ts";
 import { judgeByCourse } from "./course_verdict.ts";
 import { collectFindings } from "./exam_findings.ts";
 import { nextAfterExam } from "./next_after_exam.ts";
+import { patternOf } from "./pattern.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
 /** Chooses a program's answer from its report alone, so a saved report gets the same one. */
@@ -48,8 +49,10 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const [all, weaker] = withOwnCause(judged, hasOwnCause ? caseNamed(first?.name) : undefined);
   const broken = findBrokenDump(exam, published) ?? harm;
   const hasObservation = observation.length > 0;
+  const pattern = patternOf(exam);
   const { kind, hasCauses, hasDivergence } = chooseLead({
     hasObservation,
+    pattern,
     summary: all,
     broken,
     published,
@@ -79,6 +82,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
     leadKind: kind,
     observation,
+    pattern: kind === "certain" ? null : pattern,
     lead,
     details,
     hasOwnCause,

@@ -10,7 +10,7 @@ import type { LeadKind } from "./choose_lead.ts";
 type PlainChoice = (exam: Exam, name: string) => Answer;
 
 /** The leads of a plain answer that say more than the first differing line of two event logs. */
-const BEFORE_LOGS: readonly (LeadKind | null)[] = ["certain", "cause", "event"];
+const BEFORE_LOGS: readonly (LeadKind | null)[] = ["certain", "pattern", "cause", "event"];
 
 /** `plain` has the failed case and the case in trouble. */
 export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answer {

@@ -4,14 +4,19 @@ import type { RunDivergence } from "../explain/explain_schema.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { FOUNDATIONS } from "../runs/event_cause_words.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { Pattern } from "./pattern.ts";
 
 /** Chooses the one finding that the short log leads with. */
 
-/** In order of preference. `certain`: a wrong generator, an ignored flag, or a nondeterministic program. */
-export type LeadKind = "certain" | "cause" | "event" | "invariant" | "state";
+/**
+ * In order of preference. `certain`: a wrong generator, an ignored flag, or a nondeterministic program. `pattern`: what the failing
+ * cases share, such as a follower after a heal. It yields to a cause that is found or proven.
+ */
+export type LeadKind = "certain" | "pattern" | "cause" | "event" | "invariant" | "state";
 
 export interface Candidates {
   readonly hasObservation: boolean;
+  readonly pattern: Pattern | null;
   readonly summary: ReportSummary;
   readonly broken: BrokenInvariant | null;
   /** The case with a wrong published hash that the log shows. */
@@ -26,7 +31,8 @@ export interface Lead {
   readonly hasDivergence: boolean;
 }
 
-export function chooseLead({ hasObservation, summary, broken, published }: Candidates): Lead {
+export function chooseLead(candidates: Candidates): Lead {
+  const { hasObservation, pattern, summary, broken, published } = candidates;
   const { causes, wrong } = summary;
   // Beside nondeterminism there is only a cause that the dump shows, such as unsorted keys. That is its source.
   if (hasObservation) return { kind: "certain", hasCauses: true, hasDivergence: false };
@@ -34,6 +40,12 @@ export function chooseLead({ hasObservation, summary, broken, published }: Candi
     return { kind: "certain", hasCauses: false, hasDivergence: true };
   const state = wrong !== null && wrong.section === null && !isOnlyFinalDump(wrong) ? wrong : null;
   const [cause] = causes;
+  if (pattern !== null && !(cause && isSure(cause))) {
+    const hasDivergence = pattern.needsDivergence && state !== null;
+    // A mutation that fits would only lead away from the pattern.
+    const hasCauses = isExplained(summary) && cause?.bug !== null;
+    return { kind: "pattern", hasCauses, hasDivergence };
+  }
   if (cause !== undefined) {
     // A cause of all output reproduces that state too, so it isn't worth a second run.
     const isOtherRun =

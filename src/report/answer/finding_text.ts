@@ -28,7 +28,7 @@ export function findingParagraphs(answer: Answer, look: RenderOptions): string[]
 
 /** The blocks of the lead: those that may precede a wrong published case, and the others. */
 function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later", Block[]> {
-  const { leadKind, observation, lead, failure, isPublished } = answer;
+  const { leadKind, observation, pattern, lead, failure, isPublished } = answer;
   const {
     wrong,
     causes: [cause],
@@ -42,6 +42,11 @@ function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later
   const divergence = divergenceBlocks(lead, answer, hasCommands);
   if (leadKind === "certain")
     return { first: [...observation, ...causes, ...divergence], later: [broken] };
+  if (pattern !== null) {
+    const shared = [block("wrong", pattern.message), block("check", pattern.fix)];
+    const first = leadKind === "cause" ? [...causes, ...shared] : [...shared, ...causes];
+    return { first, later: [...divergence, broken] };
+  }
 
   // Without the published hashes, only shorter runs speak for a partial cause.
   const isOfOtherRuns =
@@ -62,12 +67,13 @@ function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later
 
 /** The effect and the harm of a cause must belong to the run that is shown. */
 function shownCauseBlocks(
-  { lead, failure, isFailureShown }: Answer,
+  { pattern, lead, failure, isFailureShown }: Answer,
   { isDetailed }: RenderOptions,
 ): Block[] {
   const causes = lead.causes.map((one) => {
-    const isShown =
-      !failure || (isFailureShown && one.departure?.scenario === failure.report?.scenario);
+    const isSameRun = isFailureShown && one.departure?.scenario === failure?.report?.scenario;
+    // A pattern has chosen the run, and says what goes wrong in it.
+    const isShown = pattern === null && (!failure || isSameRun);
     return isShown || isDetailed ? one : { ...one, departure: undefined, harm: undefined };
   });
   return causeListBlocks({ ...lead, causes });

@@ -26,6 +26,7 @@ import {
   referenceToBisect,
 } from "../words/local_commands.ts";
 import { findDumpCause } from "./exam_findings.ts";
+import { patternOf } from "./pattern.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The one next step after an exam. `failure` is the case that its answer shows. */
@@ -53,6 +54,8 @@ function nextAfterFailure(
   // Every further run of this program alone is compared by Assay's rules.
   const ways = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
   if (conclusion?.first_fault?.is_foundation) return nextBlocks(suggestFoundation(lead));
+  // More runs or events wouldn't say more than the pattern does.
+  if (patternOf(exam) !== null) return [];
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead.next);
     return step && (ways ?? nextBlocks(step));

@@ -6,9 +6,9 @@ import { differenceOf } from "../../labs/parts/course.ts";
 import {
   describeDetection,
   failingScenariosOf,
-  firstSuiteDetecting,
   isKnownTo,
   type ListedSuite,
+  nameOfSuiteDetecting,
   withBasicLast,
 } from "../../labs/parts/suite.ts";
 import { describeDifference, describeStance, STANCE_CAVEAT } from "../course/course_words.ts";
@@ -139,8 +139,8 @@ function describeCaughtBy({ suites }: Lab, bug: Bug): string {
 
 /** The command that examines a mutant with this bug, using a suite that catches it. */
 function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
-  const suite = firstSuiteDetecting(suites, bug);
+  const suite = nameOfSuiteDetecting(suites, bug);
   if (suite === null) return [];
   const program = `'${assay} mutant ${lab} ${bug.id}'`;
-  return [`  try it    ${assay} exam --lab ${lab} --suite ${suite.id} --program ${program}`];
+  return [`  try it    ${assay} exam --lab ${lab} --suite ${suite} --program ${program}`];
 }

@@ -9,6 +9,7 @@ import { type Block, block } from "../words/block.ts";
 import { describeDifferingRuns } from "./cross_words.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { statusOf } from "./exam_status.ts";
+import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
 
@@ -66,6 +67,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     // Outputs that were left out weaken only a pass.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
+    block("untested", describeUntestedHeal(exam)),
   ];
 }
 
@@ -80,6 +82,7 @@ const AUTO_PARTS: Readonly<Record<AutoPart, string>> = {
   thorough: "more of thorough",
   short: "short runs",
   recovery: "that end just after a heal or an election",
+  heal: "that end when heal() returns",
 };
 
 function adviseFlag(flag: string): string {
@@ -105,6 +108,8 @@ const SMALLER_SUITES = ["published", "catalogue", "basic"];
 /** The command that runs a stronger suite if all programs passed a smaller one; after `auto`, the flag to add. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   if (!exams.every((exam) => statusOf(exam) === "passed")) return [];
+  const heal = suggestHealTest(exams);
+  if (heal !== null) return [block("next", heal)];
   const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;
   if (flag) return [block("next", adviseFlag(flag))];
   const isBuiltIn = ({ score, cases }: Exam) =>

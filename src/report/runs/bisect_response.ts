@@ -4,7 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { courseMarkOfSteps } from "../../labs/parts/course.ts";
+import { courseMarkOfState } from "../../labs/parts/course.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
@@ -104,12 +104,13 @@ export function bisectResponse(
   origin: string | null,
 ): BisectResponse {
   const found = finding.kind === "divergence" ? finding : null;
+  const marks = found ? courseMarkOfState(scenario, found.step) : {};
   return {
     schema_version: SCHEMA_VERSION,
     status: finding.kind === "agreement" ? "match" : finding.kind,
     message: describeFinding(scenario, finding),
     ...subjectDocument(scenario),
-    ...(found && courseMarkOfSteps(scenario.lab)),
+    ...marks,
     steps: scenario.steps,
     of,
     known: checked.map(({ step: at, agrees }) => ({ step: at, agrees })),
@@ -130,8 +131,7 @@ export function bisectResponse(
         is_first: found.is_first,
       },
     account: divergent && stepSummaryDocument(divergent.account),
-    diagnosis:
-      diagnosis && diagnosisDocument(scenario.lab, diagnosis, courseMarkOfSteps(scenario.lab)),
+    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
     versions,
     reproduce: {
       program: found && stateCommand(scenario, found.step, of),

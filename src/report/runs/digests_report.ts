@@ -4,7 +4,7 @@ import type { DigestsFindings } from "../../diagnose/check/check_digests.ts";
 import type { ShiftCause } from "../../diagnose/digests/digests_comparator.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { courseMarkOfSteps } from "../../labs/parts/course.ts";
+import { courseMarkOfState } from "../../labs/parts/course.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
@@ -118,13 +118,14 @@ export function digestsReport(
   origin: string | null,
 ): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
+  const marks = divergence ? courseMarkOfState(scenario, divergence.step) : {};
   const query = `${queryOf(scenario)}${partQuery(scenario, part)}`;
   const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}`;
   return {
     schema_version: SCHEMA_VERSION,
     verdict,
     ...subjectDocument(scenario),
-    ...(divergence && divergence.shift?.cause !== "numbering" && courseMarkOfSteps(scenario.lab)),
+    ...(divergence?.shift?.cause !== "numbering" && marks),
     steps: scenario.steps,
     part: { from: part.from, until: part.until, stride: part.stride, step: part.stride },
     listing,
@@ -134,8 +135,7 @@ export function digestsReport(
       shift: divergence.shift && { ...divergence.shift, from: divergence.step },
     },
     account: account && stepSummaryDocument(account),
-    diagnosis:
-      diagnosis && diagnosisDocument(scenario.lab, diagnosis, courseMarkOfSteps(scenario.lab)),
+    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
     versions,
     reproduce: {
       program: `${scenario.command} --digests${partFilter(scenario, part)} > digests.txt`,

@@ -16,7 +16,7 @@ const WRONG = "e".repeat(64);
 
 describe.each([
   ["zab", ["outage"]],
-  ["kv", ["cut", "cut-from", "cut-until", "replica"]],
+  ["kv", ["cut", "cut-from", "cut-until", "replica", "stop"]],
 ])("the plan of a suite in %s", async (id, ownFlags) => {
   const lab = findLab(id);
   const auto = await loadAutoSuite(lab);

@@ -1,0 +1,51 @@
+import { healBefore } from "../labs/healed.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
+import { catchUpFlagsOf } from "../labs/scenario_flags.ts";
+import type { Case, Exam } from "../report/exam/exam.ts";
+import type { Offers } from "./verdict/offers.ts";
+
+/** Says how much of a lab's catch-up an exam has tested. */
+
+interface ExaminedScenario {
+  readonly scenario: Scenario;
+  readonly result: Pick<Case, "listing" | "cross">;
+}
+
+/**
+ * The member of an exam that compared no follower at the moment of a heal; none for any other. `opening` is what the probes showed. Other
+ * runs can't show the flag for a follower, because all replicas are equal after a heal.
+ */
+export function findUntestedHeal(
+  lab: Lab,
+  examined: readonly ExaminedScenario[],
+  opening: Offers,
+): Pick<Exam, "untested_heal"> {
+  const flags = catchUpFlagsOf(lab);
+  if (lab.catch_up === undefined || flags === null) return {};
+  const healed = examined.flatMap(({ scenario, result }) => {
+    const heal = healBefore(scenario);
+    return heal === null ? [] : { ...heal, hasDigests: hasDigests(result) };
+  });
+  const followers = healed.filter(({ follower }) => follower !== null);
+  const { procedure, parameters } = lab.catch_up;
+  const isStopped = followers.some(({ stops }) => stops);
+  if (isStopped && opening[flags.replica] !== "ignored") return {};
+
+  const isMissing = (name: string, flag: string) =>
+    opening[flag] === undefined
+      ? !examined.some(({ scenario }) => scenario.query.some(([given]) => given === name))
+      : opening[flag] !== "offered";
+  const stop = `--${flags.stop} ${lab.parameters[parameters.stop]?.example}`;
+  const needs_flags = [
+    ...(isMissing(parameters.replica, flags.replica) ? [`--${flags.replica}`] : []),
+    ...(isMissing(parameters.stop, flags.stop) ? [stop] : []),
+  ];
+  const isSeenLater = followers.length > 0 || healed.some((one) => one.hasDigests);
+  const followers_seen = isStopped ? "unknown" : isSeenLater ? "later" : "never";
+  return { untested_heal: { procedure, followers_seen, needs_flags } };
+}
+
+/** A digest covers every replica. */
+function hasDigests({ listing, cross }: ExaminedScenario["result"]): boolean {
+  return listing !== undefined || !!cross?.outputs?.some((one) => one.digests_command !== null);
+}

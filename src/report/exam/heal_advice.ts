@@ -1,0 +1,42 @@
+import { joinList } from "../../labs/parts/narration.ts";
+import { autoCommand, crossCommand } from "../course/ways_on.ts";
+import type { Exam } from "./exam.ts";
+import { statusOf } from "./exam_status.ts";
+
+/** What a passing exam says if it hasn't tested how followers catch up. */
+
+/** null unless the exam passed without that test. */
+export function describeUntestedHeal(exam: Exam): string | null {
+  if (exam.untested_heal === undefined || statusOf(exam) !== "passed") return null;
+  const { procedure, followers_seen } = exam.untested_heal;
+  switch (followers_seen) {
+    case "never":
+      return `${procedure} wasn't tested: no follower's snapshot was compared after it.`;
+    case "later":
+      return `${procedure} was tested only in part: followers were compared only after the next proposal, which repairs many mistakes.`;
+    case "unknown":
+      return `${procedure} was tested only in part: unknown flags are ignored, so every snapshot may have been the leader's.`;
+  }
+}
+
+/** The step that tests it for these passing exams; null if none is missing, or the user has left out a flag that it needs. */
+export function suggestHealTest(exams: readonly Exam[]): string | null {
+  const open = exams.filter(({ untested_heal }) => untested_heal !== undefined);
+  const [first] = open;
+  if (first?.untested_heal === undefined) return null;
+  const flags = [...new Set(open.flatMap(({ untested_heal }) => untested_heal?.needs_flags ?? []))];
+  if (flags.some((flag) => first.without?.includes(flag.split(" ")[0] as string))) return null;
+
+  const programs =
+    first.cross?.programs.map(({ command }) => command) ?? open.map(({ program }) => program);
+  const who = programs.length > 1 ? "your programs" : "your program";
+  const goal = `To test ${first.untested_heal.procedure}`;
+  if (open.every(({ untested_heal }) => untested_heal?.followers_seen === "unknown"))
+    return `${goal}, make ${who} take ${joinList(flags)} and refuse unknown flags.`;
+  if (first.auto !== undefined && flags.length > 0)
+    return `${goal}, add ${joinList(flags)} to ${who}.`;
+  // A fixed suite doesn't show whether a program has the flags.
+  const needs = flags.length > 0 ? `, with ${joinList(flags)} in ${who}` : "";
+  const command = first.cross ? crossCommand(first, programs) : autoCommand(first, programs);
+  return `${goal}, run the suite auto${needs}: ${command}`;
+}

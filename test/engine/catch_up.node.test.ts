@@ -1,0 +1,162 @@
+import { describe, expect, test } from "vitest";
+import { SMALL_BUDGET } from "../../scripts/support/small_budget.ts";
+import { YieldCounter } from "../../src/base/work.ts";
+import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
+import { expected } from "../../src/engine/expected.ts";
+import { readFlagSettings } from "../../src/engine/plan/flag_settings.ts";
+import { casesOf } from "../../src/engine/plan/suite_case.ts";
+import { requestSuite } from "../../src/engine/plan/suite_request.ts";
+import { verifySimulatedSuite } from "../../src/engine/suite/simulated_suite.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { asText, expected as expectedDump, verify } from "../../src/library.ts";
+import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { runStore, SLIPS } from "../support/simple_store.ts";
+import { playJob } from "./verdict/played_job.ts";
+
+const AUTO = await loadAutoSuite(kv);
+const BOTH = ["replica", "stop"];
+const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
+const EXCUSES = /may be correct|may differ here|without/i;
+
+/** The job, without the short runs of `auto`, which don't concern a heal. */
+async function examine(store, suite = AUTO, options = {}) {
+  const settings = readFlagSettings((name) => options[name], kv);
+  const cases = suite.cases?.filter(({ part }) => part !== "short") ?? casesOf(kv, suite);
+  const request = await requestSuite(kv, suite.cases ? suite : null, cases, settings);
+  const { result: exam } = await playJob(
+    (line) => runStore(store, line),
+    (posted) =>
+      verifySimulatedSuite(kv, suite, request, {
+        ...settings,
+        posted,
+        located: 1,
+        diagnoses: true,
+        origin: "http://127.0.0.1:8787",
+        registry: REGISTRY,
+        expectedOf: expected,
+        runContext: {
+          counter: new YieldCounter(),
+          pause: async () => undefined,
+          diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
+        },
+      }),
+  );
+  const healRuns = exam.auto?.parts.find(({ part }) => part === "heal")?.cases ?? 0;
+  return { exam, healRuns, log: renderExamText(exam) };
+}
+
+describe("a correct store", () => {
+  test.each([
+    [{ has: [] }, 0, "never", ["--replica", "--stop heal"]],
+    [{ has: ["stop"] }, 0, "never", ["--replica"]],
+    [{ has: ["replica"] }, 0, "later", ["--stop heal"]],
+    [{ has: ["digests"] }, 0, "later", ["--replica", "--stop heal"]],
+    [{ has: [], ignoresUnknown: true }, 0, "never", ["--replica", "--stop heal"]],
+    [{ has: ["stop"], ignoresUnknown: true }, 20, "unknown", ["--replica"]],
+    [{ has: BOTH, ignoresUnknown: true }, 20, "unknown", ["--replica"]],
+  ])("%j passes auto, but its heal() isn't ruled out", async (store, runs, seen, flags) => {
+    const { exam, healRuns, log } = await examine(store);
+    expect([exam.totals.passed, healRuns]).toEqual([exam.cases.length, runs]);
+    expect(exam.untested_heal).toMatchObject({ followers_seen: seen, needs_flags: flags });
+    expect(exam.score.bugs[0].possible).toContain("heal-forgotten");
+    expect(log.match(/^(untested|next) .*/gm)).toEqual([
+      expect.stringMatching(/^untested +heal\(\) was/),
+      expect.stringContaining(flags.join(" and ")),
+    ]);
+  });
+
+  test.each([{ has: BOTH }, { has: [...BOTH, "digests"] }, { has: BOTH, ...OTHER_CUT }])(
+    "%j passes the runs that end when heal() returns",
+    async (store) => {
+      const { exam, healRuns } = await examine(store, AUTO, { require: ["stop"] });
+      expect([exam.totals.passed, healRuns]).toEqual([exam.cases.length, 20]);
+      expect(exam.untested_heal).toBeUndefined();
+      expect(exam.score.bugs[0].ruled_out).toContain("heal-forgotten");
+    },
+  );
+
+  test("is sent to auto and the flags after the default suite", async () => {
+    const { log } = await examine({ has: [] }, kv.suites[0]);
+    expect(log.match(/^(untested|next) .*/gm)).toEqual([
+      "untested  heal() wasn't tested: no follower's snapshot was compared after it.",
+      "next      To test heal(), run the suite auto, with --replica and --stop heal in your program: SUITE=auto",
+    ]);
+  });
+
+  test("gets no --stop with --without stop, and needs it with --require stop", async () => {
+    const { healRuns, log } = await examine({ has: BOTH }, AUTO, { without: ["stop"] });
+    expect([healRuns, /^next .*--stop/m.test(log)]).toEqual([0, false]);
+    const { exam } = await examine({ has: ["replica"] }, kv.suites[0], { require: ["stop"] });
+    expect(exam.refused_flags).toEqual(["--stop"]);
+  });
+});
+
+describe("a wrong store", () => {
+  const stores = Object.keys(SLIPS).flatMap((slip) => [
+    { slip, has: BOTH },
+    { slip, has: [...BOTH, "digests"], ...OTHER_CUT },
+  ]);
+
+  test.each(stores)("%j gets its follower from hashes, and no excuse", async (store) => {
+    const { exam, log } = await examine(store);
+    const { kind, case: name } = exam.conclusion.catch_up;
+    const { replica } = exam.cases.find((one) => one.name === name).report.parameters;
+    expect([kind, store.cut ?? [3, 4]]).toEqual(["follower", expect.arrayContaining([replica])]);
+    expect(log).toMatch(new RegExp(`^wrong +Replica ${replica} hasn't converged after heal`, "m"));
+    expect(log).toMatch(/^check .*heal\(\).*truncate_and_replay/m);
+    expect(log).toContain(`FAILED  ${name}`);
+    expect(log).not.toMatch(EXCUSES);
+  });
+
+  test.each([
+    [["replica"], AUTO, "follower"],
+    [["digests"], kv.suites[0], "digests"],
+  ])("with only %j shows a slip that lasts", async (has, suite, kind) => {
+    const { exam, log } = await examine({ has, slip: "the states are merged" }, suite);
+    expect(exam.conclusion.catch_up.kind).toBe(kind);
+    expect(log).not.toMatch(EXCUSES);
+  });
+
+  test("that stops too late is told where the run must end", async () => {
+    const { exam, log } = await examine({ has: BOTH, slip: "the stop comes after the proposal" });
+    expect(exam.conclusion.catch_up.kind).toBe("stop");
+    expect(log).toContain("In H001, the run must end with the heal() of operation 9.");
+    expect(log).not.toMatch(/converged|may be correct/);
+  });
+});
+
+test("digests that show only another cut keep the line on the course", async () => {
+  const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
+  expect(exam.conclusion.catch_up).toBeUndefined();
+  expect(log).toContain("may be correct by the course");
+});
+
+describe("one dump of scenario B", () => {
+  const B = "--seed 7 --ops 2000 --keys 128 --scenario partition --stop heal --dump";
+  const request = (replica: number) => ({
+    lab: "kv",
+    scenario: "B",
+    parameters: { replica, stop: "heal" },
+  });
+  const dumpOf = (replica: number, slip?: string) =>
+    runStore({ has: [...BOTH, "dump"], slip }, `${B} --replica ${replica}`).stdout;
+
+  test.each([0, 1, 2, 3, 4])("is the same on replica %i when heal() returns", async (replica) => {
+    expect((await expectedDump(request(replica))).sha256).toMatch(/^0b1a11b8.*3ac8f9f7$/);
+    expect((await verify(request(replica), dumpOf(replica))).verdict).toBe("match");
+  });
+
+  test.each(Object.keys(SLIPS))("points to the catch-up if %s", async (slip) => {
+    const report = await verify(request(4), dumpOf(4, slip));
+    expect(report.first_divergence.culprit.id).toBe("catch-up");
+    expect(report.diagnosis.findings.map(({ bug }) => bug)).not.toContain("wrong-step");
+    expect(asText(report)).toContain("truncate_and_replay");
+    expect(asText(report)).not.toMatch(/quorum|course/i);
+  });
+
+  test("doesn't blame the catch-up for the leader's dump", async () => {
+    const report = await verify(request(0), dumpOf(4, "nobody is replayed"));
+    expect(report.first_divergence.culprit.id).toBe("commit-count");
+  });
+});

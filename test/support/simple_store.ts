@@ -1,0 +1,100 @@
+import { hash } from "node:crypto";
+
+/** A `kv` as one writes it from the course, with real logs. It shares no code with the lab, and has slips that the lab can't simulate. */
+
+const MASK = 2n ** 64n - 1n;
+
+export interface SimpleStore {
+  /** Its optional flags, without dashes. */
+  readonly has: readonly string[];
+  readonly ignoresUnknown?: boolean;
+  readonly cut?: readonly number[];
+  /** The cut begins at ops divided by this. */
+  readonly cutDivisor?: number;
+  readonly slip?: keyof typeof SLIPS | "the stop comes after the proposal";
+}
+
+function commitTo(replica, index: number) {
+  for (; replica.commit < Math.min(index, replica.log.length); replica.commit++) {
+    const [key, value] = replica.log[replica.commit];
+    if (value === null) replica.state.delete(key);
+    else replica.state.set(key, value);
+  }
+}
+
+function replay(replica, { log, commit }) {
+  Object.assign(replica, { log: [...log], commit: 0, state: new Map() });
+  commitTo(replica, commit);
+}
+
+/** What heal() does to the followers that were cut off. */
+export const SLIPS = {
+  "nobody is replayed": () => undefined,
+  "only the first is replayed": ([first], leader) => replay(first, leader),
+  "the replay ends early": (healed, { log, commit }) => {
+    for (const one of healed) replay(one, { log, commit: commit - 1 });
+  },
+  "the states are merged": (healed, { log, commit, state }) => {
+    for (const one of healed)
+      Object.assign(one, { log: [...log], commit, state: new Map([...one.state, ...state]) });
+  },
+};
+
+function snapshotOf({ commit, state }) {
+  const keys = [...state.keys()].sort();
+  const dump = Buffer.alloc(28 + 16 * keys.length + keys.join("").length);
+  let at = dump.writeBigUInt64LE(BigInt(commit), dump.write("DSEDKV20"));
+  at = dump.writeUInt32LE(keys.length, dump.writeBigUInt64LE(1n, at));
+  for (const key of keys) {
+    at = dump.writeUInt32LE(key.length, at);
+    at += dump.write(key, at);
+    at = dump.writeBigUInt64LE(state.get(key), dump.writeUInt32LE(8, at));
+  }
+  return dump;
+}
+
+/** The store's answer to a command line. */
+export function runStore(store: SimpleStore, line: string) {
+  const { has, ignoresUnknown, cut = [3, 4], cutDivisor = 4, slip } = store;
+  const known = ["seed", "ops", "keys", "scenario", ...has];
+  const pairs = line.split(/ ?--/).flatMap((pair) => (pair ? [pair.split(" ")] : []));
+  const taken = pairs.filter(([name]) => known.includes(name));
+  if (taken.length < pairs.length && !ignoresUnknown) return { code: 2, stderr: "unknown flag" };
+  const flags = Object.fromEntries(taken.map(([name, value = true]) => [name, value]));
+
+  let seed = BigInt(flags.seed);
+  const draw = () => {
+    seed = (seed + 0x9e3779b97f4a7c15n) & MASK;
+    const mixed = ((seed ^ (seed >> 30n)) * 0xbf58476d1ce4e7b5n) & MASK;
+    const last = ((mixed ^ (mixed >> 27n)) * 0x94d049bb133111ebn) & MASK;
+    return last ^ (last >> 31n);
+  };
+  const replicas = Array.from({ length: 5 }, () => ({ log: [], commit: 0, state: new Map() }));
+  const [leader] = replicas;
+  const [ops, isCut] = [Number(flags.ops), flags.scenario === "partition"];
+  let away = [];
+  let digests = "";
+  for (let i = 0; i < ops; i++) {
+    if (isCut && i === Math.floor(ops / cutDivisor)) away = cut.map((id) => replicas[id]);
+    const heals = isCut && i === Math.floor((ops * 3) / 4);
+    if (heals) {
+      if (slip in SLIPS) SLIPS[slip](away, leader);
+      else for (const one of away) replay(one, leader);
+      away = [];
+      if (flags.stop && slip !== "the stop comes after the proposal") break;
+    }
+    const [kind, key, value] = [draw() >> 62n, draw() % BigInt(flags.keys), draw() % 10000n];
+    leader.log.push([`k${key}`, kind === 3n ? null : value]);
+    const connected = replicas.filter((one) => !away.includes(one));
+    for (const one of connected.slice(1)) {
+      if (one.log.length === leader.log.length - 1) one.log.push(leader.log.at(-1));
+      else replay(one, leader);
+    }
+    for (const one of connected) commitTo(one, leader.log.length);
+    if (flags.digests)
+      digests += `${i} ${hash("sha256", Buffer.concat(replicas.map(snapshotOf)))}\n`;
+    if (heals && flags.stop) break;
+  }
+  const dump = snapshotOf(replicas[Number(flags.replica ?? 0)]);
+  return { stdout: flags.digests ? digests : flags.dump ? dump : hash("sha256", dump) };
+}
