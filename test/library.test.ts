@@ -40,7 +40,8 @@ describe("verify", () => {
   test("returns the same report as the API", async () => {
     const { dump } = await expected(D);
     const wrong = dump.slice().fill(0, 33, 41);
-    const { answer, ...report } = await verify(D, wrong);
+    const { answer, cause, ...report } = await verify(D, wrong);
+    expect(cause.bug).toBe("propose-no-try-commit");
     expect(answer).toBe(asText(report));
     expect(report).toEqual(
       await new LocalChecker("npx assay").onDump(

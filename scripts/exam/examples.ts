@@ -63,10 +63,11 @@ function runExample(command: string, origin: string, folder: string): Promise<st
   });
 }
 
-/** Replaces the platform in the output, and drops the progress, which depends on the speed of the machine. */
+/** Replaces the platform in the output, and drops the progress and curl's status line, whose places depend on the machine. */
 function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
+    .replace(/^curl: \(22\) .*\n?/m, "")
     .replace(/^\S+: for \d+ s in .*\n/gm, "")
     .replace(/^# assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
 }

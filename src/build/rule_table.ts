@@ -10,7 +10,8 @@ const FOLDER = join(import.meta.dirname, "../../docs/specification");
 const SEQUENCES = ["on_tick", "Cluster loop", "Workload"];
 
 /** Matches a link after a step that names the suite which catches violations of the step. */
-const BUG_LINK = /\s*\[(?:\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
+const BUG_LINK =
+  /\s*\[(?:\w+: )?(?:published|catalogue|thorough|auto|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
 
 /** Generates the module with the specification's rules and each lab's references to their steps. */
 export async function rulesModule(labs: readonly string[]): Promise<string> {

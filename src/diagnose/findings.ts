@@ -31,8 +31,16 @@ export type FindingEvidence =
   /** The submission begins like the dumps of another lab. `scenario` is the most similar one; null if none was compared. */
   | { readonly kind: "other-magic"; readonly lab: Lab; readonly scenario: SuiteScenario | null }
   | { readonly kind: "other-scenarios"; readonly found: readonly Omit<RelatedDump, "bytes">[] }
-  /** The submission is the state after each of these steps. -1 means before the first step, and `total` after one step too many. */
-  | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
+  /**
+   * The submission is the state after each of these steps, and not after `asked`. -1 means before the first step, and `total` after one
+   * step too many.
+   */
+  | {
+      readonly kind: "other-steps";
+      readonly found: readonly number[];
+      readonly asked: number;
+      readonly total: number;
+    }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
   /** The bug gives the final dumps of all scenarios. Its digests weren't compared. */
@@ -128,6 +136,8 @@ export interface Diagnosis {
   readonly told_apart_by: readonly string[];
   /** The scenario that tells most causes apart; absent if none does. */
   readonly decided_by?: string | undefined;
+  /** The same among the published scenarios, which any port can run. */
+  readonly decided_by_published?: string | undefined;
   /** The tested predictions of the first finding; null if there are none. */
   readonly foretold: Predictions | null;
   /** Null if nothing explains the evidence, or if the finding is proven. */

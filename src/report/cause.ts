@@ -27,12 +27,14 @@ export interface Cause {
   readonly difference?: FindingDocument["difference"];
   /** Whether the program with this cause may be correct by the course (course/whose_rule.ts). */
   readonly mayFollowCourse?: boolean;
+  /** Whether only the details have `departure` and `harm`, which are simulated. */
+  readonly hidesEffects?: boolean;
   /** The findings of a diagnosis that have this cause. */
   readonly findings: readonly FindingDocument[];
 }
 
 /** How sure a cause is, in the words of docs/diagnosis.md. A mutation is never `found`: a similar mistake may do the same. */
-export function certaintyLabel(cause: Cause): string {
+export function certaintyLabel(cause: Cause): "proven" | "found" | "likely" | "in part" {
   const { certainty, isOnly, bug, kind } = cause;
   if (certainty === "proven") return "proven";
   if (isPartial(cause)) return "in part";

@@ -1,5 +1,6 @@
 import { hex, hexOffset } from "../base/hex.ts";
 import { LIMITS } from "../base/limits.ts";
+import type { OtherLeader } from "../diagnose/check/other_leader.ts";
 import type { EntryAndShift } from "../dumps/align/wrong_entry.ts";
 import type { Comparison } from "../dumps/compare/comparator.ts";
 import { ascii, decodeValue } from "../dumps/layout/value.ts";
@@ -8,21 +9,23 @@ import type { Report } from "./schema.ts";
 
 /** The members of a report that come from the comparison of bytes, for a lab's dumps and for any two files. */
 
-type Row = Omit<RunbookRow, "matches"> | null;
+type Row = Omit<RunbookRow, "matches">;
 
-function rowDocument(row: Row) {
-  return row && { id: row.id, where: row.where, text: row.culprit, source: row.source };
+interface DivergenceFacts extends Partial<EntryAndShift> {
+  readonly row: Row | null;
+  readonly published_row: Row | null;
+  readonly underlying_row?: Row | undefined;
+  readonly other_leader?: OtherLeader | null;
+}
+
+function rowDocument({ id, where, culprit, source }: Row) {
+  return { id, where, text: culprit, source };
 }
 
 /** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */
 export function divergenceDocument(
   { first }: Comparison,
-  {
-    row,
-    published_row,
-    shift,
-    entry,
-  }: { readonly row: Row; readonly published_row: Row } & Partial<EntryAndShift>,
+  { row, published_row, underlying_row, other_leader, shift, entry }: DivergenceFacts,
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
   if (first === null) return null;
@@ -44,8 +47,10 @@ export function divergenceDocument(
     actual_value,
     ...(shift && { shift }),
     ...(entry && { entry }),
-    culprit: rowDocument(row),
-    published_row: rowDocument(published_row),
+    ...(other_leader && { other_leader }),
+    culprit: row && rowDocument(row),
+    published_row: published_row && rowDocument(published_row),
+    ...(underlying_row && { underlying_row: rowDocument(underlying_row) }),
     last_agreeing_field: first.last_agreeing_field,
     context: [...first.context],
   };

@@ -15,8 +15,8 @@ const ROW_BYTES = 16;
 /** Placeholder for a byte that only the other file has. */
 const GAP = "--";
 
-/** A block for each row of bytes, labelled with its offset. Without --details, only the first wrong row and one neighbour are shown. */
-export function hexBlocks(report: Report): Block[] {
+/** A block for each row of bytes, labelled with its offset. Without --details, only the first wrong row and `neighbours` more are shown. */
+export function hexBlocks(report: Report, neighbours = 1): Block[] {
   const { first_divergence: first, files } = report;
   // In a reordered list, the rows would compare unrelated elements.
   if (first === null || (files?.order && files.read_as === "layout")) return [];
@@ -25,8 +25,8 @@ export function hexBlocks(report: Report): Block[] {
     (row) => row[0]?.actual !== "",
   );
   const wrong = first.context.findLastIndex(({ offset }) => offset <= first.offset);
-  const from = Math.max(0, Math.min(wrong, rows.length - 1) - 1);
-  return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + 1 }));
+  const from = Math.max(0, Math.min(wrong, rows.length - 1) - neighbours);
+  return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + neighbours }));
 }
 
 /** The edits that shift later bytes. Empty unless the report lists them next to the hex rows. */

@@ -6,8 +6,6 @@ import { IF_SPECIFICATION } from "./course/course_words.ts";
 import { describeNeededFlags } from "./course/needed_flags.ts";
 import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
-import { stepNameOf } from "./exam/verdict_text.ts";
-import { mayBeOtherRun } from "./guessed_report.ts";
 import {
   closestCauses,
   describeUntried,
@@ -18,7 +16,6 @@ import {
 } from "./report_summary.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
 import {
-  givenParameters,
   type ProgramCommand,
   parameterOptions,
   quotedOption,
@@ -29,47 +26,7 @@ import {
 
 /** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 
-/** What would help most after a wrong dump or hash. */
-export type NextStepKind =
-  | "fix"
-  /** The dump itself, since only its hash was submitted. */
-  | "dump"
-  /** The dump without other output. */
-  | "dump-alone"
-  /** A scenario that tells the causes apart. */
-  | "scenario"
-  /** The first wrong tick. */
-  | "step"
-  /** A check of the command line: the output isn't a dump of this run at any tick. */
-  | "command";
-
-/** Null if the report can't suggest anything, as for two files of the user's own. */
-export function nextStepKind(report: Report, summary: ReportSummary): NextStepKind | null {
-  const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
-  const { causes } = summary;
-  if (verdict === "match") return null;
-  if (mayBeOtherRun(report)) return "command";
-  const isSingle = isExplained(summary) && causes.length === 1;
-  if (first === null && !isSingle) return "dump";
-  // Only in a lab is the dump a program's standard output.
-  const isOfLab = files === undefined || provenance !== "given";
-  const isStray = !isExplained(summary) && !files?.elements && !files?.finding;
-  if (verdict === "trailing-bytes" && isOfLab && isStray) return "dump-alone";
-  if (!/^(published|computed)$/.test(provenance)) return null;
-  // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
-  const isMiswritten = !isExplained(summary) && causes[0]?.kind === "encoding";
-  if (isSingle || isEncodingOrTransport(summary) || isMiswritten) return "fix";
-  if (isExplained(summary) && decidingScenario(diagnosis) !== null) return "scenario";
-  const isOtherRun = first?.field_offset === 0 || causes[0]?.id === "other-parameter";
-  return isOtherRun ? "command" : "step";
-}
-
-/** A saved report may have `told_apart_by` without `decided_by`. */
-export function decidingScenario(diagnosis: DiagnosisDocument | null): string | null {
-  return diagnosis?.decided_by ?? diagnosis?.told_apart_by[0] ?? null;
-}
-
-function textStep(text: string): SuggestedStep {
+export function textStep(text: string): SuggestedStep {
   return { text, command: null };
 }
 
@@ -96,39 +53,6 @@ function fixOf({ causes: [first], mayFollowCourse }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
-/**
- * The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl.
- * `bisected` is the program, if the report is the result of `assay bisect`.
- */
-export function nextStepAfterDump(
-  report: Report,
-  summary: ReportSummary,
-  isWeb = false,
-  bisected?: ProgramUnderTest,
-): SuggestedStep | null {
-  switch (nextStepKind(report, summary)) {
-    case null:
-      return nextStepAfterMatch(report);
-    case "fix":
-      // The program is correct, so the cause's fix is the only step.
-      if (summary.causes[0]?.kind === "transport") return null;
-      return textStep(`${fixOf(summary)}, and check the new dump.`);
-    case "dump":
-      if (report.expected.size_bytes === null || bisected) return null;
-      return textStep("Submit the dump itself to see the first wrong field.");
-    case "dump-alone":
-      return textStep("Write the dump alone: all other output belongs on standard error.");
-    case "scenario":
-      return suggestDecidingScenario(report.diagnosis);
-    case "command":
-      return CHECK_COMMAND;
-    case "step":
-      return bisected
-        ? suggestExplain(bisected, runOf(report))
-        : suggestInspectingRun(report, isWeb);
-  }
-}
-
 /** Suggests a scenario to run after a match; null if none would catch more bugs. */
 export function nextStepAfterMatch({
   unseen,
@@ -144,43 +68,16 @@ export function nextStepAfterMatch({
   return { ...textStep(text), scenario: next.scenario };
 }
 
-function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): SuggestedStep | null {
-  const scenario = decidingScenario(diagnosis);
-  if (diagnosis === null || scenario === null) return null;
+/** A saved report may have `told_apart_by` without `decided_by`. */
+function suggestDecidingScenario(diagnosis: DiagnosisDocument): SuggestedStep | null {
+  const scenario = diagnosis.decided_by ?? diagnosis.told_apart_by[0];
+  if (scenario === undefined) return null;
   return { ...textStep(describeDecidingScenario(scenario, diagnosis)), scenario };
-}
-
-/** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
-function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | null {
-  const { lab, after, reproduce } = report;
-  const { command, curl, assay } = reproduce;
-  if (command === undefined) return null;
-  if (isWeb) return suggestDigestsUpload(command, stepNameOf(report));
-  if (curl !== null) {
-    const post = curl
-      .replace("@dump.bin", "@-")
-      .replace("/verify?", "/digests/verify?")
-      .replace(/&after=\d+/, "");
-    return { text: `${findStep(stepNameOf(report))}:`, command: `${command} --digests | ${post}` };
-  }
-  const examined = { assay: assay?.split(" verify --lab ")[0], lab, program: programIn(command) };
-  const run = runOf(report);
-  return after === null
-    ? suggestBisect(examined, run, stepNameOf(report))
-    : suggestExplain(examined, run);
-}
-
-function runOf(report: Report): Options {
-  return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
-}
-
-function findStep(stepName: string): string {
-  return `Find the first wrong ${stepName}`;
 }
 
 /** The web UI can't run a program, so it asks for the digests of a run. */
 export function suggestDigestsUpload(command: string, stepName: string): SuggestedStep {
-  const text = `${findStep(stepName)}. Run this, and drop the file here:`;
+  const text = `Find the first wrong ${stepName}. Run this, and drop the file here:`;
   return { text, command: `${command} --digests > digests.txt` };
 }
 
@@ -207,14 +104,6 @@ export function commandOf(
   const { assay = "assay", lab, program } = examined;
   const subject = `${parameterOptions([["lab", lab], ...options])} ${quotedOption("program", program)}`;
   return `${assay} ${name} ${subject}${more}${settingsOptions(settingsFor(name, examined))}`;
-}
-
-export function suggestBisect(
-  examined: ProgramUnderTest,
-  run: Options,
-  stepName: string,
-): SuggestedStep {
-  return { text: `${findStep(stepName)}:`, command: commandOf("bisect", examined, run) };
 }
 
 export function suggestExplain(examined: ProgramUnderTest, run: Options = []): SuggestedStep {

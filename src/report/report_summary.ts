@@ -1,4 +1,5 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
+import { CATCH_UP_ROW } from "../labs/parts/catch_up.ts";
 import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
@@ -129,12 +130,18 @@ export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">):
 export function summarizeReport(report: Report): ReportSummary {
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
-  const causes = causesOfDump(report);
-  const doubtful = weakCauses(report.diagnosis);
-  // "Not found" would be false beside a doubtful cause.
-  const seen = report.diagnosis === null || doubtful.length > 0 ? null : what;
+  const fitting = causesOfDump(report);
   // The case of an exam has the diagnosis of the program's whole output.
-  const isOfExam = causes[0]?.findings[0]?.gives === "output";
+  const isOfExam = fitting[0]?.findings[0]?.gives === "output";
+  // A cluster has few possible leaders, so almost any change may give this dump.
+  const hasOtherLeader = report.first_divergence?.other_leader !== undefined && !isOfExam;
+  const causes = fitting.filter((one) => !hasOtherLeader || isReproducingBug(one));
+  const doubtful = [
+    ...fitting.filter((one) => !causes.includes(one)),
+    ...weakCauses(report.diagnosis),
+  ];
+  // "Not found" would be false beside a doubtful cause, and beside the other leader.
+  const seen = report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
   const summary = {
     ...EMPTY_SUMMARY,
     seen,
@@ -142,7 +149,13 @@ export function summarizeReport(report: Report): ReportSummary {
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),
   };
-  return withWhoseRule(summary, isMalformed(report) || unexcusedViolation(report) ? {} : report);
+  const hasNotConverged = report.first_divergence?.culprit?.id === CATCH_UP_ROW;
+  const isWrongByAnyRules = isMalformed(report) || unexcusedViolation(report) || hasNotConverged;
+  return withWhoseRule(summary, isWrongByAnyRules ? {} : report);
+}
+
+function isReproducingBug(cause: Cause): boolean {
+  return cause.bug !== null && isReproducing(cause);
 }
 
 /** Whether the bytes show that no rule of the protocol gives this dump. */

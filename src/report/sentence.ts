@@ -34,9 +34,8 @@ export function sentenceOf(report: Report, { actual: name, right }: DumpNames): 
   }
   if (expected.size_bytes === null) return "This hash is wrong.";
   const size = plural(expected.size_bytes, "byte");
-  if (first === null) {
-    return "This hash is wrong. To see where, run the same command with --dump and submit that file.";
-  }
+  if (first === null)
+    return "This hash is wrong. The dump itself would show the first wrong field.";
   const place = `byte ${first.offset} (${hexOffset(first.offset)})`;
   if (verdict === "truncated") {
     const missing = differences?.missing_bytes ?? 0;

@@ -75,6 +75,7 @@ export function asVersion02(response: Members): Members {
   const later = [
     "schema_version",
     "answer",
+    "cause",
     "step_name",
     "violations",
     "alignment_skipped",
@@ -84,7 +85,8 @@ export function asVersion02(response: Members): Members {
   const { diagnosis, ...rest } = without(response, ...later);
   const { part, reproduce, first_divergence: first } = rest;
   // 0.2.0 knows `shift` in reports on digests, so strip it only from reports on dumps.
-  const laterInFirst = "alignment" in rest ? ["published_row", "shift"] : [];
+  const laterInFirst =
+    "alignment" in rest ? ["published_row", "underlying_row", "other_leader", "shift"] : [];
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
@@ -104,6 +106,7 @@ const NEWER_FINDING_MEMBERS = [
   "gives",
   "runbook",
   "runbook_row",
+  "is_weak",
   "breaks",
   "breaks_id",
   "difference",
@@ -112,7 +115,15 @@ const NEWER_FINDING_MEMBERS = [
 ];
 
 function downgradeDiagnosis(diagnosis: Members): Members {
-  const later = ["shared", "next", "foretold", "decided_by", "needs_flags", "unreadable"];
+  const later = [
+    "shared",
+    "next",
+    "foretold",
+    "decided_by",
+    "decided_by_published",
+    "needs_flags",
+    "unreadable",
+  ];
   const { tried, ...rest } = without(diagnosis, ...later);
   // 0.2.0 doesn't support mutations that aren't known bugs.
   const known = findingsOf(diagnosis).filter(

@@ -39,7 +39,7 @@ function comparable({ reproduce: _, ...report }: Report): Comparable {
 async function overHttp(scenario: Scenario, dump: Uint8Array): Promise<Report> {
   const url = `${oracle.url}/v1/labs/${scenario.lab.id}/verify?${queryOf(scenario)}`;
   const response = await fetch(url, { method: "POST", body: Uint8Array.from(dump) });
-  const { answer, ...report } = (await response.json()) as Report;
+  const { answer, cause: _, ...report } = (await response.json()) as Report;
   expect(answer).toBe(renderText(report));
   return report;
 }

@@ -61,7 +61,7 @@ test("each call prints its own command name, which doesn't leak into the next ca
   await runCli(["record", ...own(a)]);
   for (const [args, printed] of [
     [["diff", a, b], "diff"],
-    [["verify", ...zab, write(folder, "c", flip(20)(simulate(scenario), scenario))], "verify"],
+    [["verify", ...zab, write(folder, "c", flip(20)(simulate(scenario), scenario))], "exam"],
     [["bugs", "--lab", "zab", scenario.lab.bugs[0]?.id ?? ""], "mutant"],
     [["exam", ...zab, "--program", right, "--program", "false"], "exam"],
     [["exam", ...own(b)], "verify"],

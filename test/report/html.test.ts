@@ -67,7 +67,7 @@ describe("a report as one HTML file", () => {
       mismatch.expected.sha256,
       mismatch.actual.sha256,
       "propose-no-try-commit",
-      mismatch.reproduce.program.replaceAll(">", "&gt;"),
+      "./YOUR_PROGRAM --seed 1 --nodes 1 --rounds 200 --proposals 5 --dump | ",
     ]) {
       expect(html).toContain(part);
     }

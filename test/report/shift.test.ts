@@ -164,7 +164,7 @@ test.each<[string, string, Writers]>([
   expect(summarizeReport(report).causes.map(({ id }) => id)).toEqual(["shift"]);
   const text = renderText(report);
   expect(text.split("\n")[0]).toContain(phrase);
-  expect(text).not.toMatch(/suggests: (?!The magic)/);
+  expect(text).not.toMatch(/runbook [^"]*"[^"]*"[^:\n]*: (?!The magic)/);
   expect(sentenceOf(report, { actual: "It", right: "right" })).toContain(phrase);
   expect(shownDivergence(report)?.actual).toBe(phrase);
   const divergence = stateDivergence(lab, report);

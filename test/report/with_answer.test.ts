@@ -9,11 +9,12 @@ import { withAnswer } from "../../src/report/with_answer.ts";
 import { caseOf, examOf, examWithEveryOutcome, mismatch } from "./exams.ts";
 
 const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(FORMATS.json.render(exam)));
+const CAUSE = expect.objectContaining({ certainty: "likely", bug: "propose-no-try-commit" });
 const passing = examOf([caseOf("zab/A", "passed")]);
 
 test("a report's answer is its short text, whatever it had before", () => {
   const answered = reportSchema.parse(withAnswer({ ...mismatch, answer: "stale" }));
-  expect(answered).toEqual({ ...mismatch, answer: renderText(mismatch) });
+  expect(answered).toEqual({ ...mismatch, answer: renderText(mismatch), cause: CAUSE });
 });
 
 test("an exam's answer is the beginning of its log, and its cases have none", async () => {
@@ -29,7 +30,8 @@ test("the answer after a pass is the totals", () => {
 });
 
 test("an exam that only wraps one report has that report's answer", () => {
-  expect(jsonOf(examOfReport(mismatch, "zab/A", "./zabctl")).answer).toBe(renderText(mismatch));
+  const { answer, cases } = jsonOf(examOfReport(mismatch, "zab/A", "./zabctl"));
+  expect([answer, cases[0]?.report?.cause]).toEqual([renderText(mismatch), CAUSE]);
 });
 
 test("each of several programs has its own answer", async () => {

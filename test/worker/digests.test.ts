@@ -169,3 +169,11 @@ describe("the state after a step", () => {
     expect(response).toContain("nodes[0].history_len = 1");
   });
 });
+
+test("empty digests are called empty", async () => {
+  const response = await call("/v1/labs/zab/digests/verify?scenario=A&format=text", {
+    method: "POST",
+    body: "",
+  });
+  expect(await response.text()).toMatch(/^TRUNCATED .*: the digests are empty\n/);
+});

@@ -1,7 +1,7 @@
 import { nextFinding } from "../../labs/digests/search.ts";
 import type { Case, Exam, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
-import { renderText, summarizeWithNextStep } from "../../report/text.ts";
+import { renderText } from "../../report/text.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
@@ -126,8 +126,7 @@ export function mismatchResult(
   more = "",
 ): BisectResult {
   const text: BisectResult["text"] = (paint, isDetailed, exam) => {
-    const summary = summarizeWithNextStep(report, false, exam);
-    return `${note}\n\n${renderText(report, paint, isDetailed, summary)}${more && `\n${more}`}`;
+    return `${note}\n\n${renderText(report, paint, isDetailed, { bisected: exam })}${more && `\n${more}`}`;
   };
   return { outcome: "failed", command, report, trouble: null, note, text };
 }

@@ -43,12 +43,11 @@ export class RemoteChecker {
     const query = `${queryOf(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
     const sent = { path: `verify?${query}`, body, type };
     // The report becomes a case of an exam, which gets its own answer.
-    const { answer: _, ...report } = await postForScenario(
-      this.endpoint,
-      scenario,
-      sent,
-      reportSchema,
-    );
+    const {
+      answer: _,
+      cause: __,
+      ...report
+    } = await postForScenario(this.endpoint, scenario, sent, reportSchema);
     // Older oracles leave out `step_name`.
     return { ...report, step_name: scenario.lab.step_name };
   }

@@ -97,9 +97,7 @@ async function readCauses(
   const hypotheses = numbering.searched.filter((one) => named.has(one));
   const bugs = hypotheses.flatMap((one) => (one.changes === 0 ? one.bugs : []));
   const mutations = hypotheses.filter((one) => one.changes > 0);
-  const scenarios = relatives
-    .flatMap((number) => scenario.relatives()[number] ?? [])
-    .map((other) => ({ ...other, command: other.scenario.command }));
+  const scenarios = relatives.flatMap((number) => scenario.relatives()[number] ?? []);
   const lastStep = (count: number): number => count - 1;
   return {
     hypotheses,

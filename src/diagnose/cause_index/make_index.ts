@@ -28,7 +28,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   const { hypotheses } = await numberingOf(scenario.lab);
   const commands = scenario.relatives().map(({ what, scenario }) => what + scenario.command);
   const scenarios = await byHash(related.suspects, (one) =>
-    commands.indexOf(one.what + one.command),
+    commands.indexOf(one.what + one.scenario.command),
   );
   const nearSteps = await byHash(near.suspects, ({ step }) => step + 1);
   const allSteps = await byHash(all.suspects, ({ step }) => step + 1);

@@ -20,6 +20,7 @@ import {
   shapeOf,
 } from "../dump/difference_shape.ts";
 import { type Diagnosis, isReproducing } from "../findings.ts";
+import { findOtherLeader, type OtherLeader } from "./other_leader.ts";
 import {
   differencesByKind,
   findRunbookRows,
@@ -55,6 +56,8 @@ export interface Findings extends RunbookRows {
   readonly shift: Shift | null;
   /** A wrong entry at or after the first difference; null if none was found. */
   readonly entry: WrongEntry | null;
+  /** Given if the dump differs only in which node leads, and breaks no invariant. */
+  readonly other_leader: OtherLeader | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't buffered. */
@@ -157,18 +160,21 @@ function locateDifference(
     is_healed_follower: isHealedFollower(scenario),
   });
   const row = isForeign ? wrongLabRow(other) : rows.row;
+  const violations = isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes);
   return {
     expected,
     submission,
     verdict,
     comparison,
+    ...rows,
     row,
-    published_row: rows.published_row,
+    other_leader:
+      violations.length > 0 ? null : findOtherLeader(scenario.lab, [dump, bytes], kinds),
     shape: isForeign
       ? null
       : comparison &&
         (detectWrongParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
-    violations: isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes),
+    violations,
     shift: null,
     entry: null,
     stage: "place",

@@ -43,6 +43,8 @@ export interface RunbookRows {
   readonly row: RunbookRow | null;
   /** The published row for that place, which may be `row` itself; null if the lab has none. */
   readonly published_row: RunbookRow | null;
+  /** The row of a later field that differs too, and that the first wrong field follows from. */
+  readonly underlying_row?: RunbookRow | undefined;
 }
 
 const NO_ROWS: RunbookRows = { row: null, published_row: null };
@@ -82,7 +84,12 @@ export function findRunbookRows(
   const matching = lab.runbook
     .filter((row) => row.matches(place))
     .map((row) => ({ ...row, culprit: row.culpritAt?.(place) ?? row.culprit }));
+  const { follows } = matching[0] ?? {};
+  const isFollowing = comparison.groups.some(
+    ({ node, kind }) => node === first.node && kind === follows?.kind,
+  );
   return {
+    ...(isFollowing && { underlying_row: lab.runbook.find(({ id }) => id === follows?.row) }),
     row: matching[0] ?? null,
     published_row: matching.find(({ source }) => source === "published") ?? null,
   };

@@ -14,7 +14,6 @@ import { distinguishingScenarios, idsPreferringSmallSuites } from "../../labs/pa
 import { lookUpCauses } from "../cause_index/look_up.ts";
 import { withEffects } from "../effects/bug_effects.ts";
 import type { Diagnosis, Finding, FindingEvidence, NextObservation } from "../findings.ts";
-import { bestDistinguishingScenario } from "../hypotheses/distinguish_causes.ts";
 import {
   countCauses,
   describeClass,
@@ -22,7 +21,7 @@ import {
   type EquivalenceClass,
   groupIntoClasses,
 } from "../hypotheses/equivalence_classes.ts";
-import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import type { Hypothesis } from "../hypotheses/hypotheses.ts";
 import { recognise } from "../recognition/recognise.ts";
 import {
   LOSSLESS_BUGS,
@@ -40,6 +39,7 @@ import {
   WRONG_STEP,
 } from "../transport/transports.ts";
 import { Budget, type Matches, type SkippedSearch } from "./budget.ts";
+import { findDecidingScenarios } from "./deciding_scenarios.ts";
 import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
 import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
 import { weighForLaggingFollower } from "./lagging_follower.ts";
@@ -191,8 +191,8 @@ class DumpDiagnoser {
       const wrapped = this.corruptionFindings();
       findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
     }
-    const { bytes, comparison } = this.mismatch;
-    const weighed = weighForLaggingFollower(findings, this.expected.scenario, comparison);
+    const { bytes } = this.mismatch;
+    const weighed = weighForLaggingFollower(findings, this.lab, this.mismatch);
     const diagnosis = await this.buildDiagnosis(weighed, classes);
     const { field_map } = this.lab;
     const isBroken = this.isUnexplained && bytes !== null && !isWellFormed(field_map, bytes);
@@ -204,34 +204,23 @@ class DumpDiagnoser {
     findings: readonly Finding[],
     classes: readonly EquivalenceClass[],
   ): Promise<Diagnosis> {
-    const best = await this.findDecidingScenario(classes);
+    const toldApart = this.distinguishingScenarios();
+    const { best, published } = await findDecidingScenarios(this.expected.scenario, classes, {
+      toldApart,
+      hasTriedMutations: this.tried.changes > 0,
+      runContext: this.runContext,
+    });
     return {
       findings,
       shared: countCauses(classes),
-      told_apart_by: this.distinguishingScenarios(),
+      told_apart_by: toldApart,
       decided_by: best ?? undefined,
+      decided_by_published: published ?? undefined,
       foretold: null,
       next: this.next(best),
       tried: this.tried,
       left_out: [...this.leftOut, ...this.budget.leftOut],
     };
-  }
-
-  /** A scenario that distinguishes the candidate causes. For known bugs alone, it can usually be looked up. */
-  private async findDecidingScenario(classes: readonly EquivalenceClass[]): Promise<string | null> {
-    const [known = null] = this.distinguishingScenarios();
-    if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
-    const { listed } = this.expected.scenario;
-    const { bugs: variants } = await hypothesesOf(this.lab);
-    const rivals = classes.map(({ bugs, hypotheses }) =>
-      hypotheses.length > 0 ? hypotheses : variants.filter((one) => one.bugs[0] === bugs[0]),
-    );
-    return bestDistinguishingScenario(
-      this.lab,
-      rivals,
-      new Set(listed === null ? [] : [listed.id]),
-      this.runContext,
-    );
   }
 
   /** Detects a dump of another lab, which no bug of this lab can explain. */
@@ -436,8 +425,8 @@ class DumpDiagnoser {
     const found = this.recordSearch("steps", matches);
     // A follower that hasn't caught up has the state of an earlier step too.
     if (found.length === 0 || isHealedFollower(this.expected.scenario)) return;
-    const total = this.expected.scenario.steps;
-    this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
+    const { steps: total, after } = this.expected.scenario;
+    this.addMatch([WRONG_STEP], { kind: "other-steps", found, asked: after ?? total - 1, total });
   }
 
   private async pairs(matcher: SubmissionMatcher): Promise<void> {

@@ -24,8 +24,6 @@ export interface SuspectDump {
 export interface RelatedDump {
   /** The lab's description of the scenario: "replica 3, of the same run". */
   readonly what: string;
-  /** The command line that prints the dump. */
-  readonly command: string;
   readonly scenario: Scenario;
   readonly bytes: Uint8Array;
 }
@@ -145,9 +143,7 @@ export class Suspects {
       const bytes = run && this.attempt(part, () => run.dump());
       run?.release?.();
       if (bytes === null || !this.budget.spendBytes(bytes.length, "more-scenarios")) continue;
-      const flag = after === null ? "" : ` --dump-after ${after}`;
-      const command = other.command + flag;
-      if (!areEqual(bytes, dump)) found.push({ what, command, scenario: other, bytes });
+      if (!areEqual(bytes, dump)) found.push({ what, scenario: other, bytes });
     }
     return found;
   }

@@ -20,7 +20,7 @@ const parsedScenarios = new WeakMap<SuiteScenario, Scenario>();
 
 /**
  * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
- * the likeliest cause first, and `seen` has the scenarios that were already run.
+ * the likeliest cause first, and `seen` has the scenarios to skip, such as those that were already run.
  */
 export async function bestDistinguishingScenario(
   lab: Lab,

@@ -1,5 +1,5 @@
 import type { RunContext } from "../../base/run_context.ts";
-import type { ByteChange } from "../../dumps/layout/layout.ts";
+import { ALL_FIELDS, type ByteChange } from "../../dumps/layout/layout.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { MutationClass, Mutations } from "../../labs/mutations/index.ts";
 import { layoutChangesOf } from "../../labs/mutations/layout_mutations.ts";
@@ -184,7 +184,7 @@ function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
         id,
         of: "layout",
         sentence,
-        where: kind || "all fields",
+        where: kind || ALL_FIELDS,
         section: runs.lab.layout_section ?? null,
         // The dump's table has a row for `history_len`, not for `nodes[].history_len`.
         word: kind.split(".").at(-1) as string,

@@ -359,3 +359,6 @@ export interface ByteChange {
   /** The layout with the mistake. It reads the same values as the correct layout. */
   readonly layout: Layout<never>;
 }
+
+/** Names the place of a {@link ByteChange} without a `kind`. */
+export const ALL_FIELDS = "all fields";

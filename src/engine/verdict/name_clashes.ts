@@ -26,7 +26,7 @@ export function findUnusableFlags(
     (name) =>
       opening[name] === "offered" &&
       cases.some((_, i) => passes(i)) &&
-      cases.some((_, i) => !passes(i) && !isWrongByCourse(verdicts[i])) &&
+      cases.some((one, i) => one.isProbe && !passes(i) && !isWrongByCourse(verdicts[i])) &&
       !cases.some((one, i) => one.isProbe && one.flags?.includes(name) && passes(i)) &&
       cases.every((one, i) => one.flags?.includes(name) || passes(i)),
   );

@@ -1,4 +1,5 @@
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
+import { EXTRA_BYTES, endsWithNewline } from "../parts/runbook.ts";
 
 /** Runbook rows for labs whose dump is a list of nodes. */
 
@@ -34,4 +35,6 @@ export const trailingBytesRow: RunbookRow = {
     "Something was written after the dump: a trailing newline, or additional data that isn't in the layout.",
   source: "assay",
   matches: matchKinds("end_of_dump"),
+  culpritAt: (place) =>
+    endsWithNewline(place) ? "A newline was written after the dump." : EXTRA_BYTES,
 };

@@ -24,3 +24,6 @@ export interface Heal {
   /** Whether the run ends when the procedure returns. */
   readonly stops: boolean;
 }
+
+/** The id of the runbook's row for a follower that hasn't converged. */
+export const CATCH_UP_ROW = "catch-up";

@@ -21,14 +21,15 @@ export function differenceOf(
 /** Whether a program that follows the course may have another dump than Assay in this scenario. */
 export function isBeyondCourse(scenario: Scenario): boolean {
   const { lab, published, after, query } = scenario;
+  if (lab.course === undefined) return false;
+  const own = query.flatMap(([name]) =>
+    lab.parameters[name]?.extension ? lab.parameters[name] : [],
+  );
   // The course requires equal snapshots after a heal.
-  if (lab.course === undefined || isHealedFollower(scenario)) return false;
+  if (isHealedFollower(scenario) && own.every(({ is_view }) => is_view)) return false;
   if (after !== null) return true;
   if (published !== null) return false;
-  return (
-    lab.course.fixes === "published-scenarios" ||
-    query.some(([name]) => lab.parameters[name]?.extension)
-  );
+  return lab.course.fixes === "published-scenarios" || own.length > 0;
 }
 
 /** The member that marks a mismatch in a scenario's dump. */

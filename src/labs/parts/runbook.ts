@@ -52,6 +52,15 @@ function hasLineBeforeMagic({ kind, head, expected }: DivergenceSite): boolean {
   return kind === "magic" && ascii(head).includes(`\\x0a${ascii(expected)}`);
 }
 
+/** Whether the bytes after the expected dump are a line's end, and nothing else. */
+export function endsWithNewline(place: DivergenceSite): boolean {
+  const extra = place.actual_size_bytes - place.expected_size_bytes;
+  return extra <= 2 && place.actual.every((byte) => byte === 0x0a || byte === 0x0d);
+}
+
+export const EXTRA_BYTES =
+  "Something was written after the dump, such as a message, a second dump, or a field that isn't in the layout.";
+
 export const sharedRows: readonly RunbookRow[] = [
   {
     id: "empty",

@@ -2,6 +2,7 @@ import basic from "../../../data/paxos/basic.json" with { type: "json" };
 import suites from "../../../data/paxos/suites.json" with { type: "json" };
 import { clusterLab } from "../cluster/cluster_lab.ts";
 import { commandsIn } from "../cluster/cluster_parameters.ts";
+import { clusterLeadership } from "../cluster/leadership.ts";
 import { publishedScenarios } from "../cluster/published_scenarios.ts";
 import { defineLab } from "../define.ts";
 import { knownBugs } from "../parts/bug.ts";
@@ -59,6 +60,12 @@ export const paxos = defineLab({
   same_rules: sameRules,
   narration,
   votes,
+  leadership: clusterLeadership(
+    "promised.proposer",
+    "my_ballot.round",
+    "my_ballot.proposer",
+    "accepts[].ballot.proposer",
+  ),
   tracking,
   runbook,
   ...knownBugs(protocolBugs, encodingBugs),

@@ -56,6 +56,8 @@ export interface CaseRow extends SummarizedCase {
   readonly detailedSummary: ReportSummary;
   /** Whether the log has a lead, which the runbook's advice for this case may contradict. */
   readonly isBesideLead: boolean;
+  /** Whether it is one submitted dump or hash, whose program is unknown. */
+  readonly isSubmission: boolean;
   /** Whether it makes the exam fail. */
   readonly isFailing: boolean;
   /** The report's verdict, or `listing` if only the digests are wrong. */

@@ -55,6 +55,7 @@ function rowOf(one: SummarizedCase, named: readonly Cause[], answer: Findings): 
     summary,
     detailedSummary: isRuledOut ? summary : own,
     isBesideLead: leadKind !== null && one.report?.files === undefined && !isSingleReport(exam),
+    isSubmission: isSingleReport(exam),
     isFailing,
     verdict: isDigestsFailure(one) ? "listing" : (one.report?.verdict ?? null),
     reason: caseSummary({ ...one, summary }),

@@ -1,9 +1,11 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
+import { isOfBuiltInLab } from "../dump/unknown_program.ts";
 import { describeGroups } from "../exam/cross_words.ts";
 import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { caseLines, type SummarizedCase, shownName } from "../exam/summary.ts";
+import { renderText } from "../text.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { UNPAINTED } from "../words/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
@@ -27,7 +29,12 @@ export function titledCaseLines(
 
 /** A case's report without the details. In a cross exam, only the answer names a cause. */
 export function rowLines(row: CaseRow): string[] {
-  return caseLines(row, { hidesCause: row.cross !== undefined });
+  return submissionLines(row, false) ?? caseLines(row, { hidesCause: row.cross !== undefined });
+}
+
+function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean): string[] | null {
+  if (!isSubmission || report === null || !isOfBuiltInLab(report)) return null;
+  return renderText(report, UNPAINTED, isDetailed).trimEnd().split("\n");
 }
 
 /** The hint for a case's first wrong field. Beside a cause or a lead, the runbook's rows are only named. */
@@ -36,7 +43,8 @@ export function rowHints({ report, cause, isBesideLead }: CaseRow): string[] {
 }
 
 export function detailedRowLines(row: CaseRow): string[] {
-  return caseLines({ ...row, summary: row.detailedSummary }, { isDetailed: true });
+  const detailed = { ...row, summary: row.detailedSummary };
+  return submissionLines(row, true) ?? caseLines(detailed, { isDetailed: true });
 }
 
 /** Whether two cases fail the same way: with the same message and stderr, or with the same cause in a file comparison. */

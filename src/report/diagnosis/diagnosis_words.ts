@@ -41,6 +41,7 @@ export function diagnosisDocument(
     shared: { ...shared },
     told_apart_by: [...told_apart_by],
     decided_by: diagnosis.decided_by ?? null,
+    ...(diagnosis.decided_by_published && { decided_by_published: diagnosis.decided_by_published }),
     ...neededFlagsOf(lab, diagnosis.decided_by ?? told_apart_by[0]),
     ...(foretold !== null && foretold.runs > 0 && { foretold: { ...foretold } }),
     next: next && {
@@ -181,7 +182,16 @@ function describeFinding(
     };
   }
   if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
-  return describeBugsOrMutations(lab, { bugs, changes }, program);
+  const text = describeBugsOrMutations(lab, { bugs, changes }, program);
+  if (support.kind !== "other-steps") return text;
+  const { found, asked } = support;
+  if (found.includes(-1) && asked > 1)
+    return {
+      ...text,
+      fix: `Nothing happens in your run. Check that it makes its ${lab.step_name}s, and that the first change of state takes place.`,
+    };
+  if (found.some((step) => step === asked - 1 || step === asked + 1)) return text;
+  return { ...text, fix: "Check whether your run ends there, or stops making progress." };
 }
 
 /** Describes the known bugs or, if there are none, the equivalent mutations. */
@@ -313,7 +323,7 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
       return `it begins like every dump of ${other.id}${like ?? ""}`;
     }
     case "other-scenarios": {
-      const found = support.found.map(({ what, command }) => `${what}: ${command}`);
+      const found = support.found.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
       return `it is correct for ${found.join("; and for ")}`;
     }
     case "other-steps":

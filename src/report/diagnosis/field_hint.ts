@@ -29,66 +29,72 @@ interface RunbookOptions {
   readonly cause?: Cause | undefined;
   /** Whether a log has a lead. Then only the row that its cause belongs to gives advice. */
   readonly isBesideLead?: boolean | undefined;
-  /** Whether to name the rows without their advice. */
+  /** Whether to name the row without advice. */
   readonly isBrief?: boolean;
-  /** Whether to give even the advice that Assay has ruled out. */
-  readonly isDetailed?: boolean;
 }
 
 /**
- * A line for each runbook row that covers the first wrong byte, the published row first. The rows are only named, on one line, if
- * the bytes already show the cause, since their advice would then mislead.
+ * The runbook's one line; null if no row covers the first wrong byte. It names the published row, or else Assay's, and gives the advice
+ * of the most specific row that fits the bytes.
  */
-export function describeRunbook(
-  report: HintSource,
-  { cause, isBesideLead, isBrief = false, isDetailed = false }: RunbookOptions = {},
-): string[] {
+export function describeRunbook(report: HintSource, options: RunbookOptions = {}): string | null {
+  const rows = rowsOf(report);
+  const [named, specific] = [rows[0], rows.at(-1)];
+  if (named === undefined || specific === undefined) return null;
+  if (hasOnlyMoved(report))
+    return visible(`${nameOf(named)} has this offset, but the fields have moved`);
+  if (!mayAdvise(specific, options)) return visible(nameOf(named));
+  if (specific === named) return visible(`${nameOf(named)}: ${named.text}`);
+  const source =
+    specific.source === "published" ? `From the row for ${specific.where}` : "Assay's advice";
+  return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
+}
+
+/** The rows that fit the first wrong byte: the published one first, and the most specific one last. */
+function rowsOf(report: HintSource): Row[] {
   const first = report.first_divergence;
   if (first === null || comparesUserFiles(report)) return [];
-  const { culprit, published_row: published } = first;
-  const rows = (published?.id === culprit?.id ? [culprit] : [published, culprit]).filter(
+  const rows = [first.published_row, first.culprit, first.underlying_row].filter(
     (row) => row != null,
   );
-  if (rows[0] === undefined) return [];
+  return rows.filter(({ id }, i) => id !== rows[i - 1]?.id);
+}
+
+function hasOnlyMoved(report: HintSource): boolean {
+  const { culprit, last_agreeing_field } = report.first_divergence ?? {};
   // The magic's row also covers a magic of the wrong length.
-  const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
-  if (hasMoved(report) && !isOfMagic)
-    return [visible(`${nameOf(rows[0])} has this offset, but the fields have moved`)];
-  // The advice depends only on the offset, so it may contradict a lead.
-  const mayAdvise = (row: Row) =>
-    isBesideLead ? row.id === cause?.findings[0]?.runbook_row : !isRuledOut(row, culprit, cause);
-  const advising = isDetailed ? rows : rows.filter(mayAdvise);
-  if (isBrief || !isOnlyHint(culprit) || advising.length === 0)
-    return [visible(rows.map(nameOf).join("; "))];
-  return rows.map((row) =>
-    visible(advising.includes(row) ? `${nameOf(row)} suggests: ${row.text}` : nameOf(row)),
-  );
+  const isOfMagic = culprit?.id === "magic" && (last_agreeing_field ?? "magic") === "magic";
+  return hasMoved(report) && !isOfMagic;
 }
 
-/** Whether a row's advice can't be right: a found bug belongs to another row, or else the bytes fit a more specific one. */
-function isRuledOut(row: Row, culprit: Culprit, cause: Cause | undefined): boolean {
-  const ofBug = cause && isSure(cause) ? cause.findings[0]?.runbook_row : undefined;
-  return row.id !== (ofBug === undefined ? culprit?.id : ofBug);
+/** Advice depends only on the bytes, so it may contradict a lead or a found bug that belongs to another row. */
+function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): boolean {
+  if (isBrief || !isOnlyHint(row)) return false;
+  const ofBug = cause?.findings[0]?.runbook_row;
+  const isDecided = isBesideLead || (cause !== undefined && isSure(cause) && ofBug !== undefined);
+  return !isDecided || row.id === ofBug;
 }
 
-/** {@link describeRunbook} for a short report, and for one with details. */
+/** {@link describeRunbook} for a short report. The details have every row that fits, with its advice. */
 export function runbookBlocks(report: HintSource, options: RunbookOptions = {}): Block[] {
-  const blockOf = (isDetailed: boolean) =>
-    block("runbook", ...describeRunbook(report, { ...options, isDetailed }));
+  const line = describeRunbook(report, options);
+  const isSeen = !isOnlyHint(report.first_divergence?.culprit ?? null) || hasOnlyMoved(report);
+  if (isSeen || options.isBrief) return [block("runbook", line)];
+  const all = rowsOf(report).map((row) => `${nameOf(row)}: ${row.text}`);
   return [
-    { ...blockOf(false), isSummary: true },
-    { ...blockOf(true), isDetail: true },
+    { ...block("runbook", line), isSummary: true },
+    { ...block("runbook", ...all), isDetail: true },
   ];
 }
 
 /** {@link describeRunbook} as at most one labelled line, for formats that don't include the whole report. */
 export function runbookNote(report: HintSource, options: RunbookOptions = {}): string[] {
-  const lines = describeRunbook(report, options);
-  return lines.length === 0 ? [] : [`runbook: ${lines.join("; ")}`];
+  const line = describeRunbook(report, options);
+  return line === null ? [] : [`runbook: ${line}`];
 }
 
 function nameOf({ source, where }: Row): string {
-  return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
+  return `${source === "published" ? "Row" : "Assay's row"} "${where}"`;
 }
 
 /** The layout's or runbook's hint for the first wrong field. If `isBrief`, runbook rows are only named. */

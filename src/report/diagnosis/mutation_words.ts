@@ -1,4 +1,5 @@
 import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
+import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
@@ -99,6 +100,7 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
 /** Says what to check. Mentions `name` only if it can't be mistaken for a plain word. */
 function fixOf({ of, section }: MutationDescription, name: string): string {
   const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);
-  const what = isNamed ? `your ${name}` : "your program";
+  const own = name === ALL_FIELDS ? name : `your ${name}`;
+  const what = isNamed ? own : "your program";
   return `Check ${what} against ${section ?? "the specification"}.`;
 }

@@ -38,7 +38,12 @@ export function eventsLink(origin: string | undefined): string {
 
 /** The absolute URLs of rules. `link` is any URL of the oracle; without it the result is empty. */
 export function ruleAddresses(rules: readonly (RuleId | null)[], link: string | null): string[] {
-  const origin = /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
+  const origin = originOf(link);
   if (origin === undefined) return [];
   return [...new Set(rules)].flatMap((id) => (id === null ? [] : origin + ruleAddress(id)));
+}
+
+/** The oracle's origin in a URL, or in a command that has one. */
+export function originOf(link: string | null): string | undefined {
+  return /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
 }

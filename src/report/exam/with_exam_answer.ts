@@ -1,7 +1,8 @@
 import { answerTexts } from "../answer/answer_text.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import { renderText } from "../text.ts";
-import type { Exam } from "./exam.ts";
+import { causeDocument } from "../with_answer.ts";
+import type { Case, Exam } from "./exam.ts";
 import { isSingleReport } from "./exam_of.ts";
 import { statusOf } from "./exam_status.ts";
 import { totalsLine } from "./summary.ts";
@@ -9,7 +10,12 @@ import { totalsLine } from "./summary.ts";
 /** Like `withAnswer`, for an exam. It has its own module, so that the Worker starts without the code for exams. */
 export function withExamAnswer(exam: Exam): Exam & { answer: string } {
   const { program, lab, suite, answer: _, status: __, ...rest } = exam;
-  return { program, lab, suite, answer: answerOf(exam), status: statusOf(exam), ...rest };
+  const cases = isSingleReport(exam) ? exam.cases.map(withCause) : exam.cases;
+  return { program, lab, suite, answer: answerOf(exam), status: statusOf(exam), ...rest, cases };
+}
+
+function withCause(one: Case): Case {
+  return one.report ? { ...one, report: { ...one.report, cause: causeDocument(one.report) } } : one;
 }
 
 function answerOf(exam: Exam): string {

@@ -236,6 +236,7 @@ export function digestsVerdict(
     case "match":
       return lines === 1 ? "the only line is correct" : `all ${plural(lines, "line")} are correct`;
     case "truncated":
+      if (lines === 0) return "the digests are empty";
       return `every line is correct, but ${step_name} ${missing_from} and all after it are missing`;
     case "partial":
       return `every line is correct, but ${missing_lines} of ${lines + missing_lines} are missing`;

@@ -9,6 +9,8 @@ export interface Block {
   readonly isDetail?: boolean;
   /** A short form of detail blocks, so `--details` leaves it out. */
   readonly isSummary?: boolean;
+  /** Whether a blank line precedes it even directly below the verdict. */
+  readonly standsApart?: boolean;
   /** The index of a line to colour, and its tone. */
   readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
 }
@@ -63,5 +65,7 @@ export function linesOf(
 
 /** Groups of blocks as the indented paragraphs below a verdict. */
 export function textOf(groups: readonly (readonly Block[])[], look: RenderOptions = {}): string {
-  return paragraphs(groups.map((blocks) => linesOf(blocks, look).map((line) => `  ${line}`)));
+  const [first] = shownBlocks(groups.flat(), look.isDetailed);
+  const text = paragraphs(groups.map((blocks) => linesOf(blocks, look).map((line) => `  ${line}`)));
+  return first?.standsApart ? `\n${text}` : text;
 }

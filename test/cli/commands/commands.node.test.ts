@@ -174,7 +174,7 @@ describe("assay verify", () => {
   });
 
   test.each([
-    ["the expected dump", DUMP, 0, /^MATCH {2}zab scenario A: all 366 bytes agree\n {2}next /],
+    ["the expected dump", DUMP, 0, /^MATCH {2}zab scenario A: all 366 bytes agree\n$/],
     [
       "a wrong dump",
       WRONG_DUMP,
@@ -290,7 +290,7 @@ describe("a report made without a server", () => {
     ],
   ])("says how to reproduce it with assay %s", async (_, given, options) => {
     const { stdout } = await runCli(words(`verify --lab zab ${given} ${WRONG_DUMP} --details`));
-    expect(stdout).toContain(` > dump.bin\n            assay verify ${options} dump.bin\n`);
+    expect(stdout).toContain(` | assay verify ${options} -\n`);
     expect(stdout).toContain(
       `\n            assay expected ${options} --format dump --output expected.bin\n`,
     );
@@ -303,7 +303,10 @@ describe("a report made without a server", () => {
     const { stdout } = await runCli(words(`verify --lab zab --scenario A ${WRONG_DUMP} --details`));
     const [verify = "", expected = ""] = stdout.match(/(?<= )assay (verify|expected) .*/g) ?? [];
     const byAssay = (line: string) => runCli(words(line.slice("assay ".length)), { cwd });
-    expect(await byAssay(`${verify} --details`)).toMatchObject({ code: 1, stdout });
+    expect(await byAssay(`${verify.replace(/ -$/, " dump.bin")} --details`)).toMatchObject({
+      code: 1,
+      stdout,
+    });
     expect(await byAssay(expected)).toMatchObject({ code: 0 });
     expect(readFileSync(join(cwd, "expected.bin"))).toEqual(readFileSync(DUMP));
   });
@@ -747,8 +750,8 @@ describe("colour and progress", () => {
     const lines = (await verify("--color always")).stdout.split("\n");
     const coloured = lines.filter((line) => line.includes(ESCAPE));
     expect(coloured[0]).toMatch(/^.\[1m.\[31mMISMATCH.\[/);
-    expect(coloured[1]).toMatch(/^ {2}.\[33mcause /);
-    expect(coloured[2]).toMatch(/^ {2}.\[31m +\^\^/);
+    expect(coloured[1]).toMatch(/^ {2}.\[31m +\^\^/);
+    expect(coloured[2]).toMatch(/^ {2}.\[33mcause /);
   });
 
   test("a file gets no colour, even with --color always", async () => {

@@ -119,7 +119,7 @@ test("two event logs lead, with one run and no advice of the runbook", async () 
     /^.*; go differs from rust\nlogs +The event logs of rust and go first differ /,
   );
   expect(new Set(stdout.match(/--seed \d+/g)).size).toBe(1);
-  expect(stdout).not.toMatch(/suggests|Assay's (run|specification)|^differ /m);
+  expect(stdout).not.toMatch(/runbook .*: |Assay's (run|specification)|^differ /m);
 });
 
 test("swapped fields are named, and so is an invariant that only one port breaks", async () => {

@@ -17,7 +17,7 @@ function assay(command: string, program: string, ...more: string[]) {
 testRows(1, ["text", "markdown", "github", "tap"])(
   "a pass of a smaller suite names the next command in one line, as %s",
   async (format: string) => {
-    const next = `larger suite: assay exam --lab kv --program '${RIGHT}'`;
+    const next = `: assay exam --lab kv --program '${RIGHT}'`;
     const one = await assay("exam", RIGHT, "--format", format);
     expect(one.stdout).toContain(`${next} --suite auto`);
     const two = await assay("exam", RIGHT, ...TWO, `env ${RIGHT}`, "--format", format);

@@ -66,7 +66,9 @@ async function expectFollowable(report: string): Promise<void> {
 }
 
 describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
-  const next = { hash: "Add --replica", dump: "Add --digests", everything: "" }[kind];
+  const next = { hash: "add --replica and --stop heal", dump: "Add --digests", everything: "" }[
+    kind
+  ];
   const options = { tags: kind === "hash" ? [] : ["deep"] };
 
   test.each(Object.keys(ROUTES))("passes auto by %s", options, async (route) => {

@@ -476,7 +476,7 @@ describe("--endpoint", () => {
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
     const { stdout } = await runCli(words(line));
     expect(stdout).toContain(
-      `            curl -sS --fail-with-body --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text&fail=1'\n`,
+      ` | curl -sS --fail-with-body --data-binary @- '${url}/v1/labs/zab/verify?scenario=A&format=text&fail=1'\n`,
     );
     expect(stdout).toContain(`  page      ${url}/#verify?lab=zab`);
     expect(stdout).not.toContain(" assay verify ");

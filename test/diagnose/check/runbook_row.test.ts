@@ -139,12 +139,12 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
     for (const report of [verified, compared]) {
       expect(idsOf(report)).toEqual(ids);
       const { culprit, published_row } = report.first_divergence;
-      for (const row of [culprit, published_row ?? culprit]) {
-        const advice = `"${row.where}" suggests: ${row.text}\n`;
-        expect(renderText(report, undefined, true)).toContain(advice);
-        // The bytes fit the more specific row, so the short report only names the other.
-        expect(renderText(report)).toContain(row.id === culprit.id ? advice : `"${row.where}"\n`);
-      }
+      const named = published_row ?? culprit;
+      for (const row of [culprit, named])
+        expect(renderText(report, undefined, true)).toContain(`"${row.where}": ${row.text}\n`);
+      // The short report names one row, and has the advice of the most specific one.
+      const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
+      expect([where, advice]).toEqual([named.where, culprit.text]);
     }
   });
 });
@@ -179,15 +179,34 @@ test("history entries in a different order have only the published row", async (
   wrong.set(b.bytes, a.offset);
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
-  expect(describeRunbook(report)).toHaveLength(1);
+  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": The order/);
 });
 
-test("if the bytes show the cause, the rows are named without advice", async () => {
+test("if the bytes show the cause, the row is named without advice", async () => {
   const scenario = await scenarioOf("zab");
   const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
-  expect(describeRunbook(report)).toEqual([
-    `Published row "a node's last_committed"; Assay's row "the dump ends too early but is correct up to there"`,
-  ]);
+  expect(describeRunbook(report)).toBe(`Row "a node's last_committed"`);
+});
+
+test("advice is marked if it is Assay's, or that of a later field which differs too", async () => {
+  const scenario = await scenarioOf("zab");
+  const role = await reportOn(scenario, changed(scenario, "nodes[].role", -1));
+  expect(describeRunbook(role)).toMatch(/^Row "a node's role". Assay's advice: The node/);
+  const dump = changed(scenario, "nodes[].last_zxid.counter", -1);
+  const both = await reportOn(scenario, changed({ ...scenario, dump }, "nodes[].history_len", -1));
+  expect(idsOf(both)).toEqual(["last_zxid", "last_zxid"]);
+  expect(describeRunbook(both)).toMatch(
+    /^Row "a node's last_zxid". From the row for a node's history_len: A follower/,
+  );
+});
+
+test.each(["kv", "zab"])("in %s, only a newline is called a newline", async (id) => {
+  const scenario = await scenarioOf(id);
+  const adviceOn = async (extra: string) =>
+    describeRunbook(await reportOn(scenario, joined(scenario.dump, text(extra))));
+  expect(await adviceOn("\r\n")).toContain("newline");
+  for (const extra of ["x", "\n".repeat(40)])
+    expect(await adviceOn(extra)).not.toContain("newline");
 });
 
 test("a saved page names the published row", async () => {

@@ -133,8 +133,12 @@ const LAWS = {
     const { command, report } = wrong.find(({ name }) => log.includes(`FAILED  ${name}\n`));
     expect(command).toContain(shown);
     if (!outputs.includes("dump")) return;
-    const { offset_hex, field, culprit } = report.first_divergence;
-    expectInEveryFormat(exam, `${offset_hex} (byte`, field, culprit.where);
+    const { offset_hex, field, culprit, published_row } = report.first_divergence;
+    expectInEveryFormat(exam, `${offset_hex} (byte`, field, (published_row ?? culprit).where);
+  },
+
+  "the runbook has one line"(_, __, log: string) {
+    expect(log).not.toMatch(/^ +runbook .*\n {12}/m);
   },
 
   "beside a lead, only the row of its cause gives advice"(_, exam, log: string) {
@@ -142,7 +146,8 @@ const LAWS = {
     const row = zab.runbook.find(
       ({ id }) => id === exam.conclusion?.diagnosis?.findings[0]?.runbook_row,
     );
-    for (const [, where] of log.matchAll(/row "([^"]+)" suggests/g)) expect(where).toBe(row?.where);
+    for (const [, advice] of log.matchAll(/^ +runbook .*?".*?".*?: (.*)/gm))
+      expect(row?.culprit).toContain(advice);
   },
 
   "outside the details, no format names a cause that the log doesn't"(_, exam, log: string) {

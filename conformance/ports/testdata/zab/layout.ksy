@@ -17,10 +17,10 @@ types:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: 'The change to a new epoch: the counter must go to 0, so that the first proposal has counter 1.'
+        -assay-culprit: A new epoch must reset the counter to 0, so that the first proposal has counter 1.
       - id: counter
         type: u4
-        -assay-culprit: 'The change to a new epoch: the counter must go to 0, so that the first proposal has counter 1.'
+        -assay-culprit: A new epoch must reset the counter to 0, so that the first proposal has counter 1.
   nodes_last_committed:
     seq:
       - id: epoch

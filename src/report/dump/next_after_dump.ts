@@ -1,0 +1,78 @@
+import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
+import { isEncodingOrTransport, isSure } from "../cause.ts";
+import { describeDecidingScenario } from "../diagnosis/diagnosis_words.ts";
+import { originOf } from "../diagnosis/specification_address.ts";
+import { mayBeOtherRun } from "../guessed_report.ts";
+import { commandOf, type ProgramUnderTest, suggestExplain, textStep } from "../next_step.ts";
+import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
+import type { Report } from "../schema.ts";
+import { givenParameters } from "../words/local_commands.ts";
+import { flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
+
+/** The one next step after a wrong dump or hash. Assay hasn't seen the program's flags, so the step needs only the published ones. */
+
+/** Who reads the report. Without either, its commands show whether the reader has `assay` or only curl. */
+export interface Reader {
+  readonly isWeb?: boolean;
+  /** The program, if the report is the result of `assay bisect`. */
+  readonly bisected?: ProgramUnderTest | undefined;
+}
+
+/** null after a match, and if the cause's fix is the step. */
+export function nextStepAfterDump(
+  report: Report,
+  summary: ReportSummary,
+  reader: Reader = {},
+): SuggestedStep | null {
+  const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
+  const [cause, ...others] = summary.causes;
+  if (verdict === "match") return null;
+  if (mayBeOtherRun(report)) return suggestCheckingRun(report);
+  // Only in a lab is the dump a program's standard output.
+  const isOfLab = files === undefined || provenance !== "given";
+  const isStray = !isExplained(summary) && !files?.elements && !files?.finding;
+  if (verdict === "trailing-bytes" && isOfLab && isStray)
+    return textStep("Write the dump alone: all other output belongs on standard error.");
+  if (!isOfBuiltInLab(report)) {
+    const mayLocate = first === null && report.expected.size_bytes !== null && !reader.bisected;
+    return mayLocate ? textStep("Submit the dump itself to see the first wrong field.") : null;
+  }
+
+  // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
+  const isMiswritten = !isExplained(summary) && cause?.kind === "encoding";
+  if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || isMiswritten) return null;
+  if (!isExplained(summary) && (first?.field_offset === 0 || cause?.id === "other-parameter"))
+    return suggestCheckingRun(report);
+  // Nobody asked for a cause. And the published scenarios have only the leader's dumps.
+  if (diagnosis === null || first?.culprit?.id === CATCH_UP_ROW) return null;
+  const scenario = diagnosis.decided_by_published;
+  if (scenario !== undefined && isExplained(summary) && others.length > 0)
+    return { ...textStep(describeDecidingScenario(scenario, {})), scenario };
+  return reader.bisected
+    ? suggestExplain(reader.bisected, runOf(report))
+    : suggestDefaultExam(report, reader);
+}
+
+function runOf(report: Report): [string, string][] {
+  return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
+}
+
+/** For a file that may not be a dump of this run at all. */
+function suggestCheckingRun(report: Report): SuggestedStep {
+  const flags = flagsOf(report);
+  return textStep(
+    `Check that this is your program's dump for ${flags === null ? "this scenario" : `the flags ${flags}`}.`,
+  );
+}
+
+function suggestDefaultExam({ lab, reproduce }: Report, { isWeb }: Reader): SuggestedStep {
+  const what = "It compares all published scenarios, and uses whatever else your program offers:";
+  const origin = isWeb ? undefined : originOf(reproduce.curl);
+  if (origin !== undefined) {
+    const command = `ORACLE=${origin} LAB=${lab} PROGRAM=${YOUR_PROGRAM} bash post_dumps.sh`;
+    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${what}`, command };
+  }
+  const assay = reproduce.assay?.split(" verify --lab ")[0];
+  const command = commandOf("exam", { assay, lab, program: YOUR_PROGRAM }, []);
+  return { text: `Run an exam. ${what}`, command };
+}

@@ -1,0 +1,20 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Report } from "../schema.ts";
+
+/** Facts about a wrong dump that its first line doesn't have. */
+
+/** `290 bytes, expected 494`; null if the sizes are equal, or one is unknown. */
+export function describeSizes({ expected, actual }: Report): string | null {
+  const [size, expectedSize] = [actual.size_bytes, expected.size_bytes];
+  if (size === null || expectedSize === null || size === expectedSize) return null;
+  return `${plural(size, "byte")}, expected ${expectedSize}`;
+}
+
+/** null unless the dump differs only in which node leads. */
+export function describeOtherLeader({ first_divergence: first }: Report): string | null {
+  if (first?.other_leader === undefined) return null;
+  const { actual, expected } = first.other_leader;
+  return `The dump differs only in which node leads: node ${actual}, expected node ${expected}. Any change of order or timing can elect another node.`;
+}
+
+export const ONLY_A_HASH = "A hash can't show the first wrong field, but the dump itself would.";

@@ -1,0 +1,140 @@
+import { describe, expect, test } from "vitest";
+import { YieldCounter } from "../../src/base/work.ts";
+import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
+import { fieldsOf } from "../../src/dumps/layout/fields.ts";
+import { verify } from "../../src/engine/verify.ts";
+import { afterStep } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { failingScenariosOf } from "../../src/labs/parts/suite.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
+import { withAnswer } from "../../src/report/with_answer.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { servedCauseIndex } from "../support/cause_index.ts";
+import { testRows } from "../support/deep.ts";
+import { expectedOf } from "../support/diagnoses.ts";
+import { published } from "../support/scenarios.ts";
+
+/** The short report on one dump or hash of a built-in lab. */
+
+const readIndex = servedCauseIndex();
+const ORIGIN = "http://127.0.0.1:8787";
+
+async function reportOn(scenario, submission) {
+  const runContext = { counter: new YieldCounter(), pause: async () => undefined, readIndex };
+  const context = { registry: REGISTRY, origin: ORIGIN, runContext };
+  const report = withAnswer(await verify(await expectedOf(scenario), submission, context));
+  return { report, text: report.answer, details: renderText(report, undefined, true) };
+}
+
+const labelsOf = (text: string) => [...text.matchAll(/^ {2}(\S+( \S+)?) /gm)].map(([, one]) => one);
+
+describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
+  const [suite] = lab.suites;
+  const rows = lab.bugs.flatMap(({ id }) =>
+    failingScenariosOf(suite, id).always.map((scenario) => [id, scenario]),
+  );
+  const ownFlags = Object.values(lab.parameters).flatMap((one) => (one.extension ? one.flag : []));
+  const anyOwnFlag = new RegExp([...ownFlags, "--dump", "--digests", "--events"].join("|"));
+
+  testRows(8, rows)("keep the laws of a report: %s in %s", async (bug: string, id: string) => {
+    const scenario = published(lab, id);
+    const { report, text } = await reportOn(scenario, dumpWith(scenario, { bug, variant: 0 }));
+    const { causes, next } = summarizeWithNextStep(report);
+    expect(causes.map((one) => one.bug)).toContain(bug);
+    expect(text).toContain(`cause     ${report.cause.certainty}: ${report.cause.title}`);
+
+    const labels = labelsOf(text);
+    expect(labels.filter((label) => label === "runbook")).toHaveLength(1);
+    expect(text).not.toMatch(/^ +runbook .*(\n {12}|row ".*row ")/im);
+    expect(labels.join(" ")).toMatch(
+      /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?cause/,
+    );
+    if (labels.includes("fix")) expect(text).not.toMatch(/^ {2}(effect|harm|next) /m);
+    expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);
+
+    expect(`${next?.text} ${next?.command}`).not.toMatch(anyOwnFlag);
+    if (next?.scenario) expect(lab.scenarios.map((one) => one.id)).toContain(next.scenario);
+    expect(text).not.toContain(lab.program);
+  });
+});
+
+const zab = findLab("zab");
+
+test("a match is one line, and its details have the next scenario", async () => {
+  const scenario = published(zab, "A");
+  const { report, text, details } = await reportOn(scenario, simulate(scenario));
+  expect([text, report.cause]).toEqual(["MATCH  zab scenario A: all 366 bytes agree\n", null]);
+  expect(details).toContain(`scenario ${report.unseen.next.scenario}`);
+});
+
+test("the details have what a found cause leaves out, and a command that empties no file", async () => {
+  const scenario = published(zab, "A");
+  const dump = dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
+  const { text, details } = await reportOn(scenario, dump);
+  expect(labelsOf(text)).toEqual(["00000010", "runbook", "cause", "evidence", "fix"]);
+  expect(labelsOf(details)).toEqual(expect.arrayContaining(["effect", "harm"]));
+  expect(details).toMatch(/^ {2}rerun +\.\/YOUR_PROGRAM --seed 42 [^>]* --dump \| curl [^>]*$/m);
+});
+
+test("the next step is a published scenario that tells the known bugs apart", async () => {
+  const scenario = published(zab, "D");
+  const dump = dumpWith(scenario, { bug: "propose-no-try-commit", variant: 0 });
+  const { report } = await reportOn(scenario, dump);
+  expect([report.diagnosis.decided_by, summarizeWithNextStep(report).next.scenario]).toEqual([
+    "T40",
+    "E",
+  ]);
+});
+
+describe("a dump that differs only in which node leads", () => {
+  test("says so, and no mutation is its cause", async () => {
+    const scenario = published(zab, "B");
+    const dump = simulate(scenario).slice();
+    const roles = fieldsOf(zab.field_map, dump).filter(({ leaf }) => leaf.kind === "nodes[].role");
+    [dump[roles[3].offset], dump[roles[4].offset]] = [2, 1];
+    const { report, text, details } = await reportOn(scenario, dump);
+    expect([report.first_divergence.other_leader, report.cause]).toEqual([
+      { expected: 4, actual: 3 },
+      null,
+    ]);
+    expect(text).toContain(
+      "  leader    The dump differs only in which node leads: node 3, expected node 4. Any change of order or timing can elect another node.\n",
+    );
+    const [{ title }] = report.diagnosis.findings;
+    expect([text.includes(title), details.includes(title)]).toEqual([false, true]);
+  });
+
+  test.each(["raft", "paxos"])(
+    "is recognised in %s, whose votes name the leader too",
+    async (id) => {
+      const scenario = published(findLab(id), "C");
+      const found = [];
+      for (let seed = 0; seed < 12; seed++) {
+        const other = scenario.lab.scenario(new Map([...scenario.query, ["seed", String(seed)]]));
+        const context = { registry: REGISTRY, origin: null, until: "place" };
+        const report = await verify(await expectedOf(scenario), simulate(other), context);
+        found.push(report.first_divergence?.other_leader);
+      }
+      expect(found).toContainEqual({ expected: expect.any(Number), actual: expect.any(Number) });
+    },
+  );
+});
+
+test.each([
+  ["the first state", (scenario) => scenario.start().dump(), /^Nothing happens/],
+  ["a distant state", (scenario) => simulate(afterStep(scenario, "400")), /stops making progress/],
+  ["the next state", (scenario) => simulate(afterStep(scenario, "166")), /^Steps count from 0/],
+])("the advice for %s suits it", async (_, dumpOf, advice) => {
+  const scenario = published(zab, "A");
+  const { report } = await reportOn(afterStep(scenario, "165"), dumpOf(scenario));
+  expect(report.diagnosis.findings.find(({ bug }) => bug === "wrong-step").fix).toMatch(advice);
+});
+
+test("a mutation of all fields has a plain check", async () => {
+  const scenario = published(zab, "D");
+  const [changed] = await changedScenarios(scenario, "layout:all:64-bits");
+  const { report } = await reportOn(scenario, simulate(changed.scenario));
+  expect(report.cause.fix).toMatch(/^Check all fields against/);
+});
