@@ -94,3 +94,12 @@ test("auto comes first, and a fixed suite has its figures without and with diges
     mutation?.by_listing,
   ]);
 });
+
+test("a bug that only auto catches says so, with the flags that it needs", {
+  tags: "deep",
+}, async () => {
+  const page = await open("kv");
+  const unseen = page.getByRole("region", { name: "that no scenario here catches" }).first();
+  const bug = unseen.getByRole("listitem").filter({ hasText: "heal-forgotten" });
+  expect(await bug.innerText()).toMatch(/The suite auto catches it if your program has .*--stop/);
+});

@@ -165,8 +165,10 @@ function detailOf(error: JobError | null, name: string): string | null {
   return error?.items.find(({ parameter }) => parameter === name)?.detail ?? null;
 }
 
-function hintOf({ required, example, default: other }: ParameterSummary): string {
-  return required ? `e.g. ${example}` : `${other}; e.g. ${example}`;
+function hintOf({ required, example, values, default: other }: ParameterSummary): string {
+  if (required) return `e.g. ${example}`;
+  // A dropdown lists its values.
+  return values ? String(other) : `${other}; e.g. ${example}`;
 }
 
 function Field({

@@ -1,4 +1,5 @@
 import { plural } from "../../../base/text/plural.ts";
+import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { describeStance, STANCE_CAVEAT } from "../../../report/course/course_words.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Tab } from "../../../report/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
@@ -55,6 +56,11 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
           {withCourseLink("The course")} {describeStance(course, difference)}. {STANCE_CAVEAT}
         </p>
       </details>
+      {bug.auto_flags && (
+        <span class="hint">
+          The suite {AUTO} catches it if your program has {bug.auto_flags.join(" and ")}.
+        </span>
+      )}
       <span>
         {catching.map((one) => (
           <a
