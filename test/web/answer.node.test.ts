@@ -129,7 +129,7 @@ test("the web UI, its text and its report agree", {
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
   expect(await page.locator(".finding").first().textContent()).toContain("leader-complete");
   await page.locator(".panes .actual .differs").first().waitFor();
-  await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
+  expect(await page.locator(".next-step").innerText()).toContain("./YOUR_PROGRAM");
   const shared = await sharedBy(page);
   for (const text of shared) {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
@@ -249,9 +249,9 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   // B has more nodes.
   expect(await list.locator("[value=B]").count()).toBe(0);
   await confirm(page, "A");
-  await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
+  await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
-  expect(await page.getByText("splitmix64").isVisible()).toBe(true);
+  expect(await page.locator(".runbook").innerText()).toContain("splitmix64");
   await dropFile(page, "digests.txt", await digestsFileOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another cause may then show.").waitFor();

@@ -186,7 +186,7 @@ describe("the bytes", () => {
     // This dump breaks two invariants.
     ["A", 257, 0],
   ])(
-    "are in view unless a replay comes first, in line with their headings, and never move: scenario %s",
+    "are in view, in line with their headings, and never move: scenario %s",
     async (scenario, at, value) => {
       const page = await open(`#verify?lab=zab&scenario=${scenario}`);
       await watchShifts(page);
@@ -198,7 +198,7 @@ describe("the bytes", () => {
       const marked = page.locator(".panes .actual .differs");
       const replays = await page.locator(".replay").count();
       const isInView = ((await marked.boundingBox())?.y ?? Infinity) < VIEWPORT.height - 24;
-      expect([replays, isInView]).toEqual(scenario === "A" ? [1, false] : [0, true]);
+      expect([replays, isInView]).toEqual([scenario === "A" ? 1 : 0, true]);
       const left = async (selector: string) =>
         (await page.locator(selector).first().boundingBox())?.x;
       for (const column of [".expected .text", ".actual .bytes", ".actual .text"]) {

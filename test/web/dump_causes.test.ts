@@ -8,13 +8,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { causeBlocks } from "../../src/report/blocks.ts";
 import { certaintyLabel } from "../../src/report/cause.ts";
-import { decidingScenario, nextStepAfterDump, nextStepKind } from "../../src/report/next_step.ts";
-import {
-  causeOf,
-  causesOf,
-  EMPTY_SUMMARY,
-  summarizeReport,
-} from "../../src/report/report_summary.ts";
+import { causeOf, causesOf, summarizeReport } from "../../src/report/report_summary.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -52,31 +46,6 @@ test.each([
     label: "evidence",
     lines: [`This reproduces your dump exactly.${reason}`],
   });
-});
-
-test("the next step follows from the causes", async () => {
-  const dump = await HANDLERS.example({ subject });
-  const { report } = await HANDLERS.verify({
-    subject,
-    submission: { dump, sha256: null },
-    origin: null,
-  });
-  const answerWith = (bugs: string[], isOnly: boolean) => ({
-    ...EMPTY_SUMMARY,
-    causes: bugs.map((bug) => causeOf(finding({ bug }), isOnly)),
-  });
-  const textWith = (isOnly: boolean) =>
-    nextStepAfterDump(report, answerWith(["a-bug"], isOnly))?.text;
-  expect(textWith(true)).toBe("Fix it, and check the new dump.");
-  expect(textWith(false)).toBe("If your code has this bug, fix it, and check the new dump.");
-  // No scenario tells these apart.
-  expect(nextStepKind(report, answerWith(["one", "other"], false))).toBe("step");
-});
-
-test("the step after an unexplained hash is to send the dump", async () => {
-  const submission = { dump: null, sha256: "0".repeat(64) };
-  const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  expect(nextStepKind(report, summarizeReport(report))).toBe("dump");
 });
 
 test("a mutation has the id of its rule", () => {
@@ -128,7 +97,7 @@ testRows(1, [
     const { diagnosis } = (await HANDLERS.explain({ subject: of(id), submission, origin: null }))
       .report;
     if (diagnosis === null) throw new Error("there is no diagnosis");
-    const next = decidingScenario(diagnosis) ?? "";
+    const next = diagnosis.decided_by ?? "";
     const beside = `${next}:${await sha256Hex(dumpIn(next))}`;
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
     expect(causesOf(diagnosis).length).toBeGreaterThan(1);

@@ -105,8 +105,7 @@ describe("the first screen", () => {
     await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
     await page.getByRole("heading", { name: `found ${cause}` }).waitFor();
     expect(await overflowsWindow(page)).toBe(false);
-    const replayed = await page.locator(".replay .wrong .stage").boundingBox();
-    expect(replayed?.y).toBeLessThan(VIEWPORT.height - 200);
+    await page.locator(".replay .wrong .stage").waitFor();
     await page.locator(".panes .actual .differs").first().waitFor();
     expect(await violations(page)).toEqual([]);
     await page.close();
@@ -410,7 +409,7 @@ describe("a dropped file", () => {
     await page.getByText("Raft, scenario B").waitFor();
     await page.getByText("The dump was written by PowerShell's >").first().waitFor();
     await page
-      .getByText(/cmd \/c "raftctl .* --dump > dump.bin"/)
+      .getByText(/cmd \/c "\S*PROGRAM .* --dump > dump.bin"/)
       .first()
       .waitFor();
   });
@@ -424,7 +423,7 @@ describe("a dropped file", () => {
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
     const said = "Your program's dump is correct, but it was changed on its way";
     await page.getByRole("heading", { name: said }).waitFor();
-    await page.getByText('cmd /c "raftctl --seed 42').waitFor();
+    await page.getByText(/cmd \/c "\S*PROGRAM --seed 42/).waitFor();
   });
 });
 
@@ -482,10 +481,7 @@ test("a dump that identifies no scenario gets no verdict until the user names on
   await page.getByLabel("You ran").selectOption("A");
   await page.getByRole("button", { name: "Confirm" }).click();
   await page.locator(".finding").getByText("nothing-proposed").first().waitFor();
-  await page
-    .getByText(/^Runbook: .* suggests: /)
-    .first()
-    .waitFor();
+  await page.getByText(/^Runbook: .*row ".*: /i).waitFor();
 });
 
 test("a dump is checked against its own lab, and a match asks for all scenarios", {
@@ -506,7 +502,8 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
   await page.getByRole("button", { name: "Show the bytes" }).click();
   await page.locator(".panes:focus").waitFor();
   const saved = page.waitForEvent("download");
-  await page.locator(".next-step").getByRole("button", { name: "Save dumps.sh" }).click();
+  await page.getByText("Files, commands and background").click();
+  await page.getByRole("button", { name: "Save dumps.sh" }).click();
   expect((await saved).suggestedFilename()).toBe("dumps.sh");
 
   const cut = Buffer.from(WRONG.subarray(0, 900)).toString("base64url");

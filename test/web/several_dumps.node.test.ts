@@ -65,7 +65,7 @@ test("several dumps narrow the causes to the one that gives them all, and a link
     expect.stringContaining("Entries of earlier terms"),
   ]);
   await page.getByText("This reproduces your 5 dumps exactly.").waitFor();
-  await page.locator(".next-step").getByText("Fix it, and check the new dump.").waitFor();
+  expect(await page.locator(".next-step").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   await show(page, "K03");
   await page.getByText("Checked as Raft, scenario K03").waitFor();
@@ -97,7 +97,7 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
   await page.getByRole("button", { name: "Check this run's events" }).click();
   await eventLogHeading.waitFor();
   await show(page, "A");
-  await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
+  await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
   await show(page, "E");
   await page.getByText("Checked as Raft, scenario E").waitFor();
   await page.getByRole("button", { name: "Check this run's events" }).click();
@@ -232,7 +232,7 @@ test("a program that writes nothing in every run with a flag is told about that 
   expect(await named()).toEqual(["--outage"]);
   expect(await page.locator(".dump-set b").innerText()).toContain("2 of 4");
   expect(await page.locator(".dump-set button").count()).toBe(0);
-  expect(await page.locator(".next-step code").innerText()).toContain("--suite auto");
+  expect(await page.locator(".next-step code").textContent()).toContain("--suite auto");
   // B doesn't need the flag.
   await dropFiles(page, { "raft-A.bin": dumpOf("A"), "raft-B.bin": empty, ...refused });
   await expect.poll(() => page.locator(".dump-set button").allInnerTexts()).toEqual(["B (empty)"]);

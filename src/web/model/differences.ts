@@ -71,6 +71,23 @@ function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDiffere
   return found;
 }
 
+/** How many cells are read at once: a field may have millions. */
+const CELLS_PER_CHUNK = 4096;
+
+/** The first cell of a difference whose bytes differ. It may be rows below the start of its field. */
+export function firstWrongCell(
+  { columns, expected, actual }: Sides,
+  { from, until }: MarkedDifference,
+): number {
+  for (let start = from; start < until; start += CELLS_PER_CHUNK) {
+    const index = cellsOf(columns, start, Math.min(until, start + CELLS_PER_CHUNK)).findIndex(
+      (cell) => expected[cell.expected ?? -1] !== actual?.[cell.actual ?? -1],
+    );
+    if (index >= 0) return start + index;
+  }
+  return from;
+}
+
 /** The index of the next difference after `cell`, or the last before it, wrapping around at the end; null if there is none. */
 export function adjacentDifference(
   all: readonly MarkedDifference[],

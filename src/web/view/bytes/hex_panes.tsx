@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
+import { firstWrongCell } from "../../model/differences.ts";
 import { fieldCount } from "../../model/dump_fields.ts";
 import { lineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
 import { choosePaneShape, widthOf } from "../../model/pane_shape.ts";
@@ -26,7 +27,7 @@ const BLOCKS_PER_FRAME = 2;
  * can't have, so the table consists of divs with ARIA roles. Hidden equal rows become a line with their byte count.
  */
 export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollapsed: boolean }) {
-  const { sides, names, differences, selection: selected } = browsing;
+  const { sides, names, differences, differing, selection: selected } = browsing;
   const ref = useRef<HTMLDivElement>(null);
   const isPair = sides.actual !== null;
   const view = useViewport(ref);
@@ -43,7 +44,12 @@ export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollap
       : [{ from: 0, until: sides.columns.size }];
     return rowsAround(places, count, shape.bytes);
   }, [isCollapsed, differences, isCollapsed && selected?.from, count, shape.bytes]);
-  const row = selected === null ? null : Math.floor(selected.from / shape.bytes);
+  const shownCell = useMemo(
+    () =>
+      selected && (differing.has(selected.field) ? firstWrongCell(sides, selected) : selected.from),
+    [sides, selected],
+  );
+  const row = shownCell === null ? null : Math.floor(shownCell / shape.bytes);
   const line = row === null || view.width === 0 ? null : lineOf(rows, row);
   useRowInView(ref, line, shape.row_height, rows, HEADER_HEIGHT);
   // Blocks that are already drawn are reused during a scroll.

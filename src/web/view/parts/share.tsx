@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { isOfBuiltInLab, rerunWithPlaceholder } from "../../../report/dump/unknown_program.ts";
 import type { Report } from "../../../report/schema.ts";
 import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
@@ -57,8 +58,9 @@ export function withLink(report: Report, link: string | null): Report {
 
 /** Rarely needed details of a result: facts, files and commands. Collapsed, below everything else. */
 export function ResultDetails({
-  report: { reproduce },
+  report,
   facts = [],
+  notes,
   complete,
   name,
   children,
@@ -66,6 +68,8 @@ export function ResultDetails({
   report: Report;
   /** Labels and texts. Empty texts are left out. */
   facts?: readonly (readonly [label: string, text: string])[];
+  /** Shown before the facts. */
+  notes?: ComponentChildren;
   /** The report after the search for causes. */
   complete(): Promise<Report>;
   /** The beginning of the report's file name. */
@@ -73,10 +77,13 @@ export function ResultDetails({
   /** More buttons. */
   children?: ComponentChildren;
 }) {
-  const commands = [reproduce.program, reproduce.curl ?? reproduce.assay, reproduce.expected_dump];
+  const { program, curl, assay, expected_dump } = report.reproduce;
+  const rerun = isOfBuiltInLab(report) ? [rerunWithPlaceholder(report)] : [program, curl ?? assay];
+  const commands = [...rerun, expected_dump];
   return (
     <details class="folded">
       <summary>Files, commands and background</summary>
+      {notes}
       <Rows kind="note" rows={facts.filter(([, text]) => text !== "")} />
       <div class="actions">
         <DownloadButton

@@ -10,13 +10,13 @@ import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 
-/** Why a submission is wrong: the likeliest cause, and a collapsed list of the others. */
+/** Why a submission is wrong: the likeliest cause, and collapsed lists of the others. */
 export function Causes({
-  answer: { causes, seen, untried, mayFollowCourse },
+  answer: { causes, doubtful = [], seen, untried, mayFollowCourse },
   lab,
   isWorking,
 }: {
-  answer: Pick<ReportSummary, "causes" | "seen" | "untried" | "mayFollowCourse">;
+  answer: Pick<ReportSummary, "causes" | "doubtful" | "seen" | "untried" | "mayFollowCourse">;
   lab: LabSummary;
   isWorking: boolean;
 }) {
@@ -32,6 +32,14 @@ export function Causes({
           <summary>{plural(others.length, "other possible cause")}</summary>
           {others.map((cause) => (
             <CauseCard key={cause.id} label="or" {...{ cause, lab }} />
+          ))}
+        </details>
+      )}
+      {doubtful.length > 0 && (
+        <details class="other-causes doubtful">
+          <summary>{plural(doubtful.length, "cause")} that may fit by chance</summary>
+          {doubtful.map((cause) => (
+            <CauseCard key={cause.id} label="also fits" {...{ cause, lab }} />
           ))}
         </details>
       )}
@@ -52,9 +60,11 @@ export function CauseCard({
   lab: LabSummary | null;
   label?: string;
 }) {
-  const { title, bug, certainty, findings } = cause;
+  const { title, bug, certainty, findings, hidesEffects } = cause;
   const [finding] = findings;
-  const blocks = shownBlocks(causeBlocks(cause), true);
+  const all = shownBlocks(causeBlocks(cause), true);
+  const folded = all.filter(({ isDetail }) => hidesEffects && isDetail);
+  const blocks = all.filter((one) => !folded.includes(one));
   const edits = bug === null ? describeMutations(cause) : [];
   return (
     <div class={`finding ${certainty}`}>
@@ -64,6 +74,12 @@ export function CauseCard({
       </h3>
       <Blocks blocks={blocks} />
       {bug !== null && <code class="hint bug-id">{bug}</code>}
+      {folded.length > 0 && (
+        <details class="effects">
+          <summary>What this bug does</summary>
+          <Blocks blocks={folded} />
+        </details>
+      )}
       {finding !== undefined && lab !== null && <ReadRule lab={lab.id} finding={finding} />}
       {edits.length > 0 && (
         <details class="read-rule">

@@ -1,26 +1,22 @@
 import type { ComponentChild } from "preact";
-import { dumpToFileCommand } from "../../../labs/parts/dump_command.ts";
+import { dumpCommand } from "../../../labs/parts/dump_command.ts";
 import type { SuggestedStep } from "../../../report/report_summary.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
+import { fileOfScenario, withPlaceholder } from "../../model/dump_script.ts";
 import { CopyLine } from "../parts/copy.tsx";
-import { saveScript } from "./several_dumps.tsx";
-import { DumpScriptHint } from "./welcome.tsx";
 
-/** The next step with its command. `rerun` is shown if the step has no command of its own. `children` are buttons. */
+/** The next step with its command. `children` follow it. */
 export function NextStep({
   next,
   lab,
-  rerun = null,
   children,
 }: {
   next: SuggestedStep | null;
   lab: LabSummary;
-  rerun?: string | null;
   children?: ComponentChild;
 }) {
   if (next === null && !children) return null;
-  const other = lab.scenarios.find(({ id }) => id === next?.scenario);
-  const command = next?.command ?? (other === undefined ? rerun : dumpToFileCommand(other.command));
+  const command = next?.command ?? scenarioCommand(lab, next?.scenario);
   return (
     <div class="next next-step">
       {next !== null && (
@@ -28,9 +24,16 @@ export function NextStep({
           <b>Next:</b> {next.text}
         </p>
       )}
-      {next !== null && command !== null && <CopyLine text={command} label="the command" />}
-      {other !== undefined && <DumpScriptHint lab={lab} onScript={() => saveScript(lab)} />}
+      {command !== null && <CopyLine text={command} label="the command" />}
       {children}
     </div>
   );
+}
+
+/** Writes to a file of its own, so that pasting it with the placeholder doesn't empty the user's dump. */
+function scenarioCommand(lab: LabSummary, id: string | undefined): string | null {
+  const scenario = lab.scenarios.find((one) => one.id === id);
+  if (scenario === undefined) return null;
+  const command = dumpCommand(withPlaceholder(lab, scenario.command), null);
+  return `${command} > ${fileOfScenario(lab.id, scenario.id)}`;
 }

@@ -3,9 +3,9 @@ import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_words.ts";
-import { describeLaterEntry } from "../../../report/diagnosis/entry_words.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_words.ts";
+import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import {
   nextStepAfterMatch,
   suggestFullExam,
@@ -13,9 +13,10 @@ import {
 } from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
-import { isExplained, summarizeReport } from "../../../report/report_summary.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
+import { submissionBlocks, summarizeWithNextStep } from "../../../report/text.ts";
+import { shownBlocks } from "../../../report/words/block.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
@@ -24,12 +25,13 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
-import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
+import { Alignment, Verdict, Violations } from "./report.tsx";
+import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
-/** The top of a result: the verdict, the first wrong field, its cause, and what to do next. */
-export function ResultHead({
-  verified: { report, run, sides, expected },
+/** The short report: the verdict, the bytes, the runbook's row, the cause, and what to do next. */
+export function DumpResult({
+  verified: { report, sides, expected },
   subject,
   lab,
   otherMatches,
@@ -37,8 +39,9 @@ export function ResultHead({
   isDiagnosing,
   question,
   dumpSetNote,
-  isAllCorrect,
-  lacksFlags,
+  at,
+  hidesBytes,
+  onSelect,
   onEvents,
   onSubject,
   children,
@@ -56,24 +59,16 @@ export function ResultHead({
   onEvents: (() => void) | null;
   /** A sentence on whether the causes also explain the other submitted dumps. */
   dumpSetNote: string | null;
-  /** Whether dumps of all listed scenarios were submitted, and all are correct. */
-  isAllCorrect: boolean;
-  /** Whether the program seems to lack flags, which the next scenario may need. */
-  lacksFlags: boolean;
+  /** The selected byte. */
+  at: string | null;
+  hidesBytes: boolean;
+  onSelect(at: string): void;
   onSubject(subject: Subject): void;
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
-  const isUnexplained = !isDiagnosing && !isExplained(summarizeReport(report));
-  const entry = isUnexplained ? describeLaterEntry(report) : null;
-  const examined = { lab: lab.id, program: `./${lab.program}` };
-  const afterMatch = lacksFlags
-    ? suggestFullExam(
-        `${IF_SPECIFICATION}, run the exam that adapts to your program's flags:`,
-        examined,
-      )
-    : ((isAllCorrect ? null : nextStepAfterMatch(report)) ?? suggestRandomRuns(examined));
+  const { size, entry, runbook, broken } = linesByLabel(report, false);
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -88,34 +83,46 @@ export function ResultHead({
           )}
         </Verdict>
       )}
-      <div class="note meaning">{question}</div>
-      {report.verdict === "match" ? (
-        <>
-          <p class="note">
-            This is the dump of{" "}
-            {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
-          </p>
-          <NextStep next={afterMatch} lab={lab} />
-        </>
-      ) : (
+      <div class="note meaning">
+        {size !== undefined && <p class="sizes">Your dump has {size}.</p>}
+        {question}
+      </div>
+      {/* Nothing above the bytes may depend on the diagnosis, which arrives later and would move them. */}
+      {!hidesBytes && (
+        <div class="seen">
+          {sides === null ? (
+            <p class="hint">These dumps are too large to be shown byte by byte.</p>
+          ) : (
+            <DumpBrowser
+              sides={sides}
+              names={["Expected", "Yours"]}
+              at={at ?? (finding === null ? null : String(finding.offset))}
+              onSelect={onSelect}
+            />
+          )}
+          {report.verdict !== "match" && !wasDamaged(report) && <Alignment report={report} />}
+        </div>
+      )}
+      {report.verdict !== "match" && (
         <WhyWrong
-          {...{
-            report,
-            subject,
-            lab,
-            otherMatches,
-            isDiagnosing,
-            dumpSetNote,
-            onSubject,
-            onEvents,
-          }}
+          {...{ report, subject, lab, otherMatches, isDiagnosing }}
+          {...{ dumpSetNote, onSubject, onEvents }}
         >
-          {entry !== null && <p class="note">{entry}</p>}
-          <Runbook report={report} />
+          {entry !== undefined && !isDiagnosing && <p class="note">{entry}</p>}
+          {runbook !== undefined && <p class="note runbook">Runbook: {runbook}</p>}
+          {broken !== undefined && !isDiagnosing && <Violations report={report} />}
         </WhyWrong>
       )}
       {children}
     </>
+  );
+}
+
+/** The text report's lines, so that the web UI shows and folds the same things. */
+function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<string, string>> {
+  const blocks = submissionBlocks(report, summarizeWithNextStep(report, { isWeb: true })).flat();
+  return Object.fromEntries(
+    shownBlocks(blocks, isDetailed).map(({ label, lines }) => [label, lines.join(" ")]),
   );
 }
 
@@ -161,70 +168,70 @@ function matchesExpectedDump(
   return pathOf(fields, field) === finding.field && linkedValue(value) === finding.expected;
 }
 
-/** The dump browser, with further details collapsed below it. */
-export function ResultBody({
-  verified: { report, sides, expected },
-  at,
-  isFolded,
-  finding,
+/** The folded details: all that the short report leaves out. */
+export function DumpDetails({
+  verified: { report, run, expected },
+  lab,
+  isAllCorrect,
+  lacksFlags,
   complete,
-  onSelect,
   onForget,
 }: {
   verified: VerifyResult;
-  at: string | null;
-  /** Whether to hide the bytes, because the dump is correct. */
-  isFolded: boolean;
-  finding: LinkedFinding | null;
+  lab: LabSummary;
+  /** Whether dumps of all listed scenarios were submitted, and all are correct. */
+  isAllCorrect: boolean;
+  /** Whether the program seems to lack flags, which the next scenario may need. */
+  lacksFlags: boolean;
   /** The report after the search for causes. */
   complete: () => Promise<Report>;
-  onSelect(at: string): void;
   /** Deletes the dump from the browser's storage; null if it isn't there. */
   onForget: (() => void) | null;
 }) {
-  const { actual, provenance, diagnosis, lab, scenario } = report;
-  const name = `${lab}-${scenario ?? "scenario"}`;
+  const { actual, provenance, diagnosis, scenario } = report;
+  const name = `${lab.id}-${scenario ?? "scenario"}`;
   const sizeOf = ({ size_bytes: size }: { readonly size_bytes: number | null }) =>
     size === null ? "" : `, ${plural(size, "byte")}`;
+  const [short, all] = [linesByLabel(report, false), linesByLabel(report, true)];
+  const leftOut = (label: string) => (all[label] === short[label] ? "" : (all[label] ?? ""));
   const facts = [
+    ["Run", run],
+    ["Entry", leftOut("entry")],
+    ["Runbook", leftOut("runbook")],
     ["Expected", `${report.expected.sha256}${sizeOf(report.expected)}, ${provenance}`],
     ["Yours", `${actual.sha256}${sizeOf(actual)}`],
     ["Tried", diagnosis === null ? "" : describeTried(diagnosis, false)],
   ] as const;
-  return (
+  const examined = { lab: lab.id, program: YOUR_PROGRAM };
+  const afterMatch = lacksFlags
+    ? suggestFullExam(
+        `${IF_SPECIFICATION}, run the exam that adapts to your program's flags:`,
+        examined,
+      )
+    : ((isAllCorrect ? null : nextStepAfterMatch(report)) ?? suggestRandomRuns(examined));
+  const notes = (
     <>
-      {sides === null ? (
-        <p class="hint">These dumps are too large to be shown byte by byte.</p>
-      ) : (
-        !isFolded && (
-          <DumpBrowser
-            sides={sides}
-            names={["Expected", "Yours"]}
-            at={at ?? (finding === null ? null : String(finding.offset))}
-            onSelect={onSelect}
-          />
-        )
+      {report.verdict === "match" && <NextStep next={afterMatch} lab={lab} />}
+      {leftOut("broken") !== "" && short["broken"] === undefined && !wasDamaged(report) && (
+        <Violations report={report} />
       )}
-      {report.verdict !== "match" && !wasDamaged(report) && (
-        <div class="evidence">
-          <Violations report={report} />
-          <Alignment report={report} />
-        </div>
-      )}
-      <ResultDetails {...{ report, facts, complete, name }}>
-        <DownloadButton name={`${name}-expected.bin`} content={expected}>
-          Expected dump
-        </DownloadButton>
-        {onForget !== null && (
-          <button
-            type="button"
-            title="The browser keeps this dump on your machine, so that it is still here when you reload the page"
-            onClick={onForget}
-          >
-            Forget the dump
-          </button>
-        )}
-      </ResultDetails>
+      {!isAllCorrect && !lacksFlags && <EveryScenarioHint lab={lab} />}
     </>
+  );
+  return (
+    <ResultDetails {...{ report, facts, notes, complete, name }}>
+      <DownloadButton name={`${name}-expected.bin`} content={expected}>
+        Expected dump
+      </DownloadButton>
+      {onForget !== null && (
+        <button
+          type="button"
+          title="The browser keeps this dump on your machine, so that it is still here when you reload the page"
+          onClick={onForget}
+        >
+          Forget the dump
+        </button>
+      )}
+    </ResultDetails>
   );
 }

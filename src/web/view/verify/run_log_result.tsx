@@ -5,6 +5,7 @@ import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.
 import { isExplained } from "../../../report/report_summary.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
+import { withPlaceholder } from "../../model/dump_script.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
@@ -12,6 +13,7 @@ import { CauseReplay } from "./cause_replay.tsx";
 import { Causes } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Rows, Verdict } from "./report.tsx";
+import { EveryScenarioHint } from "./several_dumps.tsx";
 
 /** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
 export function RunLogResult({
@@ -55,7 +57,9 @@ export function RunLogResult({
   const command = scenarioNamed(lab, subject.scenario)?.command;
   // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
   const afterMatch =
-    of === "events" && command ? suggestDigestsUpload(command, lab.step_name) : CHECK_COMMAND;
+    of === "events" && command
+      ? suggestDigestsUpload(withPlaceholder(lab, command), lab.step_name)
+      : CHECK_COMMAND;
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
@@ -78,7 +82,9 @@ export function RunLogResult({
               ))}
           </div>
           <div>
-            <NextStep next={answer.next} lab={lab} />
+            <NextStep next={answer.next} lab={lab}>
+              {answer.next?.scenario !== undefined && <EveryScenarioHint lab={lab} />}
+            </NextStep>
             {bug === null && !isDiagnosing && (
               <p>
                 <a

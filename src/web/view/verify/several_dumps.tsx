@@ -1,13 +1,20 @@
 import { plural } from "../../../base/text/plural.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
+import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
 import { type DumpInSet, hasRun } from "./dropped_set.ts";
 import type { SubmissionState } from "./submission.ts";
+import { DumpScriptHint } from "./welcome.tsx";
 
 export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
+}
+
+/** Offers dumps.sh below a result. */
+export function EveryScenarioHint({ lab }: { lab: LabSummary }) {
+  return <DumpScriptHint program={YOUR_PROGRAM} onScript={() => saveScript(lab)} />;
 }
 
 /** Says how many of the submitted dumps are correct, with a button to open each of the others. */

@@ -12,7 +12,11 @@ import {
 } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_words.ts";
 import type { Report } from "../../../report/schema.ts";
-import { describeParameters, reportBlocks, summarizeWithNextStep } from "../../../report/text.ts";
+import {
+  describeParameters,
+  submissionBlocks,
+  summarizeWithNextStep,
+} from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
 import type {
   ExplainResult,
@@ -83,11 +87,15 @@ export function ShareDump({
     // `beside` explains the guess, without the advice for curl or the command line.
     const found = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
-    return { found: withLink(found, link), answer: summarizeWithNextStep(found, true), beside };
+    return {
+      found: withLink(found, link),
+      answer: summarizeWithNextStep(found, { isWeb: true }),
+      beside,
+    };
   };
   const text = async () => {
     const { found, answer, beside } = await complete();
-    const below = textOf([beside, ...reportBlocks(found, answer)]);
+    const below = textOf([beside, ...submissionBlocks(found, answer)]);
     return renderVerdict({ ...found, scenario: named }) + below;
   };
   const html = async () => {

@@ -93,7 +93,7 @@ export function Welcome({
               {line("the command for an exam", examLine(lab.id, null, lab.program))}
             </div>
           )}
-          {!own && <DumpScriptHint {...{ lab, onScript }} />}
+          {!own && <DumpScriptHint program={`./${lab.program}`} onScript={onScript} />}
           <div>
             <Example onClick={onExample} title="A ZAB with a bug">
               <b>node 0, last_zxid.counter is 4, expected 5</b>
@@ -171,20 +171,14 @@ function CiJob({
 }
 
 /** Offers the script that writes the dumps of all scenarios. */
-export function DumpScriptHint({
-  lab,
-  onScript,
-}: {
-  lab: Pick<LabPreview, "program">;
-  onScript(): void;
-}) {
+export function DumpScriptHint({ program, onScript }: { program: string; onScript(): void }) {
   return (
     <p class="hint">
       To check every scenario,{" "}
       <button type="button" class="link" onClick={onScript}>
         save dumps.sh
       </button>
-      , run <code>sh dumps.sh ./{lab.program}</code> and drop the folder.
+      , run <code>sh dumps.sh {program}</code> and drop the folder.
     </p>
   );
 }

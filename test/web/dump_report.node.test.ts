@@ -1,0 +1,179 @@
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { dropFile } from "../../scripts/support/browser.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { testRows } from "../support/deep.ts";
+import { overflowsWindow, violations } from "./axe.ts";
+import { copiedBy, settled } from "./page_clock.ts";
+import { open } from "./pages.ts";
+
+/** The short report on one dump or hash: the bytes, one row of the runbook, the cause, and at most one step. */
+
+const LAPTOP = { width: 1280, height: 800 };
+const PHONE = { width: 390, height: 844 };
+
+const CORRECT = dumpWith(scenarioById(zab, "A"));
+const LONG = dumpWith(scenarioById(zab, "B"));
+const EXAMPLE = dumpWith(scenarioById(zab, "A"), { bug: "counter-from-zero", variant: 0 });
+
+async function verify(query: string, dump: Uint8Array, size = LAPTOP): Promise<Page> {
+  const page = await open(`#verify?${query}`);
+  await page.setViewportSize(size);
+  await dropFile(page, "dump.bin", dump);
+  await page.locator(".verdict.match, .why[aria-busy=false]").waitFor();
+  await settled(page);
+  return page;
+}
+
+/** The visible text of the short report. */
+const shortReport = (page: Page) => page.locator(".result").innerText();
+
+async function details(page: Page): Promise<string> {
+  await page.getByText("Files, commands and background").click();
+  return page.locator(".folded").innerText();
+}
+
+/** Whether the window shows the first wrong byte, and nothing clips or covers it. */
+function showsWrongByte(page: Page): Promise<boolean> {
+  return page.evaluate(() => {
+    const byte = document.querySelector(".panes .actual .differs");
+    if (byte === null) return false;
+    const { left, top, bottom } = byte.getBoundingClientRect();
+    const isAt = (y: number) => document.elementFromPoint(left + 4, y) === byte;
+    return scrollY === 0 && isAt(top + 3) && isAt(bottom - 3);
+  });
+}
+
+testRows(2, [
+  ["the example", "lab=zab&scenario=A", EXAMPLE, LAPTOP],
+  // The field starts in the last row that fits.
+  ["a field in two rows", "lab=zab&scenario=A", CORRECT.with(65, 9), LAPTOP],
+  ["the end of a long dump", "lab=zab&scenario=B", LONG.with(-1, 0x77), LAPTOP],
+  ["a guessed scenario", "", LONG.with(900, 0x77), LAPTOP],
+  ["extra bytes", "lab=zab&scenario=B", Uint8Array.of(...LONG, 7, 7), LAPTOP],
+  ["a phone", "lab=zab&scenario=A", EXAMPLE, PHONE],
+  ["a field in two rows on a phone", "lab=zab&scenario=A", CORRECT.with(32, 9), PHONE],
+] as const)(
+  "the first wrong byte is visible without scrolling: %s",
+  async (_, query, dump, size) => {
+    const page = await verify(query, dump, size);
+    expect(await showsWrongByte(page)).toBe(true);
+    expect(await overflowsWindow(page)).toBe(false);
+  },
+);
+
+test("the bytes precede the runbook, the cause and the drawings, and don't wait for them", async () => {
+  const page = await open("#verify?lab=zab&scenario=A");
+  await page.setViewportSize(LAPTOP);
+  const diagnosis = await page.evaluateHandle(() => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = async function (job) {
+      if (job.name === "explain") await promise;
+      postMessage.call(this, job);
+    };
+    return { start: resolve };
+  });
+  await dropFile(page, "dump.bin", EXAMPLE);
+  await page.locator(".why[aria-busy=true]").waitFor();
+  await expect.poll(() => showsWrongByte(page)).toBe(true);
+  const boxOf = (selector: string) => page.locator(selector).first().boundingBox();
+  const before = await boxOf(".panes .actual .differs");
+  await diagnosis.evaluate(({ start }) => start());
+  await page.locator(".replay .stage").first().waitFor();
+  expect(await boxOf(".panes .actual .differs")).toEqual(before);
+  const parts = [".verdict", ".panes", ".runbook", ".finding", ".replay"];
+  const tops = await Promise.all(parts.map(async (one) => (await boxOf(one))?.y ?? Number.NaN));
+  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+  expect(tops.at(-1)).toBeLessThan(LAPTOP.height);
+});
+
+test("a found bug has its fix and no next step; its effects and the rerun command are folded", async () => {
+  const page = await verify("lab=zab&scenario=A", EXAMPLE);
+  const simulated = /differs from tick 166 on.*history-contiguous/s;
+  const short = await shortReport(page);
+  expect(short).toContain("Increment first");
+  expect(short).not.toMatch(/Next:|differs from tick|history-contiguous/);
+  await page.getByText("What this bug does").click();
+  expect(await shortReport(page)).toMatch(simulated);
+  expect(await details(page)).toMatch(/This state is impossible.*YOUR_PROGRAM --seed 42 .* \| /s);
+  expect(await page.locator(".verify").innerText()).not.toContain("zabctl");
+  const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
+  expect(text).toMatch(/^MISMATCH.*\^\^.*runbook.*cause.*fix/s);
+  expect(text).not.toMatch(/zabctl|effect|next/);
+});
+
+test("a match is the verdict alone, and its next step is in the details", async () => {
+  const page = await verify("lab=zab&scenario=A", CORRECT);
+  expect(await page.locator(".result > :not(.share):visible").allInnerTexts()).toEqual([
+    "MATCH Your dump is correct: all 366 bytes agree.",
+  ]);
+  const folded = await details(page);
+  expect(folded).toMatch(/Next: .*YOUR_PROGRAM/s);
+  expect(folded).not.toMatch(/zabctl|> dump\.bin/);
+  expect(await violations(page)).toEqual([]);
+});
+
+test("both sizes are given if they differ", { tags: "deep" }, async () => {
+  const page = await verify("lab=zab&scenario=A", CORRECT.subarray(0, 290));
+  expect(await page.locator(".meaning").innerText()).toBe("Your dump has 290 bytes, expected 366.");
+});
+
+test("another leader is named, and the causes that may fit by chance are folded", {
+  tags: "deep",
+}, async () => {
+  const page = await verify("lab=zab&scenario=A", CORRECT.with(16, 2).with(252, 1));
+  expect(await shortReport(page)).toMatch(
+    /Runbook: .*only in which node leads: node 0, expected node 2.*vote-lower-id/s,
+  );
+  expect(await page.locator(".finding:visible").count()).toBe(1);
+  await page.getByText("that may fit by chance").click();
+  await page.locator(".doubtful .finding").first().waitFor();
+  expect(await violations(page)).toEqual([]);
+});
+
+test("a suggested scenario's command has a placeholder, and doesn't overwrite the dump", {
+  tags: "deep",
+}, async () => {
+  const dump = dumpWith(scenarioById(zab, "A"), { bug: "no-vote-reply", variant: 0 });
+  const page = await verify("lab=zab&scenario=A", dump);
+  expect(await page.locator(".next-step:visible").innerText()).toMatch(
+    /^Next: Run scenario ([B-F]):.*\.\/YOUR_PROGRAM --seed .* --dump > zab-\1\.bin/s,
+  );
+});
+
+test("a wrong hash has one next step, and shows the expected bytes only on request", {
+  tags: "deep",
+}, async () => {
+  const page = await open(`#verify?lab=raft&scenario=D&sha256=${"0".repeat(64)}`);
+  await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
+  expect(await shortReport(page)).not.toMatch(/--dump|--digests|raftctl/);
+  expect(await page.locator(".panes").count()).toBe(0);
+  await page.getByRole("button", { name: "Show the expected bytes" }).click();
+  await page.locator(".panes:focus").waitFor();
+});
+
+test("a run of kv can stop when heal() returns, in Verify and in Explore", {
+  tags: "deep",
+}, async () => {
+  const page = await open("#verify?lab=kv&scenario=B");
+  await page.getByLabel("Scenario").selectOption("other flags…");
+  await page.getByLabel("replica", { exact: true }).fill("3");
+  await page.keyboard.press("Tab");
+  await page.getByLabel("stop", { exact: true }).selectOption("heal");
+  await page.locator(".expected-hash code", { hasText: /^0b1a11b8/ }).waitFor();
+  const run = kv.scenario(
+    new Map([...scenarioById(kv, "B").query, ["replica", "3"], ["stop", "heal"]]),
+  );
+  await dropFile(page, "dump.bin", dumpWith(run));
+  await page.locator(".verdict.match").waitFor();
+  await dropFile(page, "dump.bin", dumpWith(run, { bug: "heal-forgotten", variant: 0 }));
+  await page.locator(".finding").getByText("heal-forgotten").first().waitFor();
+  await page.getByRole("link", { name: "Explore", exact: true }).click();
+  await page.getByRole("slider").first().press("End");
+  await page.waitForURL(new RegExp(`stop=heal.*tick=${run.steps - 1}`));
+  await page.getByText("The state changes without an event.").first().waitFor();
+});
