@@ -40,7 +40,7 @@ async function dumpOf(scenario: string): Promise<Uint8Array> {
   const url = `${oracle.url}/v1/labs/zab/expected?scenario=${scenario}&format=dump`;
   return new Uint8Array(await (await fetch(url)).arrayBuffer());
 }
-const [dumpB, dumpD] = [await dumpOf("B"), await dumpOf("D")];
+const [dumpA, dumpB, dumpD] = [await dumpOf("A"), await dumpOf("B"), await dumpOf("D")];
 
 const waitFor = (selector: string) => (page: Page) => page.locator(selector).first().waitFor();
 const dropDump =
@@ -88,6 +88,14 @@ const STATES: Readonly<Record<string, State>> = {
       await dropFile(page, "digests.txt", new TextEncoder().encode(digests.join("\n")));
       await waitFor(".result .verdict")(page);
     },
+  },
+  "verify-other-leader": {
+    address: "#verify?lab=zab&scenario=A",
+    reach: dropDump(dumpA.with(16, 2).with(252, 1)),
+  },
+  "verify-hash": {
+    address: `#verify?lab=zab&scenario=D&sha256=${"0".repeat(64)}`,
+    reach: waitFor(".why[aria-busy=false]"),
   },
   "verify-match": {
     address: "#verify?lab=zab&scenario=D",
@@ -163,7 +171,7 @@ const STATES: Readonly<Record<string, State>> = {
 
 /** The pictures in the documents: a state, and the part of it to show. */
 const PICTURES = {
-  "verify.png": { state: "verify-example", from: 48, height: 768 },
+  "verify.png": { state: "verify-example", from: 48, height: 750 },
   "departure.png": { state: "explore-departure", from: 48, height: 800 },
 } as const;
 
