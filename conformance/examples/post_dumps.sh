@@ -317,7 +317,11 @@ watch_starts() {
       stop_start "$pid" $TOO_LARGE "more than $max_mib MiB of output in $label"
     elif ((SECONDS - shown >= 10)); then
       shown=$SECONDS
-      say "for $((SECONDS - began)) s in $label"
+      if ((SECONDS - began >= 5)); then
+        say "for $((SECONDS - began)) s in $label"
+      else
+        say "${label%%:*}"
+      fi
     fi
   done
   # The job was killed before it could do this.

@@ -68,7 +68,7 @@ function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
     .replace(/^curl: \(22\) .*\n?/m, "")
-    .replace(/^\S+: for \d+ s in .*\n/gm, "")
+    .replace(/^\S+: (for \d+ s in )?run \d+ of .*\n/gm, "")
     .replace(/^# assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
 }
 
