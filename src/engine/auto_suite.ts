@@ -3,6 +3,7 @@ import type { Lab } from "../labs/lab.ts";
 import { readAutoLine } from "../labs/named_scenarios.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
+import { columnsOf } from "../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
 import { catchUpFlagsOf, ownFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
@@ -32,7 +33,8 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   const data = known ? undefined : (await AUTO_SUITES[lab.id]?.())?.auto;
   if (data === undefined) return known ?? null;
   const basic = data.basic.split(" ");
-  const heal = { scenarios: (data.heal ?? []).map(readAutoLine), kills: data.heal_kills ?? {} };
+  const healRuns = (data.heal ?? []).map(readAutoLine);
+  const heal = { scenarios: healRuns, kills: columnsOf(data.heal_kills ?? {}, 0, healRuns.length) };
   const parts: [AutoPart, readonly SuiteScenario[]][] = [
     ["published", lab.scenarios],
     ["probes", data.probes.map(readAutoLine)],

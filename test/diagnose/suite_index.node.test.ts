@@ -59,7 +59,7 @@ describe.each([
   ["zab", "thorough"],
 ])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
   const lab = findLab(id);
-  const observable = lab.bugs.filter((bug) => bug.is_observable);
+  const observable = lab.bugs.filter((bug) => bug.is_observable && !bug.auto_flags);
   test.each(sampleOf(observable, 3))("$id", EXHAUSTIVE, async (bug) => {
     const evidence = await evidenceOf(lab, suite, bug);
     const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));

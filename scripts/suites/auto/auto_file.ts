@@ -10,7 +10,7 @@ import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
 import { bugVariantsOf, killColumn, killsOf } from "../bug_kills.ts";
-import { queryOf } from "../suite_files.ts";
+import { queryOf, serializeKills } from "../suite_files.ts";
 import { CLUSTER_RUNS } from "./cluster_runs.ts";
 import { STORE_RUNS } from "./store_runs.ts";
 
@@ -69,7 +69,7 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
 function healData(lab: Lab, runs: readonly Scenario[]): Pick<AutoSuiteData, "heal" | "heal_kills"> {
   const variants = bugVariantsOf(lab);
   const columns = runs.map((scenario) => killColumn(runOf(scenario), scenario, variants));
-  return { heal: linesOf("H", runs), heal_kills: killsOf(variants, columns) };
+  return { heal: linesOf("H", runs), heal_kills: serializeKills(killsOf(variants, columns)) };
 }
 
 function isWithinRanges({ lab, parameters }: Scenario): boolean {

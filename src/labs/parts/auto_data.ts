@@ -12,7 +12,7 @@ export interface AutoSuiteData {
   /** In a lab with `catch_up`: runs that end when the cut has healed, once for each replica. */
   readonly heal?: readonly string[];
   /** What the known bugs do in those runs, in the form of a suite's `kills`. */
-  readonly heal_kills?: Readonly<Record<string, readonly string[]>>;
+  readonly heal_kills?: Readonly<Record<string, string>>;
 }
 
 export const AUTO = "auto";

@@ -138,7 +138,7 @@ export function pairsOf(query: string): [name: string, value: string][] {
   return query.split("&").map((pair) => pair.split("=") as [string, string]);
 }
 
-function columnsOf(kills: SuiteData["kills"], from: number, until: number): Kills {
+export function columnsOf(kills: SuiteData["kills"], from: number, until: number): Kills {
   return Object.fromEntries(
     Object.entries(kills).map(([bug, rows]) => [
       bug,
