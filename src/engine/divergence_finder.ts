@@ -14,6 +14,7 @@ import { quoteOf } from "../report/diagnosis/rule_quote.ts";
 import {
   type DivergenceDescription,
   describeWhyQuoted,
+  digestDivergence,
   eventDivergence,
   stateDivergence,
 } from "../report/exam/divergence_words.ts";
@@ -24,6 +25,7 @@ import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import { describeDeadline } from "../report/runs/event_cause_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
+import { brokenStateOf } from "./broken_state.ts";
 import {
   causeFieldFilter,
   type FieldPredicate,
@@ -141,11 +143,20 @@ export class DivergenceFinder {
   private readonly fits: string[] = [];
   /** Whether the program has --events, but not in Assay's form. */
   private hasOwnLog = false;
+  /** The first impossible state among the dumps that were checked. */
+  private broken: RunDivergence["broken"];
+  /** The flags of the dumps that were correct. */
+  private readonly correct = new Set<string>();
   private readonly compared = new Map<string, CaseEvidence>();
 
   constructor(probe: ProgramProbe, offers: Offers) {
     this.probe = {
       ...probe,
+      check: async (scenario, ...others) => {
+        const report = await probe.check(scenario, ...others);
+        if (report !== null) this.broken ??= brokenStateOf(probe.program, scenario, report);
+        return report;
+      },
       onRun: (scenario, sha256, agrees) =>
         this.compared.set(scenario.flags, caseEvidence(scenario, sha256, agrees)),
     };
@@ -180,7 +191,7 @@ export class DivergenceFinder {
           a.scenario.steps - b.scenario.steps,
       )
       .map((found) => ({ ...found, quoted: quoteOf(found.path) }))
-      .map(({ quoted, stateOnly, ...found }) => ({
+      .map(({ quoted, stateOnly, ...found }, i) => ({
         sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${stateOnly ? "" : describeWhyQuoted(found.rule, quoted, found.support)}`,
         section: found.section,
         rule: quoted,
@@ -192,7 +203,9 @@ export class DivergenceFinder {
         around: [...found.around],
         command: found.command,
         is_foundation: found.is_foundation ?? false,
+        ...(found.is_digest && { is_digest: found.is_digest }),
         scenarios: found.seen.size,
+        ...(i === 0 && this.broken && { broken: this.broken }),
         ...(found.name !== undefined && { case: found.name }),
         ...(found.shorter_runs && { shorter_runs: found.shorter_runs }),
         ...(found.deadline &&
@@ -391,7 +404,15 @@ export class DivergenceFinder {
       );
       if (found !== null) return found;
     }
-    return null;
+    return this.wrongDigest(scenario, step);
+  }
+
+  /** A wrong digest of a correct dump. Of several dumps in one digest, the program may not have shown all. */
+  private wrongDigest(scenario: Scenario, step: number): ReproducibleDivergence | null {
+    const isCorrect = this.correct.has(`${scenario.flags} --dump-after ${step}`);
+    if (!isCorrect || scenario.start().digestParts().length > 1) return null;
+    const command = `${this.probe.program} ${scenario.flags} --digests`;
+    return { divergence: digestDivergence(scenario.lab, step), command };
   }
 
   /** The first wrong field of a dump; or, with `field`, the first that passes this test. */
@@ -407,6 +428,7 @@ export class DivergenceFinder {
     if (printed === null) return null;
     const checked = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
       const whole = await this.probe.check(scenario, printed, until);
+      if (whole?.verdict === "match") this.correct.add(`${scenario.flags} ${flag}`);
       const report = field === undefined || whole === null ? whole : reportOnField(whole, field);
       const divergence =
         report &&

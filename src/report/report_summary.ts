@@ -1,9 +1,8 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
-import { CATCH_UP_ROW } from "../labs/parts/catch_up.ts";
 import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
-import { unexcusedViolation, withWhoseRule } from "./course/whose_rule.ts";
+import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeMiscount } from "./diagnosis/entry_words.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
@@ -149,25 +148,11 @@ export function summarizeReport(report: Report): ReportSummary {
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),
   };
-  const hasNotConverged = report.first_divergence?.culprit?.id === CATCH_UP_ROW;
-  const isWrongByAnyRules = isMalformed(report) || unexcusedViolation(report) || hasNotConverged;
-  return withWhoseRule(summary, isWrongByAnyRules ? {} : report);
+  return withWhoseRule(summary, { beyond_course: report.beyond_course, reports: [report] });
 }
 
 function isReproducingBug(cause: Cause): boolean {
   return cause.bug !== null && isReproducing(cause);
-}
-
-/** Whether the bytes show that no rule of the protocol gives this dump. */
-export function isMalformed({ verdict, first_divergence: first, diagnosis }: Report): boolean {
-  if (first === null) return false;
-  return (
-    verdict !== "mismatch" ||
-    first.field_offset === 0 ||
-    first.shift !== undefined ||
-    diagnosis?.unreadable !== undefined ||
-    diagnosis?.findings[0]?.breaks_id === "other-parameter"
-  );
 }
 
 /** For a log that has its own line on the course, or that compares ports with each other. */

@@ -1,49 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { SMALL_BUDGET } from "../../scripts/support/small_budget.ts";
-import { YieldCounter } from "../../src/base/work.ts";
-import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
-import { expected } from "../../src/engine/expected.ts";
-import { readFlagSettings } from "../../src/engine/plan/flag_settings.ts";
-import { casesOf } from "../../src/engine/plan/suite_case.ts";
-import { requestSuite } from "../../src/engine/plan/suite_request.ts";
-import { verifySimulatedSuite } from "../../src/engine/suite/simulated_suite.ts";
 import { kv } from "../../src/labs/kv/index.ts";
-import { REGISTRY } from "../../src/labs/registry.ts";
 import { asText, expected as expectedDump, verify } from "../../src/library.ts";
-import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { runStore, SLIPS } from "../support/simple_store.ts";
-import { playJob } from "./verdict/played_job.ts";
+import { AUTO, examineStore } from "./store_job.ts";
 
-const AUTO = await loadAutoSuite(kv);
 const BOTH = ["replica", "stop"];
 const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
 const EXCUSES = /may be correct|may differ here|without/i;
 
 /** The job, without the short runs of `auto`, which don't concern a heal. */
 async function examine(store, suite = AUTO, options = {}) {
-  const settings = readFlagSettings((name) => options[name], kv);
-  const cases = suite.cases?.filter(({ part }) => part !== "short") ?? casesOf(kv, suite);
-  const request = await requestSuite(kv, suite.cases ? suite : null, cases, settings);
-  const { result: exam } = await playJob(
-    (line) => runStore(store, line),
-    (posted) =>
-      verifySimulatedSuite(kv, suite, request, {
-        ...settings,
-        posted,
-        located: 1,
-        diagnoses: true,
-        origin: "http://127.0.0.1:8787",
-        registry: REGISTRY,
-        expectedOf: expected,
-        runContext: {
-          counter: new YieldCounter(),
-          pause: async () => undefined,
-          diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
-        },
-      }),
-  );
-  const healRuns = exam.auto?.parts.find(({ part }) => part === "heal")?.cases ?? 0;
-  return { exam, healRuns, log: renderExamText(exam) };
+  const { exam, log } = await examineStore(store, { suite, options, without: "short" });
+  return { exam, log, healRuns: exam.auto?.parts.find(({ part }) => part === "heal")?.cases ?? 0 };
 }
 
 describe("a correct store", () => {

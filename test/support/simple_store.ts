@@ -12,6 +12,16 @@ export interface SimpleStore {
   /** The cut begins at ops divided by this. */
   readonly cutDivisor?: number;
   readonly slip?: keyof typeof SLIPS | "the stop comes after the proposal";
+  readonly porting?: Porting;
+}
+
+/** Replacements for the code around the simulation. */
+interface Porting {
+  number?(flag: string, text: string): bigint;
+  /** The keys in the order of the dump. They come sorted. */
+  order?(keys: string[]): string[];
+  dump?(correct: Buffer): Buffer;
+  sha256?(dump: Buffer): string;
 }
 
 function commitTo(replica, index: number) {
@@ -40,8 +50,8 @@ export const SLIPS = {
   },
 };
 
-function snapshotOf({ commit, state }) {
-  const keys = [...state.keys()].sort();
+function snapshotOf({ commit, state }, order = (keys: string[]) => keys) {
+  const keys = order([...state.keys()].sort());
   const dump = Buffer.alloc(28 + 16 * keys.length + keys.join("").length);
   let at = dump.writeBigUInt64LE(BigInt(commit), dump.write("DSEDKV20"));
   at = dump.writeUInt32LE(keys.length, dump.writeBigUInt64LE(1n, at));
@@ -62,7 +72,13 @@ export function runStore(store: SimpleStore, line: string) {
   if (taken.length < pairs.length && !ignoresUnknown) return { code: 2, stderr: "unknown flag" };
   const flags = Object.fromEntries(taken.map(([name, value = true]) => [name, value]));
 
-  let seed = BigInt(flags.seed);
+  const {
+    number = (_, text) => BigInt(text),
+    order,
+    dump: written = (dump) => dump,
+    sha256 = (dump) => hash("sha256", dump),
+  } = store.porting ?? {};
+  let seed = number("seed", flags.seed);
   const draw = () => {
     seed = (seed + 0x9e3779b97f4a7c15n) & MASK;
     const mixed = ((seed ^ (seed >> 30n)) * 0xbf58476d1ce4e7b5n) & MASK;
@@ -83,7 +99,11 @@ export function runStore(store: SimpleStore, line: string) {
       away = [];
       if (flags.stop && slip !== "the stop comes after the proposal") break;
     }
-    const [kind, key, value] = [draw() >> 62n, draw() % BigInt(flags.keys), draw() % 10000n];
+    const [kind, key, value] = [
+      draw() >> 62n,
+      draw() % number("keys", flags.keys),
+      draw() % 10000n,
+    ];
     leader.log.push([`k${key}`, kind === 3n ? null : value]);
     const connected = replicas.filter((one) => !away.includes(one));
     for (const one of connected.slice(1)) {
@@ -92,9 +112,9 @@ export function runStore(store: SimpleStore, line: string) {
     }
     for (const one of connected) commitTo(one, leader.log.length);
     if (flags.digests)
-      digests += `${i} ${hash("sha256", Buffer.concat(replicas.map(snapshotOf)))}\n`;
+      digests += `${i} ${hash("sha256", Buffer.concat(replicas.map((one) => snapshotOf(one))))}\n`;
     if (heals && flags.stop) break;
   }
-  const dump = snapshotOf(replicas[Number(flags.replica ?? 0)]);
-  return { stdout: flags.digests ? digests : flags.dump ? dump : hash("sha256", dump) };
+  const dump = written(snapshotOf(replicas[Number(flags.replica ?? 0)], order));
+  return { stdout: flags.digests ? digests : flags.dump ? dump : sha256(dump) };
 }

@@ -2,8 +2,10 @@ import { isBinary } from "../../engine/verdict/answers.ts";
 import { offersAfter, untriedOffers } from "../../engine/verdict/offers.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
-import { EMPTY_SUMMARY, summarizeReport } from "../../report/report_summary.ts";
+import { withWhoseRule } from "../../report/course/whose_rule.ts";
+import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import { textOf } from "../../report/words/block.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
@@ -65,10 +67,13 @@ export async function bisectByShorterRuns(
       note: `${known}no failing run could be shortened${advice}`,
     };
   }
-  const mayFollowCourse =
-    report?.verdict === "match" ||
-    (report !== null && summarizeReport(report).mayFollowCourse === true);
-  const blocks = diagnosisBlocks({ ...EMPTY_SUMMARY, mayFollowCourse, wrong, rule: wrong.rule });
+  // A correct final state leaves only the digests to be wrong.
+  const marks =
+    report?.verdict === "match" ? courseMarkOfState(scenario, listing?.first_step ?? 0) : report;
+  const seen = { beyond_course: marks?.beyond_course, reports: [report], divergences: [wrong] };
+  const blocks = diagnosisBlocks(
+    withWhoseRule({ ...EMPTY_SUMMARY, wrong, rule: wrong.rule }, seen),
+  );
   const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
   const text = (paint: Paint) =>
     `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${textOf([blocks], { paint })}`;

@@ -80,7 +80,7 @@ export interface DifferingCase<One> extends GroupDifference {
   readonly isPublished: boolean;
 }
 
-export interface CrossFindings extends Pick<Exam, "auto" | "untested_heal"> {
+export interface CrossFindings extends Pick<Exam, "auto" | "untested_heal" | "shared_property"> {
   readonly cross: Pick<NonNullable<Exam["cross"]>, "splits" | "logs" | "lacks_events" | "odd">;
   readonly notes: readonly string[];
 }

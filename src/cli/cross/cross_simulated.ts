@@ -2,10 +2,10 @@ import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { type AutoSuite, describeChoice, loadProbes } from "../../engine/auto_suite.ts";
+import { findingsOfCases } from "../../engine/case_findings.ts";
 import { expectedHash } from "../../engine/expected.ts";
 import { Comparer } from "../../engine/files/compare.ts";
 import { comparePeers, findBrokenInOne } from "../../engine/files/compare_peers.ts";
-import { findUntestedHeal } from "../../engine/heal_coverage.ts";
 import type { CasePlan } from "../../engine/plan/plan_suite.ts";
 import { commandForVerdict } from "../../engine/verdict/decide_case.ts";
 import { decideSuite } from "../../engine/verdict/decide_suite.ts";
@@ -96,14 +96,13 @@ export async function simulatedCrossLab(
     async conclude(runner, results, pairs, interruption) {
       const { splits, notes } = await searchSplits(runner, pairs, line, interruption);
       const odd = await examineOddPrograms(lab, line, runner, results, interruption);
-      const examined = [...results].map(([{ scenario }, result]) => ({ scenario, result }));
       return {
         cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
         notes,
         ...(auto && {
           auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
         }),
-        ...findUntestedHeal(lab, examined, runner.offers),
+        ...findingsOfCases(lab, [...results], runner.offers),
       };
     },
 

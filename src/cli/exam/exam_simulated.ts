@@ -1,5 +1,5 @@
 import { describeChoice, suiteOfChoice } from "../../engine/auto_suite.ts";
-import { findUntestedHeal } from "../../engine/heal_coverage.ts";
+import { findingsOfCases } from "../../engine/case_findings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownOffers } from "../../engine/verdict/decide_suite.ts";
@@ -77,10 +77,16 @@ export async function simulatedExam(
               jobs,
               interruption,
             };
-            const examined = results.map(({ one: { scenario }, result }) => ({ scenario, result }));
-            const heal = findUntestedHeal(lab, examined, tally.opening);
+            const found = findingsOfCases(
+              lab,
+              results.map(({ one, result }) => [one, result]),
+              tally.opening,
+            );
             if (auto === null)
-              return { ...(await concludeExam(context, results, namedSuite(lab, suite))), ...heal };
+              return {
+                ...(await concludeExam(context, results, namedSuite(lab, suite))),
+                ...found,
+              };
             // A score compares the selection with the whole suite.
             const whole = planSuite(await requestSuite(lab, auto, own, settings), tally.opening);
             const ran = results.map(({ one }) => one);
@@ -92,7 +98,7 @@ export async function simulatedExam(
             return {
               ...(await concludeExam(context, results, scored)),
               auto: describeChoice(auto, ran, tally.opening, tally.without),
-              ...heal,
+              ...found,
             };
           },
         };

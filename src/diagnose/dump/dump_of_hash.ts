@@ -3,6 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 import type { ObservedStep } from "../events/observed_step.ts";
+import { dumpsInOtherOrders } from "./key_orders.ts";
 
 /** Finds the dump behind a hash that turned wrong in one step, among dumps close to the correct one. Only an equal hash counts. */
 
@@ -10,13 +11,29 @@ import type { ObservedStep } from "../events/observed_step.ts";
 const BYTES_PER_CALL = 2_000;
 
 /** null if no dump that was tried has the hash. */
-export async function findDumpOfHash(
+export function findDumpOfHash(
   map: FieldMap,
   step: ObservedStep,
   sha256: string,
 ): Promise<Uint8Array | null> {
+  return firstWithHash(nearbyDumps(map, step), sha256);
+}
+
+/** The correct dump with the keys of a map in another order; null if no order that was tried has the hash. */
+export function findOrderOfHash(
+  map: FieldMap,
+  { after }: ObservedStep,
+  sha256: string,
+): Promise<Uint8Array | null> {
+  return firstWithHash(dumpsInOtherOrders(map, after), sha256);
+}
+
+async function firstWithHash(
+  dumps: Iterable<Uint8Array>,
+  sha256: string,
+): Promise<Uint8Array | null> {
   let left = LIMITS.guessed_bytes;
-  for (const dump of nearbyDumps(map, step)) {
+  for (const dump of dumps) {
     left -= dump.length + BYTES_PER_CALL;
     if (left < 0) return null;
     if ((await sha256Hex(dump)) === sha256) return dump;

@@ -1,11 +1,19 @@
 import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { findDumpOfHash } from "../../diagnose/dump/dump_of_hash.ts";
+import { detectKeyReordering } from "../../diagnose/dump/difference_shape.ts";
+import { findDumpOfHash, findOrderOfHash } from "../../diagnose/dump/dump_of_hash.ts";
 import { observeStep } from "../../diagnose/events/observed_step.ts";
+import { countCauses } from "../../diagnose/hypotheses/equivalence_classes.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { stateDivergence } from "../../report/exam/divergence_words.ts";
-import { describeActions, hashDivergence } from "../../report/exam/shorter_run_words.ts";
+import {
+  describeActions,
+  describeReorderedHash,
+  hashDivergence,
+} from "../../report/exam/shorter_run_words.ts";
+import type { Report } from "../../report/schema.ts";
 import { findStateContext } from "../divergence_context.ts";
 import type { ProgramProbe, ReproducibleDivergence } from "../program_probe.ts";
 import { lacks, type Offers } from "../verdict/offers.ts";
@@ -47,7 +55,10 @@ async function describeStep(
   const { lab, steps } = wrong;
   const step = await runInSlices(observeStep(scenario, steps), probe.runContext);
   const isPrinted = printed !== null && (await sha256Hex(printed)) === sha256;
-  const dump = isPrinted ? printed : await findDumpOfHash(lab.field_map, step, sha256);
+  const reordered = isPrinted ? null : await findOrderOfHash(lab.field_map, step, sha256);
+  const dump = isPrinted
+    ? printed
+    : (reordered ?? (await findDumpOfHash(lab.field_map, step, sha256)));
   const state = steps === 0 ? wrong : afterStep(wrong, String(steps - 1));
   const report = dump && (await probe.check(state, dump, "bugs"));
   const ofField =
@@ -57,6 +68,8 @@ async function describeStep(
   const node = report?.first_divergence?.node ?? null;
   const commandOf = ({ flags }: Scenario) =>
     `${probe.program} ${flags}${lacks(offers, "hash") ? " --dump" : ""}`;
+  // Other causes fit one short dump by chance.
+  const diagnosis = reordered && diagnoseOrder(wrong, step.after, reordered);
   const shorter_runs = {
     step: steps === 0 ? null : steps - 1,
     step_name: lab.step_name,
@@ -65,7 +78,7 @@ async function describeStep(
     wrong: commandOf(wrong),
     expected_sha256: await sha256Hex(step.after),
     events: steps === 0 ? [] : describeActions(lab, step, node),
-    ...(ofField && report && { report: { ...report, diagnosis: null } }),
+    ...(ofField && report && { report: { ...report, diagnosis } }),
   };
   const divergence = {
     ...described,
@@ -75,4 +88,27 @@ async function describeStep(
     isFinal: false,
   };
   return { divergence, command: shorter_runs.wrong };
+}
+
+/** The cause for a hash that is that of `expected` with its keys in the order of `actual`. */
+function diagnoseOrder(
+  { lab, steps }: Scenario,
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Report["diagnosis"] {
+  const shape = detectKeyReordering(lab.field_map, expected, actual);
+  if (shape?.kind !== "other-order") return null;
+  const support = { kind: "shape", shape: { ...shape, isAll: true } } as const;
+  const unnamed = { bugs: [], changes: [], changes_total: 0, confirm: [] };
+  const { findings, ...others } = diagnosisDocument(lab, {
+    findings: [{ certainty: "likely", ...unnamed, support }],
+    shared: countCauses([]),
+    told_apart_by: [],
+    foretold: null,
+    next: null,
+    tried: { bugs: 0, changes: 0, pairs: 0, scenarios: 0, steps: 0 },
+    left_out: [],
+  });
+  const evidence = describeReorderedHash(lab, steps);
+  return { findings: findings.map((one) => ({ ...one, evidence })), ...others };
 }

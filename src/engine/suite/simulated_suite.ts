@@ -12,7 +12,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type AutoSuite, describeChoice, suiteOfChoice } from "../auto_suite.ts";
-import { findUntestedHeal } from "../heal_coverage.ts";
+import { findingsOfCases } from "../case_findings.ts";
 import {
   candidatesOf,
   EVERY_OUTPUT,
@@ -98,7 +98,11 @@ async function decideScenarios(
   const cases = results.map(({ result }) => result);
   const exam = examOf({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
     ...findingsOf(tally, lab.large !== undefined),
-    ...findUntestedHeal(lab, results, tally.opening),
+    ...findingsOfCases(
+      lab,
+      results.map((one) => [one, one.result]),
+      tally.opening,
+    ),
     score: scoreDocument(scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
   });
   if (suiteOutcome(exam.totals) === "passed") return exam;

@@ -198,12 +198,9 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
     return { ...mismatch("hash", hash, note), dump_fault: "other-hash" };
   }
   // The state is correct. As with a newline after the hash, only the way of printing it is wrong.
-  return runFailure(
-    "hash",
-    badOutput(
-      `the program printed the hash ${hash.sha256}, but its --dump has ${dump.sha256}, which is correct: ${why}`,
-    ),
-  );
+  const message = `the program printed the hash ${hash.sha256}, but its --dump has ${dump.sha256}, which is correct`;
+  const failure = badOutput(hash.sha256 === EMPTY_SHA256 ? `${message}: ${why}` : message);
+  return { ...runFailure("hash", failure), dump_fault: "other-hash" };
 }
 
 function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | null {

@@ -1,6 +1,7 @@
 import { unexcusedViolation } from "../course/whose_rule.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
+import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /** An invariant that the course's rules keep too, and that the program breaks. */
 export interface BrokenInvariant {
@@ -24,6 +25,7 @@ export function findBrokenDump(exam: Exam, published?: Case): BrokenInvariant | 
     ...cases.filter(({ name }) => name === diverging).map(ofCase),
     ...cases.filter(({ outcome }) => outcome === "failed").map(ofCase),
     ...cases.filter(({ outcome }) => outcome === "known-failing").map(ofCase),
+    conclusion?.first_fault && brokenInSearch(conclusion.first_fault),
   ];
   return inOrder.find((one) => one != null) ?? null;
 }
@@ -44,6 +46,13 @@ function brokenIn(
     sentence: describeBrokenDump(`The dump of ${name}`, invariant, detail),
     ...run,
   };
+}
+
+/** An impossible state that the search for a divergence saw, such as one in the middle of a run. */
+export function brokenInSearch({ broken }: RunDivergence): BrokenInvariant | null {
+  if (broken === undefined) return null;
+  const { invariant, state, detail, command } = broken;
+  return { invariant, sentence: describeBrokenDump(state, invariant, detail), command };
 }
 
 export function describeBrokenDump(dump: string, invariant: string, detail: string): string {

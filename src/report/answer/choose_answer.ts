@@ -22,7 +22,7 @@ import { findBrokenDump } from "./broken_invariant.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
 import { chooseLead } from "./choose_lead.ts";
-import { judgeByCourse } from "./course_verdict.ts";
+import { findDecidingHarm, observationsOf } from "./course_verdict.ts";
 import { collectFindings } from "./exam_findings.ts";
 import { nextAfterExam } from "./next_after_exam.ts";
 import { patternOf } from "./pattern.ts";
@@ -40,16 +40,17 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const ownCauses = first ? summaryOf(first).causes : [];
   const { observation, summary, doubtful, mayHaveOwnCause } = collectFindings(exam, first);
   const hasOwnCause = mayHaveOwnCause && summary.causes.length === 0;
-  const { marks, harm } = judgeByCourse(exam, hasOwnCause ? ownCauses : summary.causes);
-  const judged = withWhoseRule(summary, marks);
+  const pattern = patternOf(exam);
+  const seen = observationsOf(exam, pattern);
+  const causes = hasOwnCause ? ownCauses : summary.causes;
+  const judged = withWhoseRule(summary, seen, causes);
   const cases = exam.cases.map((one) => summarized(one, exam, judged));
   const caseNamed = (wanted?: string) =>
     cases.find((one) => one.name === wanted && one.outcome === "failed");
 
   const [all, weaker] = withOwnCause(judged, hasOwnCause ? caseNamed(first?.name) : undefined);
-  const broken = findBrokenDump(exam, published) ?? harm;
+  const broken = findBrokenDump(exam, published) ?? findDecidingHarm(seen, causes);
   const hasObservation = observation.length > 0;
-  const pattern = patternOf(exam);
   const { kind, hasCauses, hasDivergence } = chooseLead({
     hasObservation,
     pattern,
@@ -69,6 +70,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const failure = caseNamed(ofInvariant?.case) ?? caseNamed(first?.name);
   const shorter = published ? undefined : lead.wrong?.shorter_runs;
   const bad = cases.filter(({ outcome }) => isBad(outcome));
+  const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
     name,
     exam: { ...exam, cases },
@@ -77,12 +79,12 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     failure,
     isFailureShown: shorter === undefined,
     shownCase: shorter ? cases.find((one) => isRunOf(one, shorter.wrong))?.name : failure?.name,
-    trouble: cases.find(({ outcome }) => outcome === "trouble"),
+    trouble: troubled.find((one) => one.name === pattern?.case) ?? troubled[0],
     isPublished: published !== undefined,
     isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
     leadKind: kind,
     observation,
-    pattern: kind === "certain" ? null : pattern,
+    pattern: hasObservation ? null : pattern,
     lead,
     details,
     hasOwnCause,

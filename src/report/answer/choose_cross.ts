@@ -47,6 +47,9 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answ
     };
   }
 
+  // The logs and the split of one run say less than what all failures share.
+  if (plain.pattern !== null) return { ...plain, leadKind: "pattern", broken, cross: none };
+
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log?.commands[0]?.endsWith(` ${cross?.flags} --events`);
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;

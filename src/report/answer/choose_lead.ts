@@ -10,7 +10,7 @@ import type { Pattern } from "./pattern.ts";
 
 /**
  * In order of preference. `certain`: a wrong generator, an ignored flag, or a nondeterministic program. `pattern`: what the failing
- * cases share, such as a follower after a heal. It yields to a cause that is found or proven.
+ * cases share, such as a large seed. It yields to a cause that is found or proven.
  */
 export type LeadKind = "certain" | "pattern" | "cause" | "event" | "invariant" | "state";
 
@@ -41,10 +41,8 @@ export function chooseLead(candidates: Candidates): Lead {
   const state = wrong !== null && wrong.section === null && !isOnlyFinalDump(wrong) ? wrong : null;
   const [cause] = causes;
   if (pattern !== null && !(cause && isSure(cause))) {
-    const hasDivergence = pattern.needsDivergence && state !== null;
-    // A mutation that fits would only lead away from the pattern.
-    const hasCauses = isExplained(summary) && cause?.bug !== null;
-    return { kind: "pattern", hasCauses, hasDivergence };
+    const hasDivergence = pattern.needsDivergence === true && state !== null;
+    return { kind: "pattern", hasCauses: mayFollowPattern(summary, pattern), hasDivergence };
   }
   if (cause !== undefined) {
     // A cause of all output reproduces that state too, so it isn't worth a second run.
@@ -66,6 +64,14 @@ export function chooseLead(candidates: Candidates): Lead {
   // The state stays if it is where that very run turns wrong.
   if (broken !== null) return only("invariant", state !== null && isOfRun(state, broken));
   return state === null ? only(null, false) : only("state", true);
+}
+
+/** Whether an uncertain cause is worth its lines below a pattern. It must reproduce all output. */
+function mayFollowPattern(summary: ReportSummary, { kind }: Pattern): boolean {
+  if (!isExplained(summary)) return false;
+  if (kind === "hash") return isEncodingOrTransport(summary);
+  // A mutation would only lead away from the catch-up. Beside a large number, it may say how that is misread.
+  return kind === "property" || summary.causes[0]?.bug !== null;
 }
 
 /** Whether it holds by any rules: the random numbers are wrong, or no run has begun. The course has other orders of delivery. */

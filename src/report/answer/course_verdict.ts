@@ -1,25 +1,24 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
-import { mayFollowCourse } from "../course/whose_rule.ts";
+import { mayFollowCourse, type Observations, unexcusedHarm } from "../course/whose_rule.ts";
 import type { Exam } from "../exam/exam.ts";
-import { isExplained, isMalformed } from "../report_summary.ts";
-import { type BrokenInvariant, findBrokenDump } from "./broken_invariant.ts";
+import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { Pattern } from "./pattern.ts";
 
-/** Decides whether a program that fails an exam may still be correct by the course. */
-
-export interface CourseVerdict {
-  /** The marks of a program that may be correct by the course; else none. */
-  readonly marks: CourseMarks;
-  /** Given if only the harm of its cause shows that the program is wrong by the course. */
-  readonly harm: BrokenInvariant | null;
-}
-
-export function judgeByCourse(exam: Exam, causes: readonly Cause[]): CourseVerdict {
-  const marks = exam.conclusion ?? marksOfCases(exam);
-  if (!mayFollowCourse(marks, causes) || isWrongByAnyRules(exam) || findBrokenDump(exam) !== null)
-    return { marks: {}, harm: null };
-  const harm = findHarm(exam, causes);
-  return { marks: harm === null ? marks : {}, harm };
+/** What an exam has seen, for the rule in course/whose_rule.ts. */
+export function observationsOf(exam: Exam, pattern: Pattern | null): Observations {
+  const { cases, conclusion, ignored_flags, differing_runs } = exam;
+  return {
+    beyond_course: (conclusion ?? marksOfCases(exam)).beyond_course,
+    reports: cases.map(({ report }) => report),
+    divergences: [conclusion?.first_fault],
+    failures: conclusion?.failures,
+    hasCrashed: cases.some(({ trouble }) => trouble?.kind === "crashed"),
+    hasOtherHash: cases.some(({ dump_fault }) => dump_fault === "other-hash"),
+    ignoresFlags: ignored_flags !== undefined,
+    isNondeterministic: differing_runs !== undefined,
+    hasPattern: pattern !== null,
+  };
 }
 
 /** The marks of an exam that has no conclusion, because nothing was diagnosed. */
@@ -29,20 +28,13 @@ function marksOfCases({ cases }: Exam): CourseMarks {
   return isBeyond ? { beyond_course: true } : {};
 }
 
-/** Whether the program does something that no rule of a protocol excuses. */
-function isWrongByAnyRules({ cases, ignored_flags, differing_runs }: Exam): boolean {
-  if (ignored_flags !== undefined || differing_runs !== undefined) return true;
-  return cases.some(
-    ({ report, trouble, dump_fault }) =>
-      trouble?.kind === "crashed" || dump_fault === "other-hash" || (report && isMalformed(report)),
-  );
-}
-
-/** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
-function findHarm({ conclusion }: Exam, causes: readonly Cause[]): BrokenInvariant | null {
-  const { harm, difference } = causes[0] ?? {};
-  if (!harm || harm.course_may_break || difference) return null;
-  if (!isExplained({ causes }) || (conclusion?.failures ?? 0) < 2) return null;
+/** The harm of the cause, if only that shows that the program is wrong by the course. */
+export function findDecidingHarm(
+  seen: Observations,
+  causes: readonly Cause[],
+): BrokenInvariant | null {
+  const harm = unexcusedHarm(seen, causes);
+  if (harm === undefined || !mayFollowCourse({ ...seen, failures: 0 }, causes)) return null;
   const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;
   return { invariant: harm.invariant, sentence, command: null };
 }

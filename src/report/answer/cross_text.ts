@@ -16,7 +16,7 @@ import { indented } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
-import { findingParagraphs } from "./finding_text.ts";
+import { findingParagraphs, patternBlocks } from "./finding_text.ts";
 
 /** Prints the lead and the run of a cross exam, and with --details the findings about all pairs. */
 
@@ -72,7 +72,10 @@ function pairParagraphs(
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
   const lines = (...blocks: readonly Block[]) => linesOf(blocks, look);
   const hasLines = leadKind === "event";
-  const certain = certainBlocks(exam);
+  const certain = [
+    ...certainBlocks(exam),
+    ...patternBlocks(leadKind === "pattern" ? answer.pattern : null),
+  ];
   const logs = log === undefined ? [] : logBlocks(log);
   const invariant = block("broken", broken?.sentence);
   const step = split

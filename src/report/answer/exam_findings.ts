@@ -79,7 +79,9 @@ export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): Repo
     const found = summarizeDumpCause(one?.report);
     if (found !== null) return found;
   }
-  return null;
+  // Without --dump, a shorter run's hash may have given its dump away.
+  const guessed = conclusion?.first_fault?.shorter_runs?.report;
+  return hasOneCause(conclusion) ? null : summarizeDumpCause(guessed);
 }
 
 /** What goes wrong first, and the cause of all failures. */

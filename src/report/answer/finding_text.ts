@@ -1,6 +1,6 @@
 import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
-import { caseLines } from "../exam/summary.ts";
+import { caseLines, isDigestsFailure } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
@@ -40,10 +40,10 @@ function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later
   // Only a lead of its own gets the commands of a second run.
   const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
   const divergence = divergenceBlocks(lead, answer, hasCommands);
+  const shared = patternBlocks(pattern);
   if (leadKind === "certain")
-    return { first: [...observation, ...causes, ...divergence], later: [broken] };
+    return { first: [...observation, ...causes, ...divergence], later: [...shared, broken] };
   if (pattern !== null) {
-    const shared = [block("wrong", pattern.message), block("check", pattern.fix)];
     const first = leadKind === "cause" ? [...causes, ...shared] : [...shared, ...causes];
     return { first, later: [...divergence, broken] };
   }
@@ -63,6 +63,10 @@ function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later
     first: isOfOtherRuns ? [] : causes,
     later: leadKind === "invariant" ? [broken, ...assuming] : [...assuming, broken],
   };
+}
+
+export function patternBlocks(pattern: Answer["pattern"]): Block[] {
+  return pattern ? [block("wrong", ...pattern.sentences), block("check", pattern.fix)] : [];
 }
 
 /** The effect and the harm of a cause must belong to the run that is shown. */
@@ -107,6 +111,8 @@ function runLines(answer: Answer, look: RenderOptions): string[] {
   const { leadKind, lead, failure, isFailureShown } = answer;
   if (!isFailureShown) return shorterRunLines(lead, look);
   if (failure === undefined) return [];
+  // The case in trouble is the run of that pattern, and follows anyway.
+  if (answer.trouble && answer.pattern?.kind === "hash" && isDigestsFailure(failure)) return [];
   // In a user's own lab, the report on a case is all that Assay has.
   if (failure.report?.files) return titledCaseLines(failure, answer, look);
   const summary = failure.summary && { ...failure.summary, causes: lead.causes };

@@ -32,11 +32,14 @@ import { hasWrongPublishedHash } from "./rank_failures.ts";
 /** The one next step after an exam. `failure` is the case that its answer shows. */
 export function nextAfterExam(exam: Exam, lead: ReportSummary, failure: Case | undefined): Block[] {
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
+  // More runs or events wouldn't say more than what the failures share.
+  if (patternOf(exam) !== null && differing_runs === undefined) return [];
   if (cases[0]?.cross) return [...nextBlocks(suggestEventLogs(exam)), ...largerSuiteBlocks([exam])];
   if (differing_runs !== undefined) {
     // In a user's own lab, a timestamp is as likely a cause as a hash map's order.
     const isOpen = folder === undefined && lead.causes.length === 0;
-    return isOpen ? [nondeterminismAdvice(differing_runs, lacksDump(exam))] : [];
+    const dumps = cases.map(({ report }) => report);
+    return isOpen ? [nondeterminismAdvice(differing_runs, dumps, lacksDump(exam))] : [];
   }
   if (folder !== undefined && program !== "") return nextBlocks(nextForRecordedLab(exam, folder));
   if (totals.failed === 0 && conclusion === null) return nextAfterPass(exam);
@@ -54,8 +57,6 @@ function nextAfterFailure(
   // Every further run of this program alone is compared by Assay's rules.
   const ways = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
   if (conclusion?.first_fault?.is_foundation) return nextBlocks(suggestFoundation(lead));
-  // More runs or events wouldn't say more than the pattern does.
-  if (patternOf(exam) !== null) return [];
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead.next);
     return step && (ways ?? nextBlocks(step));

@@ -2,7 +2,6 @@ import { summarizeDumpCause } from "../exam/advice.ts";
 import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { isDigestsFailure } from "../exam/summary.ts";
-import { patternOf } from "./pattern.ts";
 
 export function hasWrongPublishedHash(one: Case): boolean {
   const { report } = one;
@@ -25,7 +24,7 @@ export function rankFailures(
   const merits: ((one: Case) => boolean)[] = [
     hasWrongPublishedHash,
     ({ command }) => ignored_flags.some((flag) => command.includes(` ${flag} `)),
-    ({ name }) => name === patternOf({ conclusion })?.case,
+    ({ name }) => name === conclusion?.catch_up?.case,
     ({ report }) => summarizeDumpCause(report) !== null,
     ({ dump_fault }) => dump_fault === "other-hash" && conclusion?.beyond_course === true,
     ({ name }) => name === conclusion?.first_fault?.case,

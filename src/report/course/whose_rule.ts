@@ -1,23 +1,70 @@
+import { isReproducing } from "../../diagnose/findings.ts";
+import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
 import { WRONG_STEP } from "../diagnosis/findings.ts";
+import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { Report } from "../schema.ts";
+
+/** Decides for every command whether a failing program may be correct by the course. A command only says what it has seen. */
 
 /** Another rule can end in the correct state of another run by chance. */
 export const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
 
+/** What a command has seen of a failing program. */
+export interface Observations extends CourseMarks {
+  /** The reports on its dumps and hashes. */
+  readonly reports?: readonly (Report | null | undefined)[];
+  /** Its first wrong states and events. */
+  readonly divergences?: readonly (RunDivergence | undefined)[];
+  /** The number of runs that it fails. */
+  readonly failures?: number | undefined;
+  readonly hasCrashed?: boolean;
+  /** Whether it printed a hash that isn't its dump's. */
+  readonly hasOtherHash?: boolean;
+  readonly ignoresFlags?: boolean;
+  readonly isNondeterministic?: boolean;
+  /** Whether its failures share something that no rule of a protocol explains (answer/pattern.ts). */
+  readonly hasPattern?: boolean;
+}
+
 /**
- * Whether a program with this mismatch may be correct by the course, so that no report may say that it has a bug. It can't be if the
- * course fixes the expected output, if the dump is written wrongly, or if a bug that the course forbids was found.
+ * Whether the program may be correct by the course, so that no report may say that it has a bug. It can't be if the course fixes the
+ * expected output, if it does something that no rules excuse, or if a bug that the course forbids was found.
  */
-export function mayFollowCourse({ beyond_course }: CourseMarks, causes: readonly Cause[]): boolean {
-  if (!beyond_course) return false;
+export function mayFollowCourse(seen: Observations, causes: readonly Cause[]): boolean {
+  if (!seen.beyond_course || isWrongByAnyRules(seen) || unexcusedHarm(seen, causes)) return false;
   const [first] = causes;
   if (first === undefined || first.difference || OTHER_RUNS.includes(first.id)) return true;
   if (isEncodingOrTransport({ causes })) return false;
   // So many pairs are tried that one may fit a small dump by chance.
   const isPair = first.findings.some((one) => one.with !== null);
   return isPair || first.bug === null || !isSure(first);
+}
+
+function isWrongByAnyRules(seen: Observations): boolean {
+  const { reports = [], divergences = [] } = seen;
+  const { hasCrashed, hasOtherHash, ignoresFlags, isNondeterministic, hasPattern } = seen;
+  if (hasCrashed || hasOtherHash || ignoresFlags || isNondeterministic || hasPattern) return true;
+  const isImpossible = divergences.some((one) => one?.broken || one?.is_digest);
+  return isImpossible || reports.some((one) => one && isWrongDump(one));
+}
+
+function isWrongDump(report: Report): boolean {
+  const hasNotConverged = report.first_divergence?.culprit?.id === CATCH_UP_ROW;
+  return hasNotConverged || isMalformed(report) || unexcusedViolation(report) !== undefined;
+}
+
+/** Whether the bytes show that no rule of the protocol gives this dump. */
+export function isMalformed({ verdict, first_divergence: first, diagnosis }: Report): boolean {
+  if (first === null) return false;
+  return (
+    verdict !== "mismatch" ||
+    first.field_offset === 0 ||
+    first.shift !== undefined ||
+    diagnosis?.unreadable !== undefined ||
+    diagnosis?.findings[0]?.breaks_id === "other-parameter"
+  );
 }
 
 export type Violation = Report["violations"][number];
@@ -29,11 +76,21 @@ export function unexcusedViolation({
   return violations.find(({ course_may_break }) => !course_may_break);
 }
 
+/** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
+export function unexcusedHarm(
+  { failures = 0 }: Observations,
+  [first]: readonly Cause[],
+): Cause["harm"] {
+  if (!first?.harm || first.harm.course_may_break || first.difference) return undefined;
+  return isReproducing(first) && failures > 1 ? first.harm : undefined;
+}
+
 /** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */
 export function withWhoseRule<Summary extends { readonly causes: readonly Cause[] }>(
   summary: Summary,
-  marks: CourseMarks,
+  seen: Observations,
+  causes = summary.causes,
 ): Summary & { readonly mayFollowCourse: boolean } {
-  const answer = { mayFollowCourse: mayFollowCourse(marks, summary.causes) };
+  const answer = { mayFollowCourse: mayFollowCourse(seen, causes) };
   return { ...summary, ...answer, causes: summary.causes.map((one) => ({ ...one, ...answer })) };
 }

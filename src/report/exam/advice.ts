@@ -3,6 +3,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { isEncodingOrTransport } from "../cause.ts";
 import { autoCommand, crossCommand, waysOn } from "../course/ways_on.ts";
+import { describeShiftCause } from "../diagnosis/shift_words.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -203,8 +204,17 @@ export function withDumpCause(
 /** The next step for a nondeterministic program whose dumps don't show the cause. */
 export function nondeterminismAdvice(
   { is_uninitialised }: NonNullable<Exam["differing_runs"]>,
+  dumps: readonly (Report | null | undefined)[],
   isHashOnly = false,
 ): Block {
+  const shift = dumps
+    .map((one) => one?.first_divergence?.shift)
+    .find((one) => one?.kind === "inserted");
+  if (shift !== undefined)
+    return block(
+      "next",
+      `${describeShiftCause(shift).fix} The inserted bytes may be the padding of a struct, which is uninitialised.`,
+    );
   if (is_uninitialised)
     return block(
       "next",

@@ -16,11 +16,11 @@ import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { isMalformed } from "../course/whose_rule.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
 import { alignmentSentences } from "../files/alignment_words.ts";
-import { isMalformed } from "../report_summary.ts";
 import {
   describeEventCause,
   describeFoundation,
@@ -59,6 +59,8 @@ export interface DivergenceDescription {
   readonly inputs: RuleInputs | null;
   /** Whether the random numbers or the delivery order are wrong. The protocol depends on both, so this is reported first. */
   readonly is_foundation?: true;
+  /** Whether the state is correct, and only its digest is wrong. */
+  readonly is_digest?: true;
   /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
   /** The deadline of a wrong timer, if the event log doesn't show where it went wrong. */
@@ -131,6 +133,20 @@ export function eventDivergence(
         : sentenceOf(lab, { ...first, timer: { ...timer, is_certain: true } }),
     ...shown,
     inputs: timer === null ? inputsOf(first, wrong) : null,
+  };
+}
+
+export function digestDivergence({ step_name }: Lab, step: number): DivergenceDescription {
+  return {
+    kind: "digest",
+    sentence: `The dump after ${step_name} ${step} is correct, but the printed digest isn't its hash.`,
+    confirmed: null,
+    section: null,
+    rule: { paths: [] },
+    lines: [],
+    around: [],
+    inputs: null,
+    is_digest: true,
   };
 }
 

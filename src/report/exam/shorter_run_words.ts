@@ -35,6 +35,11 @@ export function hashDivergence(
   };
 }
 
+/** The evidence for an unsorted map, from a run of this many steps. */
+export function describeReorderedHash({ step_name }: Lab, steps: number): string {
+  return `after ${plural(steps, step_name)}, your hash is that of the correct dump with its keys in another order`;
+}
+
 /** A line for each rule that runs in a step, with its first event. Those of the wrong node come first. */
 export function describeActions(
   lab: Lab,

@@ -1,7 +1,10 @@
 import { plural } from "../../base/text/plural.ts";
+import { healBefore } from "../../labs/healed.ts";
+import type { Lab } from "../../labs/lab.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
+import type { Observations } from "../course/whose_rule.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
 
@@ -30,6 +33,27 @@ export function summarizeExplanation(
     rule: report?.rule ?? null,
     causes: causes.length === 0 && partial !== null ? [partial] : causes,
     seen: status === "unexplained" ? "what your program printed" : null,
+  };
+}
+
+/** What `explain` has seen, for the rule in course/whose_rule.ts. */
+export function observationsOfExplain(
+  lab: Lab,
+  { beyond_course, first_wrong: first, seen }: ExplainResponse,
+  report: ExplainReport | null,
+): Observations {
+  const divergences = report?.faults ?? [];
+  if (first === null && divergences.length === 0) return {};
+  return {
+    beyond_course,
+    reports: [report?.dump],
+    divergences,
+    failures: seen.wrong_scenarios,
+    hasCrashed: report?.crash != null,
+    hasOtherHash: report?.contract.broken.some(({ id }) => id === "dump") === true,
+    ignoresFlags: report?.ignored_flags !== undefined,
+    isNondeterministic: report?.differing_runs != null,
+    hasPattern: first?.step != null && healBefore({ ...first, lab, after: first.step }) !== null,
   };
 }
 

@@ -8,7 +8,12 @@ import { casesOf } from "../../../src/engine/plan/suite_case.ts";
 import { requestSuite } from "../../../src/engine/plan/suite_request.ts";
 import { verifySimulatedSuite } from "../../../src/engine/suite/simulated_suite.ts";
 import { NO_SETTINGS } from "../../../src/engine/verdict/offers.ts";
-import { basicScenarios, scenarioOfFlags, scenarioOfSuite } from "../../../src/labs/define.ts";
+import {
+  afterStep,
+  basicScenarios,
+  scenarioOfFlags,
+  scenarioOfSuite,
+} from "../../../src/labs/define.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { runOf } from "../../../src/labs/expected.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
@@ -55,6 +60,13 @@ export const MISTAKES = {
   "a crash": { only: [LAST], crashes: true },
 };
 
+/** Mistakes that only the digests show, in the state after `tick`. */
+export const IN_ONE_TICK = {
+  "a possible state": { only: [LAST], tick: 2, change: (dump) => dump.fill(1, ROLE, ROLE + 1) },
+  "an impossible state": { ...MISTAKES["an impossible state"], tick: 2 },
+  "a digest": { ...MISTAKES["an impossible state"], tick: 2, changesOnlyDigest: true },
+};
+
 /** Every variant of each known bug that a published scenario shows, as a mistake. */
 export const PUBLISHED_BUGS = zab.bugs
   .filter((bug) => firstSuiteDetecting(zab.suites, bug)?.is_published)
@@ -80,11 +92,14 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     only,
     change,
     changesOnlyDump,
+    changesOnlyDigest,
+    tick,
     crashes,
     skips,
   } = typeof mistake === "string" ? MISTAKES[mistake] : mistake;
   const read = skips ? line.replaceAll(new RegExp(` ${skips} \\S+`, "g"), "") : line;
-  const [, flags, output] = /^(.*?)(?: --(dump|digests|events|dump-after \d+))?$/.exec(read);
+  const [, flags, output, after] =
+    /^(.*?)(?: --(dump|digests|events|dump-after)(?: (\d+))?)?$/.exec(read);
   if (output === "events" && outputs.includes("own events")) return { stdout: "0 send 0->1\n" };
   if (/--request|--outage|--no-such-flag/.test(flags) || (output && !outputs.includes(output)))
     return { code: 2, stderr: "unknown flag" };
@@ -101,16 +116,24 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     const chunks = [...streamEventLog(scenario, whole, { options })];
     return { stdout: Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))) };
   }
+  const dumpAfter = (step, isChanged) => {
+    const dump = Buffer.from(runOf(afterStep(scenario, `${step}`), options).dump(encoding));
+    return isChanged ? change(dump) : dump;
+  };
+  if (output === "dump-after")
+    return { stdout: dumpAfter(after, isHit && Number(after) === tick && !changesOnlyDigest) };
   if (output === "digests") {
     const key = `${bugs.map(({ bug }) => bug)} ${layout} ${variant} ${flags}`;
     if (!digests.has(key)) {
       const all = await Array.fromAsync(digestsOf(scenario, whole, { options, encoding }));
       digests.set(key, all.map(({ step, sha256 }) => `${step} ${sha256}\n`).join(""));
     }
-    return { stdout: digests.get(key) };
+    const lines = digests.get(key).split("\n");
+    if (isHit && tick) lines[tick] = `${tick} ${hash("sha256", dumpAfter(tick, true))}`;
+    return { stdout: lines.join("\n") };
   }
   const dump = Buffer.from(runOf(scenario, options).dump(encoding));
-  if (isHit && (output === "dump" || !changesOnlyDump)) change(dump);
+  if (isHit && !tick && (output === "dump" || !changesOnlyDump)) change(dump);
   return { stdout: output === "dump" ? dump : hash("sha256", dump) };
 }
 

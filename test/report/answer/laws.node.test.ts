@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { expectedHash } from "../../../src/engine/expected.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { judgeByCourse } from "../../../src/report/answer/course_verdict.ts";
+import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
@@ -269,9 +269,8 @@ describe("the answer keeps its laws", () => {
 
   test("the course never excuses an ignored flag", async () => {
     const exam = await examByJob({ rules: "one of the course", mistake: "none", outputs: [] });
-    const marksOf = (one) => Object.keys(judgeByCourse(one, []).marks);
-    expect(marksOf(exam)).toContain("beyond_course");
-    expect(marksOf({ ...exam, ignored_flags: ["--outage"] })).toEqual([]);
+    const isExcused = (one) => chooseAnswer(one).lead.mayFollowCourse;
+    expect([exam, { ...exam, ignored_flags: ["--outage"] }].map(isExcused)).toEqual([true, false]);
   });
 
   const jobs = fc.constantFrom({}, DEPLOYED);

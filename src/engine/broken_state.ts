@@ -1,0 +1,27 @@
+import type { Scenario } from "../labs/lab.ts";
+import { dumpCommand } from "../labs/parts/dump_command.ts";
+import { unexcusedViolation } from "../report/course/whose_rule.ts";
+import type { RunDivergence } from "../report/explain/explain_schema.ts";
+import type { Report } from "../report/schema.ts";
+
+/** The invariant that a program's dump breaks by any rules; undefined if there is none. */
+export function brokenStateOf(
+  program: string,
+  { lab, listed, flags, steps, after }: Scenario,
+  report: Report,
+): RunDivergence["broken"] {
+  const violation = unexcusedViolation(report);
+  if (violation === undefined) return undefined;
+  // A shorter run ends with that step, and its program may lack --dump-after.
+  const step = after === steps - 1 ? null : after;
+  const run = listed?.id ?? "another run";
+  return {
+    invariant: violation.invariant,
+    detail: violation.details[0] ?? "",
+    state:
+      step === null
+        ? `The dump of ${run}`
+        : `The dump${listed ? ` of ${run}` : ""} after ${lab.step_name} ${step}`,
+    command: step === null ? `${program} ${flags}` : dumpCommand(`${program} ${flags}`, step),
+  };
+}

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { BRIEF } from "../efforts.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
+
+const folder = temporaryFolder();
+
+const CORRECT = mutantProgram("kv none");
+/** Takes 1 for a seed of more than ten digits. */
+const WRONG = script(
+  folder,
+  "wrong",
+  `case $2 in ???????????*) shift 2; set -- --seed 1 "$@" ;; esac; exec ${CORRECT} "$@"`,
+);
+
+test.each([
+  ["alone", ["--program", WRONG]],
+  ["with --cross", ["--cross", "--program", CORRECT, "--program", WRONG]],
+])("an exam leads with what all failures share, %s", async (_, programs) => {
+  const exam = ["exam", "--lab", "kv", "--suite", "thorough", ...programs];
+  const { code, stdout } = await runCli(exam, { effort: BRIEF });
+  expect(code).toBe(1);
+  expect(stdout.match(/^(wrong|cause) .*/gm)).toEqual([
+    expect.stringContaining("All 5 failing cases have --seed of 2^32 "),
+  ]);
+});
+
+test("explain gives the course as no excuse for a dump with a newline after it", {
+  tags: "deep",
+}, async () => {
+  const port = mutantProgram("raft next-index-plus-one");
+  const body = `case "$*" in *--digests* | *--events* | *--dump-after*) exit 2 ;; *--dump*) ${port} "$@"; echo ;; *) ${port} "$@" ;; esac`;
+  const explain = ["explain", "--lab", "raft", "--program", script(folder, "port", body)];
+  const { code, stdout } = await runCli(explain, { effort: BRIEF });
+  expect([code, /^ +broken +dump: /m.test(stdout), /^ *course /m.test(stdout)]).toEqual([
+    1,
+    true,
+    false,
+  ]);
+});

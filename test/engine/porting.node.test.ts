@@ -1,0 +1,99 @@
+import { hash } from "node:crypto";
+import { expect, test } from "vitest";
+import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { examByJob, IN_ONE_TICK } from "../report/answer/drawn_ports.ts";
+import { examineStore } from "./store_job.ts";
+
+/** Mistakes around the simulation, in the job. */
+
+const EXCUSE = /^course /m;
+
+/** The log's lines with these labels, without the labels. */
+const linesOf = (log: string, labels: string) =>
+  log.match(new RegExp(`(?<=^(${labels}) +)\\S.*`, "gm"));
+
+/** Wrong if the padding needs a second block. */
+const oneBlockOfPadding = (dump: Buffer) => hash("sha256", dump.length % 64 < 56 ? dump : "x");
+
+test("keys that go through an int lead with their bound, from hashes alone", async () => {
+  const number = (flag, text) =>
+    flag === "keys" ? BigInt.asUintN(64, BigInt.asIntN(32, BigInt(text))) : BigInt(text);
+  const { exam, log } = await examineStore({ has: [], porting: { number } });
+  const { failed, passed } = exam.totals;
+  expect(exam.shared_property).toMatchObject({ flag: "--keys", bits: 31, failing: failed });
+  expect(linesOf(log, "wrong|check|cause|next")).toEqual([
+    `All ${failed} failing cases have --keys of 2^31 or more; the ${passed} cases below that pass.`,
+    "Check how --keys is parsed, stored and mixed in.",
+  ]);
+  expect(log).not.toMatch(EXCUSE);
+});
+
+test("wrong padding of SHA-256 leads with the lengths, from hashes alone", async () => {
+  const { exam, log } = await examineStore({ has: [], porting: { sha256: oneBlockOfPadding } });
+  const { failing, lacking } = exam.shared_property;
+  expect(linesOf(log, "wrong|check|cause|next")).toEqual([
+    `All ${failing} failing cases have a dump whose length is 55 to 63 modulo 64; the ${lacking} cases with other lengths pass.`,
+    "Check the padding of your SHA-256: from 56 bytes in the last block on, the length needs another block.",
+  ]);
+  expect(log).not.toMatch(EXCUSE);
+});
+
+test("a wrong hash of a correct dump is the lead, and no rule is blamed", async () => {
+  const sha256 = (dump) => hash("sha256", dump.length % 3 === 0 ? "x" : dump);
+  const { log } = await examineStore({ has: ["dump"], porting: { sha256 } });
+  expect(linesOf(log, "wrong|check|cause|rule|shows in")).toEqual([
+    expect.stringMatching(
+      /^The dump of \w+ is correct, but the printed hash isn't its hash\. So the simulation is correct there\.$/,
+    ),
+    "Check your SHA-256, and that it gets exactly the dump's bytes.",
+  ]);
+  expect(log).not.toMatch(EXCUSE);
+});
+
+test("a map in an order of its own is found from hashes alone", async () => {
+  const order = (keys) => keys.toSorted((a, b) => (hash("md5", a) < hash("md5", b) ? -1 : 1));
+  const { log } = await examineStore({ has: [], porting: { order } });
+  expect(linesOf(log, "evidence")).toEqual([
+    expect.stringMatching(
+      /^After \d+ operations, your hash is that of the correct dump with its keys in another order\.$/,
+    ),
+  ]);
+  expect(log).not.toMatch(EXCUSE);
+});
+
+test("inserted bytes that change between runs are taken for padding, not for a map", async () => {
+  let runs = 0;
+  const dump = (correct) =>
+    Buffer.concat([
+      correct.subarray(0, 24),
+      Buffer.alloc(4, 1 + (runs++ % 251)),
+      correct.subarray(24),
+    ]);
+  const { exam, log } = await examineStore(
+    { has: ["dump"], porting: { dump } },
+    { without: "short" },
+  );
+  expect(exam.differing_runs).toBeDefined();
+  expect(linesOf(log, "next")).toEqual([
+    expect.stringContaining(
+      "The inserted bytes may be the padding of a struct, which is uninitialised.",
+    ),
+  ]);
+});
+
+test.each([
+  ["a possible state", /^course /m, true],
+  ["an impossible state", /^broken +The dump of \w+ after tick 2 breaks the invariant /m, false],
+  [
+    "a digest",
+    /^wrong +The dump after tick 2 is correct, but the printed digest isn't its hash\./m,
+    false,
+  ],
+])("%s that is wrong for one tick gets %s", async (what, line, isExcused) => {
+  const outputs = ["dump", "digests", "dump-after"];
+  const log = renderExamText(
+    await examByJob({ rules: "assay", mistake: IN_ONE_TICK[what], outputs }),
+  );
+  expect(log).toMatch(line);
+  expect(EXCUSE.test(log)).toBe(isExcused);
+});

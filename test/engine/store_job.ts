@@ -1,0 +1,44 @@
+import { SMALL_BUDGET } from "../../scripts/support/small_budget.ts";
+import { YieldCounter } from "../../src/base/work.ts";
+import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
+import { expected } from "../../src/engine/expected.ts";
+import { readFlagSettings } from "../../src/engine/plan/flag_settings.ts";
+import { casesOf } from "../../src/engine/plan/suite_case.ts";
+import { requestSuite } from "../../src/engine/plan/suite_request.ts";
+import { verifySimulatedSuite } from "../../src/engine/suite/simulated_suite.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { runStore, type SimpleStore } from "../support/simple_store.ts";
+import { playJob } from "./verdict/played_job.ts";
+
+export const AUTO = await loadAutoSuite(kv);
+
+/** The job's report and log on a store. `without` is a part of `auto` to leave out. */
+export async function examineStore(
+  store: SimpleStore,
+  { suite = AUTO, options = {}, without = "" } = {},
+) {
+  const settings = readFlagSettings((name) => options[name], kv);
+  const cases = suite.cases?.filter(({ part }) => part !== without) ?? casesOf(kv, suite);
+  const request = await requestSuite(kv, suite.cases ? suite : null, cases, settings);
+  const { result: exam } = await playJob(
+    (line) => runStore(store, line),
+    (posted) =>
+      verifySimulatedSuite(kv, suite, request, {
+        ...settings,
+        posted,
+        located: 1,
+        diagnoses: true,
+        origin: "http://127.0.0.1:8787",
+        registry: REGISTRY,
+        expectedOf: expected,
+        runContext: {
+          counter: new YieldCounter(),
+          pause: async () => undefined,
+          diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
+        },
+      }),
+  );
+  return { exam, log: renderExamText(exam) };
+}
