@@ -56,8 +56,8 @@ export function runPlantedJobs(
 }
 
 /**
- * A log names a bug if a cause or a quoted rule has one of the names in its header. A cause in other words counts as another. Without
- * either, the name may be where the state shows the mistake, or among the other suspects and the step's events.
+ * A log names a bug if a cause, a quoted rule or what to check has one of the names in its header. Other words count as another bug.
+ * Without these, the name may be where the state shows the mistake, or among the other suspects and the step's events.
  */
 function classifyLog(
   { rules, is }: Pick<PlantedBug, "rules" | "is">,
@@ -68,7 +68,7 @@ function classifyLog(
     "";
   const isNamedIn = (labels: string): boolean =>
     [...rules, ...is].some((name) => textOf(labels).includes(name));
-  if (textOf("cause|rule") !== "")
+  if (textOf("cause|rule|check") !== "")
     return isNamedIn("cause|rule|or|if so|check|fix|to match") ? "named" : "names another";
   if (isNamedIn("shows in")) return "shows there";
   return isNamedIn("or|suspect|wrong|events") ? "among leads" : "no lead";
