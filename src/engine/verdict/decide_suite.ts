@@ -167,9 +167,8 @@ export function suiteOutcome(
   totals: Partial<Exam["totals"]> & { readonly stale_entries?: number },
   isUnfinished = false,
 ): SuiteOutcome {
-  const { passed, failed, trouble, known_failing, unexpectedly_passed, stale_entries } = totals;
-  if (trouble) return "trouble";
-  if (failed || unexpectedly_passed || stale_entries) return "failed";
+  const { passed, trouble, known_failing, stale_entries } = totals;
+  if (countBadCases({ totals }) > 0 || stale_entries) return trouble ? "trouble" : "failed";
   return (passed || known_failing) && !isUnfinished ? "passed" : "trouble";
 }
 

@@ -12,6 +12,8 @@ export interface ExamFailure {
   readonly kind: "stale-entry" | "empty-exam" | "unfinished" | "random-runs";
   readonly name: string;
   readonly message: string;
+  /** Whether a signal has left the exam unfinished. */
+  readonly isInterruption?: true;
 }
 
 export function statusOf(exam: Exam): ExamStatus {
@@ -19,8 +21,9 @@ export function statusOf(exam: Exam): ExamStatus {
   return countBadCases(exam) > 0 || examFailures(exam).length > 0 ? "failed" : "passed";
 }
 
-export function countBadCases({ totals }: Exam): number {
-  return totals.failed + totals.trouble + totals.unexpectedly_passed;
+export function countBadCases({ totals }: { readonly totals: Partial<Exam["totals"]> }): number {
+  const { failed = 0, trouble = 0, unexpectedly_passed = 0 } = totals;
+  return failed + trouble + unexpectedly_passed;
 }
 
 /** An exam that doesn't pass has a bad case or one of these, so that formats which only list results fail too. */
@@ -32,24 +35,29 @@ export function examFailures(exam: Exam): ExamFailure[] {
       message: `the known-failing list has ${shownName(entry)}, which matches no case: remove it`,
     }),
   );
-  const missing = findMissingVerdict(exam);
-  return missing === null ? stale : [{ ...missing, name: "exam" }, ...stale];
+  const own = [findMissingVerdict(exam), findRandomDifference(exam)];
+  return [...own.flatMap((one) => (one === null ? [] : { ...one, name: "exam" })), ...stale];
 }
 
 function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
-  const { interrupted, not_run, totals, random, differing_runs } = exam;
-  if (interrupted !== undefined)
-    return { kind: "unfinished", message: describeInterruption(interrupted.running) };
+  const { interrupted, not_run, totals, random } = exam;
+  if (interrupted !== undefined) {
+    const message = describeInterruption(interrupted.running);
+    return { kind: "unfinished", message, isInterruption: true };
+  }
   // After --fail-fast or too many timeouts, the cases say why the exam ended.
   if (countBadCases(exam) > 0) return null;
   if (not_run > 0) return { kind: "unfinished", message: `${plural(not_run, "case")} did not run` };
-  // Random runs of a user's own lab get a case only for a failure that can be repeated.
-  if (random?.differed) {
-    const differed = `${random.differed} of ${plural(random.runs, "random run")} differed`;
-    return { kind: "random-runs", message: differing_runs?.message ?? differed };
-  }
-  const compared = random?.agreed ?? totals.passed + totals.known_failing;
+  const compared = random ? random.agreed + random.differed : totals.passed + totals.known_failing;
   return compared > 0 ? null : { kind: "empty-exam", message: "no case was examined" };
+}
+
+/** Random runs of a user's own lab get a case only for a failure that can be repeated. */
+function findRandomDifference(exam: Exam): Omit<ExamFailure, "name"> | null {
+  const { random, differing_runs } = exam;
+  if (!random?.differed || countBadCases(exam) > 0) return null;
+  const differed = `${random.differed} of ${plural(random.runs, "random run")} differed`;
+  return { kind: "random-runs", message: differing_runs?.message ?? differed };
 }
 
 function describeInterruption(running: readonly string[]): string {

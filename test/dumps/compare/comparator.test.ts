@@ -243,3 +243,11 @@ test("lists are limited, counts are not", () => {
 test("no field uses the kind reserved for the end of the dump", () => {
   expect(zab.field_map.leaves.map(({ kind }) => kind)).not.toContain(END_OF_DUMP);
 });
+
+test("one byte more or less is no match", () => {
+  const dump = simulate(published(zab, "A"));
+  const verdicts = [[...dump, 0], [...dump, 10], dump.subarray(0, -1)].map(
+    (actual) => compare(zab, dump, Uint8Array.from(actual)).verdict,
+  );
+  expect(verdicts).toEqual(["trailing-bytes", "trailing-bytes", "truncated"]);
+});

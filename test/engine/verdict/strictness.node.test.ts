@@ -71,6 +71,7 @@ test.each([
   [null, "not-run"],
   [{ trouble: null }, "compared"],
   [failing("crashed"), "compared"],
+  [failing("bad-output"), "compared"],
   [failing("refused"), "refused"],
   [failing("timed-out"), "timed-out"],
   [
