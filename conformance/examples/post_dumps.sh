@@ -161,6 +161,17 @@ find_tools() {
   type "${hasher[0]}" &>/dev/null || fail 'sha256sum and shasum are missing; install one of them'
 }
 
+# empty_report FORMAT=FILE: an earlier run's report must not outlive a job that writes none.
+empty_report() {
+  local file=${1#*=} word named=${PROGRAM:-}
+  [[ " $FORMATS " == *" ${1%%=*} "* && $1 == *=* && -f $file && -w $file ]] || return 0
+  case $file in - | /dev/std* | /dev/fd/* | /proc/*) return ;; esac
+  for word in "$0" "$named" ${named//[\"\'=<]/ }; do
+    [[ ! $word -ef $file ]] || return 0
+  done
+  : >"$file"
+}
+
 # check_report FORMAT=FILE
 check_report() {
   local format=${1%%=*} file=${1#*=}
@@ -667,6 +678,9 @@ clean_up() {
 
 main() {
   local report shortcut='' posted=(starts sums notes)
+  for report; do
+    empty_report "$report"
+  done
   untraced read_login
   read_settings
   read_program

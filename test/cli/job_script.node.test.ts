@@ -188,6 +188,15 @@ test("the job needs only the tools that it lists, and names a missing one first"
   });
 });
 
+test("a job that can't begin empties old reports, but not its program or another argument", async () => {
+  const folder = temporaryFolder();
+  const files = ["assay.xml", "port.sh", "other"].map((name) => write(folder, name, "old"));
+  const [report, port, other] = files;
+  const env = { LAB: "", PROGRAM: `sh '${port}'` };
+  const { code } = await follow(RUN, env, `junit=${report}`, `tap=${port}`, `PROGRAM=${other}`);
+  expect([code, ...files.map((file) => readFileSync(file, "utf8"))]).toEqual([1, "", "old", "old"]);
+});
+
 test.each([0, 1])("a full disk isn't blamed on a program that ends with %i", async (code) => {
   const TMPDIR = temporaryFolder();
   const PROGRAM = `cd $TMPDIR/*/ && ln -sf /dev/full space; exit ${code}; true`;
