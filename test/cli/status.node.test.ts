@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { HASH_OF_A, runCli, script, temporaryFolder, write } from "./support.ts";
+import { HASH_OF_A, mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** The law that every format passes exactly if the exit code is 0. Programs answer three cases of a user's lab, or its random flags. */
 
@@ -28,14 +28,14 @@ const PASSES = {
   html: (page) => page.includes('class="verdict match"') && !page.includes('class="verdict"'),
   sarif: (text) =>
     JSON.parse(text).runs.every(
-      ({ results, invocations: [run] }) =>
-        run.executionSuccessful && results.length + run.toolConfigurationNotifications.length === 0,
+      ({ results, invocations: [run] }) => run.executionSuccessful && results.length === 0,
     ),
 };
 
-/** Runs a command, presses Ctrl-C once a program hangs, and returns the exit code and all reports. */
-async function examine(words: string[], flags: string[] = []) {
+/** Runs a command with `old` reports in place, presses Ctrl-C once a program hangs, and returns the exit code and all reports. */
+async function examine(words: string[], flags: string[] = [], old = PASSING) {
   const folder = temporaryFolder();
+  for (const [name, report] of Object.entries(old)) write(folder, name, report);
   const formats = Object.keys(PASSES);
   const outputs = formats.flatMap((name) => [`--format=${name}`, `--output=${folder}/${name}`]);
   const HUNG = `${folder}/hung`;
@@ -51,8 +51,12 @@ async function examine(words: string[], flags: string[] = []) {
 }
 
 function expectLaw({ code, reports }) {
-  for (const [format, passes] of Object.entries(PASSES))
-    expect(passes(reports[format]), `exit code ${code}:\n${reports[format]}`).toBe(code === 0);
+  for (const [format, passes] of Object.entries(PASSES)) {
+    const report = reports[format];
+    expect(report !== "" && passes(report), `exit code ${code}:\n${report}`).toBe(code === 0);
+  }
+  if (code === 1)
+    expect(JSON.parse(reports.sarif).runs.flatMap(({ results }) => results)).not.toEqual([]);
 }
 
 const lab = temporaryFolder();
@@ -66,6 +70,10 @@ function programOf(answers: string[], name: string): string {
     case "$2" in ${cases.join(" ")} esac`;
   return script(temporaryFolder(), `${name}.sh`, body);
 }
+
+const RIGHT = ["right", "right", "right"];
+const GOOD = [`--lab=${lab}`, `--program=${programOf(RIGHT, "good")}`];
+const { reports: PASSING } = await examine(["exam", ...GOOD], [], {});
 
 const answer = fc.oneof(
   { weight: 5, arbitrary: fc.constant("right") },
@@ -88,7 +96,7 @@ async function examineDrawn({ programs, isRandom, isCross, failsFast, known }) {
     ...(crosses ? ["--cross"] : []),
   ];
   if (isRandom) {
-    const reference = `--reference=${programOf(["right", "right", "right"], "reference")}`;
+    const reference = `--reference=${programOf(RIGHT, "reference")}`;
     return examine(["random", ...common, ...(crosses ? [] : [reference])], ["--", "--n", "1..3"]);
   }
   const list = known ? [`--known-failing=${write(temporaryFolder(), "known.txt", known)}`] : [];
@@ -103,12 +111,13 @@ test("every format passes exactly if the exit code is 0", async () => {
     expectLaw(result);
   });
   const plain = { isRandom: false, isCross: false, failsFast: false, known: null };
-  const RIGHT = ["right", "right", "right"];
   const examples = [
     { ...plain, programs: [["right", "wrong", "right"]], known: "*/c2" },
     { ...plain, programs: [["right", "wrong", "hang"]], known: "*/c2" },
     { ...plain, programs: [RIGHT, ["wrong", "right", "right"]], failsFast: true },
     { ...plain, programs: [RIGHT], isRandom: true },
+    { ...plain, programs: [["wrong", "hang", "wrong"]], isRandom: true },
+    { ...plain, programs: [RIGHT], known: "*/c9" },
   ].map((exam) => [exam]);
   await fc.assert(property, { seed: 1, numRuns: 60, examples, endOnFailure: true });
   expect(codes).toEqual(new Set([0, 1, 2]));
@@ -116,7 +125,56 @@ test("every format passes exactly if the exit code is 0", async () => {
 
 test("--fail-fast ends with 1, though it leaves a correct program unfinished", async () => {
   const programs = [Array(3).fill("right"), Array(3).fill("wrong")];
-  expect((await examineDrawn({ programs, failsFast: true })).code).toBe(1);
+  const { code, reports } = await examineDrawn({ programs, failsFast: true });
+  const { runs } = JSON.parse(reports.sarif);
+  expect([code, ...runs.map(({ invocations: [run] }) => run.executionSuccessful)]).toEqual([
+    1,
+    true,
+    true,
+  ]);
+});
+
+test.each([
+  ["exam", ...GOOD, "--suite=mistyped"],
+  ["exam", ...GOOD, "--mistyped"],
+  ["exam", "--lab=./moved"],
+  ["random", ...GOOD],
+  ["random", "--lab=zab", "--count=many"],
+])("a command that can't begin leaves no old report (%#)", async (...words) => {
+  const { code, reports } = await examine(words);
+  expect([code, Object.values(reports).join("")]).toEqual([2, ""]);
+});
+
+test("a file that the command reads isn't emptied, but a report in the lab's folder is", async () => {
+  const cwd = temporaryFolder();
+  const read = {
+    "lab.yaml": 'assay: 1\ninput: "*.in"\n',
+    "a.in": "1",
+    "known.txt": "*/a.in",
+    "my port.sh": "cat",
+  };
+  const files = { ...read, "assay.xml": PASSING.junit };
+  for (const [name, text] of Object.entries(files)) write(cwd, name, text);
+  const outputs = Object.keys(files).flatMap((name) => ["--format", "junit", "--output", name]);
+  const words = ["--lab", ".", "--program=sh 'my port.sh'", "--known-failing", "./known.txt"];
+  const { code } = await runCli(["exam", ...words, ...outputs, "--mistyped"], { cwd });
+  const left = Object.keys(files).map((name) => readFileSync(`${cwd}/${name}`, "utf8"));
+  expect([code, left]).toEqual([2, [...Object.values(read), ""]]);
+});
+
+test("after a signal, random starts no run in an own lab, and reports the finished ones", async () => {
+  const runs = write(temporaryFolder(), "runs", "");
+  const body = `echo >>${runs}; [ $(wc -l <${runs}) -le 3 ] || { ${ANSWERS.hang}; }; echo wrong`;
+  const programs = [
+    `--program=${script(temporaryFolder(), "p.sh", body)}`,
+    `--reference=${script(temporaryFolder(), "r.sh", ANSWERS.right)}`,
+  ];
+  const random = ["random", `--lab=${lab}`, ...programs, "--jobs=1", "--without=digests"];
+  const result = await examine(random, ["--", "--n", "1..500"]);
+  expectLaw(result);
+  const { random: counts, cases } = JSON.parse(result.reports.json);
+  expect([result.code, counts.differed > 0, cases[0].outcome]).toEqual([1, true, "failed"]);
+  expect(readFileSync(runs, "utf8")).toHaveLength(4);
 });
 
 const PLAIN = ["--lab=zab", "--jobs=1", "--without=dump,digests,events"];
@@ -140,6 +198,17 @@ test.each([
   expect(text).toContain(`ENDED  ${message}\n`);
   expect(json).toMatch(/"running": \[\s*"zab\/B"\s*\]/);
   for (const report of Object.values(others)) expect(report).toContain("zab/B was running");
+});
+
+test.each([
+  [[afterA(ANSWERS.hang)]],
+  [[`--program=${mutantProgram("zab none")}`, afterA(ANSWERS.hang), "--cross"]],
+])("a signal in the opening of auto keeps the finished cases (%#)", async (programs) => {
+  const result = await examine(["exam", ...PLAIN, "--suite=auto", ...programs]);
+  expectLaw(result);
+  const { cases, interrupted } = JSON.parse(result.reports.json);
+  expect(cases).toMatchObject([{ name: "zab/A", outcome: "passed" }]);
+  expect(interrupted.running).toEqual(["zab/B"]);
 });
 
 test("random scenarios are unfinished after Ctrl-C, and after five timeouts", async () => {

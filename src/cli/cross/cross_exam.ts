@@ -48,7 +48,7 @@ export async function runCrossExam<One extends NamedCase>(
   const not_run = plan.size - results.size;
   const isLargeDue =
     hasLargeRun && [...plan.keys()].every((one) => results.get(one)?.outcome === "passed");
-  const largeResult = isLargeDue ? await examiner.examine(large, () => interruption.isOver) : null;
+  const largeResult = isLargeDue ? await examiner.examine(large) : null;
   const large_run = large === undefined ? undefined : largeRunOf(largeResult);
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 

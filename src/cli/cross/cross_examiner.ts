@@ -109,11 +109,11 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     for (const one of this.programs) one.tally = { ...one.tally, required: [] };
     let [done, isStopped] = [0, false];
     const all = await inParallel(cases, jobs, async ([one, plan]) => {
-      const collected = isStopped ? null : await this.collect(one, plan, isInterrupted);
+      const collected = isStopped ? null : await this.collect(one, plan);
       if (collected === null) return [];
       let result = await this.group(one, collected);
       if (result.outcome === "failed" && plan.dumpsIfWrong)
-        result = afterSecondRun(result, await this.examine(one, isInterrupted, WITH_DUMP));
+        result = afterSecondRun(result, await this.examine(one, WITH_DUMP));
       onRow?.([result]);
       isStopped ||= isLast?.([result]) === true;
       showProgress(++done, cases.length);
@@ -144,7 +144,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     }
     // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
     await inParallel([...revised], jobs, async (run) => {
-      const collected = await this.collect(run.one, run.plan, isInterrupted, run.outputs);
+      const collected = await this.collect(run.one, run.plan, run.outputs);
       if (collected !== null) run.result = await this.group(run.one, collected);
     });
     showProgress(cases.length, cases.length);
@@ -152,8 +152,8 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   }
 
   /** Runs every program on a case; null after Ctrl-C. */
-  async examine(one: One, isInterrupted: () => boolean, plan = EVERY_OUTPUT): Promise<Case | null> {
-    const collected = await this.collect(one, plan, isInterrupted);
+  async examine(one: One, plan = EVERY_OUTPUT): Promise<Case | null> {
+    const collected = await this.collect(one, plan);
     return collected && this.group(one, collected);
   }
 
@@ -211,7 +211,6 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   private async collect(
     one: One,
     plan: CasePlan,
-    isInterrupted: () => boolean,
     earlier: readonly CaseOutputs[] = [],
   ): Promise<CollectedRow | null> {
     if (!this.planner.opening.has(one) && this.programs.some(({ runner }) => runner.isStopped))
@@ -219,14 +218,13 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     const start = performance.now();
     const runs: Collected[] = [];
     for (const [i, { runner, tally }] of this.programs.entries()) {
-      if (isInterrupted()) return null;
       const outputs = earlier[i];
       const stands = outputs !== undefined && decideCase(outputs, tally).trouble !== null;
       const run = stands ? { outputs, dump: null, digests: null } : await runner.run(one, plan);
       if (run === null) return null;
       runs.push(run);
     }
-    return isInterrupted() ? null : { runs, seconds: (performance.now() - start) / 1000 };
+    return { runs, seconds: (performance.now() - start) / 1000 };
   }
 
   private async group(

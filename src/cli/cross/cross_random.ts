@@ -44,17 +44,12 @@ export async function crossRandomScenarios(
   const plan = await examiner.open(schedule);
   const undrawn = notesOnUndrawnFlags(examiner.offers, planner.settings, "at least one program");
   const results = await examiner.examineAll(plan, schedule);
-  const cases = await shrinkFailures(
-    examiner,
-    results,
-    interruption,
-    async ({ name, scenario }, fails) => ({
-      name,
-      scenario: await shrink(scenario, line.effort.shrinkAttempts, (simpler) =>
-        fails({ name, scenario: simpler }),
-      ),
-    }),
-  );
+  const cases = await shrinkFailures(examiner, results, async ({ name, scenario }, fails) => ({
+    name,
+    scenario: await shrink(scenario, line.effort.shrinkAttempts, (simpler) =>
+      fails({ name, scenario: simpler }),
+    ),
+  }));
   const not_run = plan.size - cases.length;
   const found = await explainCross(examiner, results, interruption);
   const notes = [...found.notes, ...undrawn];
@@ -98,7 +93,7 @@ export async function crossRandomFlags(
     }
     return !isLast([...found.values()]);
   });
-  const cases = await shrinkFailures(examiner, results, interruption, async ({ drawn }, fails) =>
+  const cases = await shrinkFailures(examiner, results, async ({ drawn }, fails) =>
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
   );
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
@@ -131,14 +126,13 @@ function isRefusedByAll({ cross }: Case): boolean {
 async function shrinkFailures<One extends NamedCase>(
   examiner: CrossExaminer<One>,
   results: ReadonlyMap<One, Case>,
-  interruption: Interruption,
   simplify: (one: One, fails: (simpler: One) => Promise<boolean>) => Promise<One>,
 ): Promise<Case[]> {
   const shrunk = new Map(results);
   const failures = [...results].filter(([, { outcome }]) => outcome === "failed");
   for (const [one, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
     const sameFailureIn = async (simpler: One): Promise<Case | null> => {
-      const result = await examiner.examine(simpler, () => interruption.isOver);
+      const result = await examiner.examine(simpler);
       return result?.outcome === "failed" &&
         JSON.stringify(result.cross?.groups) === JSON.stringify(cross?.groups)
         ? result

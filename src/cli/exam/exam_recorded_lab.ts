@@ -202,6 +202,12 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     return caseOfRun(named.name, run, decideCase(run.outputs, traits));
   }
 
+  /** The case of outputs that were collected before. */
+  caseOf(one: RecordedCase, outputs: CaseOutputs, traits: ProgramTraits): Case {
+    const run = { outputs, commandFor: commandForCase(this.program, one), seconds: null };
+    return caseOfRun(folderCase(this.context.lab, one).name, run, decideCase(outputs, traits));
+  }
+
   async run({ one }: FolderCase): Promise<CaseRun> {
     const commandFor = commandForCase(this.program, one);
     try {

@@ -89,7 +89,7 @@ export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: 
   /** Runs the opening cases, and returns the tally to begin with. */
   async open(jobs: number): Promise<SuiteTally> {
     await inParallel([...this.planner.opening], jobs, async ([one, plan]) => {
-      const run = this.interruption?.isOver ? null : await this.run(one, plan);
+      const run = await this.run(one, plan);
       if (run !== null) this.opened.set(one, run);
     });
     return startTally(
@@ -98,14 +98,17 @@ export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: 
     );
   }
 
-  /** An opening case doesn't run again. null once too many cases have timed out, or if Ctrl-C has cut off its oracle. */
+  /** An opening case doesn't run again. null once too many cases have timed out, or if a signal came before the run had finished. */
   async run(one: One, plan: CasePlan): Promise<Run | null> {
-    if (this.opened.has(one) || this.isStopped) return this.opened.get(one) ?? null;
+    if (this.opened.has(one) || this.isStopped || this.interruption?.isOver)
+      return this.opened.get(one) ?? null;
     const run = await this.watch(one, this.start(one, plan)).catch((error) => {
       if (error instanceof DeadlineError) return null;
       throw error;
     });
-    if (run !== null) this.timeouts.add(run.outputs);
+    // The signal has ended the program too, and may have cut its output short.
+    if (run === null || this.cutOff.has(one.name)) return null;
+    this.timeouts.add(run.outputs);
     return run;
   }
 

@@ -103,7 +103,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   }
 }
 
-function describeReferenceFailure({ message, stderr }: RunFailure): string {
+export function describeReferenceFailure({ message, stderr }: RunFailure): string {
   const words = errorSummary(stderr);
   return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;
 }

@@ -3,6 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
@@ -314,19 +315,26 @@ class Launcher {
 }
 
 let current: Launcher | null = null;
+let isStopped = false;
 
-/** Starts a program: a line for the shell. Its standard input is the file `stdin`, or empty. */
-export function startProgram(
+/** Starts a program: a line for the shell. Its standard input is the file `stdin`, or empty. Throws an InterruptedError after {@link stopPrograms}. */
+export async function startProgram(
   line: string,
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
   stdin?: string,
 ): Promise<StartedProgram> {
+  if (isStopped) throw new InterruptedError();
   current ??= new Launcher();
   return current.start(line, env, cwd, stdin);
 }
 
-/** Ends all programs that run. Ctrl-C doesn't reach them. */
-export function killPrograms(): void {
+/** Ends all programs that run, because Ctrl-C doesn't reach them. No other starts before {@link allowPrograms}. */
+export function stopPrograms(): void {
+  isStopped = true;
   current?.killAll();
+}
+
+export function allowPrograms(): void {
+  isStopped = false;
 }

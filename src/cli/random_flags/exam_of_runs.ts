@@ -3,6 +3,7 @@ import { findingsOf } from "../../engine/verdict/decide_suite.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
+import type { ExaminedCase } from "../exam/examine.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { caseOfFlags, folderInfoOf } from "../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
@@ -35,26 +36,21 @@ export async function examOfRuns(
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
     const one = caseOfFlags(flagText(flags), plan.context.lab);
-    differing ??= await detectNondeterminism(
-      context,
-      program,
-      one,
-      await examined.examine(one, tally),
-    );
+    const again = await examined.examine(one, tally);
+    const found = await detectNondeterminism(context, program, one, again);
+    if (!plan.isInterrupted()) differing = found;
+    if (differing !== null) break;
   }
   const cases: Case[] = [];
   const found: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
-    const one = caseOfFlags(
-      flagText(await smallestFlags(plan, program, group, tally)),
-      plan.context.lab,
-    );
+    const { one, result } = await smallestCase(plan, examined, program, group, tally);
     const { flags } = one;
     // Two groups may shrink to the same flags.
     if (found.some((known) => known.flags === flags)) continue;
     first ??= one;
-    cases.push(await examined.examine(one, tally));
+    cases.push(result);
     found.push({ flags, runs: group.runs });
   }
   const lab = { ...context.lab, cases: first === null ? [] : [first] };
@@ -79,6 +75,22 @@ export async function examOfRuns(
   };
 }
 
+/** After a signal, this is the group's first run. */
+async function smallestCase(
+  plan: RandomPlan,
+  examined: RecordedLabProgram,
+  program: UserProgram,
+  group: FailureGroup,
+  traits: ProgramTraits,
+): Promise<ExaminedCase<RecordedCase>> {
+  const { lab } = plan.context;
+  const one = caseOfFlags(flagText(await smallestFlags(plan, program, group, traits)), lab);
+  const result = await examined.examine(one, traits);
+  if (!plan.isInterrupted()) return { one, result };
+  const first = caseOfFlags(flagText(group.flags), lab);
+  return { one: first, result: examined.caseOf(first, group.outputs, traits) };
+}
+
 function smallestFlags(
   plan: RandomPlan,
   program: UserProgram,
@@ -86,8 +98,7 @@ function smallestFlags(
   traits: ProgramTraits,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
-    if (plan.isInterrupted()) return false;
-    const [run] = await collectRun(plan, [program], candidate);
+    const [run] = (await collectRun(plan, [program], candidate)) ?? [];
     const comparison = run && classifyRun(run, traits);
     return (
       comparison?.kind === "differ" &&

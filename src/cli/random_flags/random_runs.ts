@@ -4,6 +4,7 @@ import { decideCase } from "../../engine/verdict/decide_case.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
 import { decideSuite, startTally } from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
+import { uncheckedOutput } from "../../engine/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
@@ -11,6 +12,7 @@ import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
 import { inParallel } from "../in_parallel.ts";
 import { expectationFrom } from "../lab_folder/expectation.ts";
 import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
+import { describeReferenceFailure } from "../lab_folder/expected_dumps.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { caseOfFlags } from "../lab_folder/lab_context.ts";
 import type { UserProgram } from "../program/user_program.ts";
@@ -25,6 +27,8 @@ export interface FailureGroup {
   /** The first wrong byte or line, if that distinguishes this group from others. */
   readonly place?: string | undefined;
   readonly flags: DrawnFlags;
+  /** The outputs of the first run. After a signal, it can't be repeated. */
+  readonly outputs: CaseOutputs;
   runs: number;
 }
 
@@ -78,21 +82,22 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
   );
   let runs = 0;
   const isWhole = await forEachBatch(plan, async (batch) => {
-    const collected = await inParallel(batch, jobs, (flags) => collectRun(plan, programs, flags));
-    // Ctrl-C has ended the running programs, too.
-    if (plan.isInterrupted()) return false;
+    const collected = await inParallel(batch, jobs, async (flags) => {
+      const row = await collectRun(plan, programs, flags);
+      return row === null ? [] : { flags, row };
+    });
+    const finished = collected.flat();
     for (const [program, result] of results.entries()) {
-      const own = collected.map((row) => row[program] as RandomRun);
+      const own = finished.map(({ flags, row }) => ({ flags, ...(row[program] as RandomRun) }));
       const compared = own.flatMap(({ outputs, referenceFailure }) =>
         referenceFailure ? [] : outputs,
       );
       result.tally = decideSuite(compared, result.tally).tally;
-      for (const [i, run] of own.entries())
-        tallyRun(result, classifyRun(run, result.tally), batch[i] as DrawnFlags);
+      for (const run of own) tallyRun(result, run);
     }
-    runs += batch.length;
+    runs += finished.length;
     showProgress(Math.min(runs, count - 1), count);
-    return true;
+    return !plan.isInterrupted();
   });
   showProgress(count, count);
   return {
@@ -153,12 +158,12 @@ interface RandomRun {
   readonly referenceFailure: RunFailure | null;
 }
 
-/** Runs the reference and each program with one set of flags. */
+/** Runs the reference and each program with one set of flags. null if a signal has ended one of them, or came before. */
 export async function collectRun(
-  { context, reference }: RandomPlan,
+  { context, reference, isInterrupted }: RandomPlan,
   programs: readonly UserProgram[],
   drawn: DrawnFlags,
-): Promise<RandomRun[]> {
+): Promise<RandomRun[] | null> {
   const one = caseOfFlags(flagText(drawn), context.lab);
   const dump = await reference.dump(one);
   const referenceFailure = Buffer.isBuffer(dump) ? null : dump;
@@ -169,7 +174,7 @@ export async function collectRun(
         digests: await context.expectedDumps.digestsOf(one, dump),
       }
     : null;
-  return inParallel(programs, 1, async (program) => {
+  const row = await inParallel(programs, 1, async (program) => {
     const { outputs } = await collectAndCompare(
       context,
       program,
@@ -182,9 +187,15 @@ export async function collectRun(
     requireStart(program, decideCase(outputs).trouble);
     return { outputs, referenceFailure };
   });
+  return isInterrupted() ? null : row;
 }
 
-function tallyRun(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags): void {
+function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnFlags }): void {
+  const { flags, referenceFailure } = run;
+  const outputs: CaseOutputs = referenceFailure
+    ? { required: "dump", dump: uncheckedOutput(describeReferenceFailure(referenceFailure)) }
+    : run.outputs;
+  const comparison = classifyRun(run, result.tally);
   if (comparison.kind === "agree") result.agreed++;
   else if (comparison.kind === "both-failed") {
     const { message, stderr } = comparison.trouble;
@@ -193,7 +204,7 @@ function tallyRun(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlag
   } else {
     const { signature, place } = comparison;
     const known = result.groups.find((one) => one.signature === signature && one.place === place);
-    if (known === undefined) result.groups.push({ signature, place, flags, runs: 1 });
+    if (known === undefined) result.groups.push({ signature, place, flags, outputs, runs: 1 });
     else known.runs++;
   }
 }
