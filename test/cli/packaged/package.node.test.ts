@@ -22,7 +22,7 @@ import { type CommandResult, ROOT, run, temporaryFolder, write } from "../suppor
 /** Tests the tarball as a user installs it, without this repository. */
 
 /** Our own bound, which shows files that were packed by accident. Raise it if the product grows. */
-const MAX_TARBALL_BYTES = 5_000_000;
+const MAX_TARBALL_BYTES = 5_500_000;
 
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
@@ -148,7 +148,7 @@ describe("the installed command line", () => {
     expect(createHash("sha256").update(dump).digest("hex")).toBe(sha256);
     const wrong = `wrong-${lab}.bin`;
     write(elsewhere, wrong, dump.with(dump.length - 1, (dump.at(-1) ?? 0) ^ 1));
-    const verified = await assay(["verify", ...named, wrong]);
+    const verified = await assay(["verify", ...named, wrong, "--details"]);
     expect(verified.code).toBe(1);
     expect(verified.stdout).toContain(
       `assay verify --lab ${lab} --scenario ${scenario} dump.bin\n`,
