@@ -150,9 +150,7 @@ describe("the installed command line", () => {
     write(elsewhere, wrong, dump.with(dump.length - 1, (dump.at(-1) ?? 0) ^ 1));
     const verified = await assay(["verify", ...named, wrong, "--details"]);
     expect(verified.code).toBe(1);
-    expect(verified.stdout).toContain(
-      `assay verify --lab ${lab} --scenario ${scenario} dump.bin\n`,
-    );
+    expect(verified.stdout).toContain(`assay verify --lab ${lab} --scenario ${scenario} -\n`);
     expect(await assay(["diff", where, wrong, "--lab", lab])).toMatchObject({ code: 1 });
 
     const exam = ["exam", "--lab", lab, "--scenario", scenario, "--program"];
