@@ -1,5 +1,6 @@
 import { realpathSync, statSync, truncateSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
+import { isFile } from "./files.ts";
 import { endOfOptions, optionIn } from "./lab_folder/lab_option.ts";
 
 /** A CI system with a reused workspace would take the report of an earlier run for that of a run that ended without one. */
@@ -62,7 +63,7 @@ async function isOfLab(file: string, folder: string): Promise<boolean> {
     const path = relative(realpathSync(folder), realpathSync(file)).replaceAll(sep, "/");
     if (path.startsWith("../")) return false;
     if (LAB_FILE.test(path)) return true;
-    if (identityOf(join(folder, "lab.yaml")) === null) return false;
+    if (!isFile(join(folder, "lab.yaml"))) return false;
     const { openLabFolder } = await import("./lab_folder/open_folder.ts");
     const { cases } = await openLabFolder(folder);
     return cases.some(({ input, expected }) => input?.path === path || expected?.path === path);

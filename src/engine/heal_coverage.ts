@@ -1,15 +1,11 @@
 import { healBefore } from "../labs/healed.ts";
-import type { Lab, Scenario } from "../labs/lab.ts";
+import type { Lab } from "../labs/lab.ts";
 import { catchUpFlagsOf } from "../labs/scenario_flags.ts";
 import type { Case, Exam } from "../report/exam/exam.ts";
+import type { ExaminedScenario } from "./shared_property.ts";
 import type { Offers } from "./verdict/offers.ts";
 
 /** Says how much of a lab's catch-up an exam has tested. */
-
-interface ExaminedScenario {
-  readonly scenario: Scenario;
-  readonly result: Pick<Case, "listing" | "cross">;
-}
 
 /**
  * The member of an exam that compared no follower at the moment of a heal; none for any other. `opening` is what the probes showed. Other
@@ -46,6 +42,6 @@ export function findUntestedHeal(
 }
 
 /** A digest covers every replica. */
-function hasDigests({ listing, cross }: ExaminedScenario["result"]): boolean {
+function hasDigests({ listing, cross }: Case): boolean {
   return listing !== undefined || !!cross?.outputs?.some((one) => one.digests_command !== null);
 }
