@@ -2,8 +2,8 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Case, Exam, SharedProperty } from "../report/exam/exam.ts";
 
 /**
- * Looks for a property that all failing cases share, and most passing ones lack. It needs no run and none of a protocol's rules, so it finds
- * the mistakes of porting that lie outside the simulation.
+ * Looks for a property that all failing cases share, and most passing ones lack. It needs no run and none of a protocol's rules, so it can
+ * point to mistakes of porting that lie outside the simulation.
  */
 
 export interface ExaminedScenario {

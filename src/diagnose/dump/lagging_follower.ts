@@ -10,7 +10,7 @@ interface Place {
 
 /**
  * A follower that hasn't caught up has an earlier state of the correct run, or an empty one. Many mutations give such a state by chance.
- * If it has committed less, so does any known bug that commits less, and only those of the catch-up keep their weight.
+ * If the follower has committed too little, any known bug that commits less fits too. Then only the bugs of the catch-up keep their weight.
  */
 export function weighForLaggingFollower(
   findings: readonly Finding[],

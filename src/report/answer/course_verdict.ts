@@ -5,7 +5,7 @@ import type { Exam } from "../exam/exam.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
 import type { Pattern } from "./pattern.ts";
 
-/** What an exam has seen, for the rule in course/whose_rule.ts. */
+/** Collects the facts of an exam that the rule in course/whose_rule.ts needs. */
 export function observationsOf(exam: Exam, pattern: Pattern | null): Observations {
   const { cases, conclusion, ignored_flags, differing_runs } = exam;
   return {

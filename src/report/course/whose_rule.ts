@@ -11,7 +11,7 @@ import type { Report } from "../schema.ts";
 /** Another rule can end in the correct state of another run by chance. */
 export const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
 
-/** What a command has seen of a failing program. */
+/** A command reports these facts about a failing program. */
 export interface Observations extends CourseMarks {
   /** The reports on its dumps and hashes. */
   readonly reports?: readonly (Report | null | undefined)[];

@@ -11,7 +11,7 @@ import { flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
 /** The one next step after a wrong dump or hash. Assay hasn't seen the program's flags, so the step needs only the published ones. */
 
-/** Who reads the report. Without either, its commands show whether the reader has `assay` or only curl. */
+/** Says where the report is shown. If neither member is set, the report's own commands tell whether the user has `assay` or only curl. */
 export interface Reader {
   readonly isWeb?: boolean;
   /** The program, if the report is the result of `assay bisect`. */

@@ -3,7 +3,7 @@ import { autoCommand, crossCommand } from "../course/ways_on.ts";
 import type { Exam } from "./exam.ts";
 import { statusOf } from "./exam_status.ts";
 
-/** What a passing exam says if it hasn't tested how followers catch up. */
+/** Tells the user that a passing exam hasn't tested how followers catch up, and how to test that. */
 
 /** null unless the exam passed without that test. */
 export function describeUntestedHeal(exam: Exam): string | null {

@@ -36,7 +36,7 @@ export function summarizeExplanation(
   };
 }
 
-/** What `explain` has seen, for the rule in course/whose_rule.ts. */
+/** Collects the facts of `explain` that the rule in course/whose_rule.ts needs. */
 export function observationsOfExplain(
   lab: Lab,
   { beyond_course, first_wrong: first, seen }: ExplainResponse,
