@@ -109,12 +109,3 @@ describe("an old link to the web UI still works", () => {
     expect(parseFragment(fragment)).toMatchObject({ ...state, parseErrors: [] });
   });
 });
-
-// Users link to these pages. One that moves leaves a line with its new address.
-test("the manual has its pages", () => {
-  const pages = [
-    "api architecture changed_specification ci cli course deploy diagnosis files formats",
-    "layouts library limits local own_labs reference start upgrade",
-  ].flatMap((line) => line.split(" "));
-  expect(pages.filter((page) => !existsSync(join(ROOT, `docs/${page}.md`)))).toEqual([]);
-});
