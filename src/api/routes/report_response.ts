@@ -4,9 +4,10 @@ import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import { withAnswer } from "../../report/with_answer.ts";
+import type { AppContext } from "../http/app_env.ts";
 import type { Offer } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
-import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
+import { jsonResponse, logResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
@@ -43,6 +44,7 @@ export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
 
 /** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */
 export async function reportResponse(
+  c: AppContext,
   report: Report,
   { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
   [name, command]: readonly [name: string, command: string],
@@ -51,7 +53,8 @@ export async function reportResponse(
   const { status, headers } = verdictStatus(report, fail);
   if (format === "json") return jsonResponse(withAnswer(report), status, headers);
   if (format === "text") {
-    return textResponse(
+    return logResponse(
+      c,
       renderText(report, undefined, isDetailed || details === true),
       status,
       headers,

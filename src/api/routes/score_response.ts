@@ -67,7 +67,7 @@ export async function scoreResponse({
   const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
   const status = query.fail === true && !isPassed ? 422 : 200;
   const text = () => renderScored(answer, isPassed, latest);
-  return jsonOrText(query.format, answer, text, { status });
+  return jsonOrText(c, query.format, answer, text, { status });
 }
 
 /** Scores the hashes and diagnoses the wrong ones. */

@@ -1,4 +1,4 @@
-const LABEL_WIDTH = 10;
+export const LABEL_WIDTH = 10;
 
 /** Puts a label before the first line and aligns the others below it. Skips null lines. */
 export function labelled(label: string, ...lines: readonly (string | null)[]): string[] {
