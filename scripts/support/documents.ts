@@ -1,6 +1,6 @@
 /**
  * `node scripts/support/documents.ts FOLDER` writes the static files served with the web UI: the documents generated from schemas, the
- * specification, the CI job, and the headers that the platform sets. `node scripts/build.ts` calls it.
+ * manual, the CI job, and the headers that the platform sets. `node scripts/build.ts` calls it.
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -8,20 +8,20 @@ import { dirname, join } from "node:path";
 import { HEADERS_FILE } from "../../src/api/http/headers_file.ts";
 import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
 import { JOB_SCRIPT } from "../../src/api/routes/verify_suite.ts";
-import { specificationPages } from "../../src/build/specification_pages.ts";
+import { manualFiles } from "../../src/build/manual_pages.ts";
 import { LABS } from "../../src/labs/index.ts";
 
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error("which folder? node scripts/support/documents.ts FOLDER");
 const page = readFileSync(join(folder, "index.html"), "utf8");
-const specification = specificationPages(LABS, page);
+const manual = manualFiles(LABS, page);
 const headers = ["/_headers", HEADERS_FILE] as const;
 const script = readFileSync(
   join(import.meta.dirname, "../../conformance/examples", JOB_SCRIPT),
   "utf8",
 );
 const job = [JOB_SCRIPT, script] as const;
-for (const [path, text] of [...(await builtDocuments(LABS)), ...specification, job, headers]) {
+for (const [path, text] of [...(await builtDocuments(LABS)), ...manual, job, headers]) {
   const file = join(folder, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);

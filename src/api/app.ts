@@ -1,15 +1,13 @@
 import { Hono } from "hono";
 import type { Registry } from "../labs/lab_entry.ts";
 import { REGISTRY } from "../labs/registry.ts";
-import { SPECIFICATION } from "../report/diagnosis/specification_address.ts";
 import type { AppContext, AppEnv } from "./http/app_env.ts";
 import { commonHeaders } from "./http/common_headers.ts";
-import { DOCUMENT_CACHE } from "./http/conditional.ts";
 import { allowOrigin, type PathAccess, preflight } from "./http/cors.ts";
 import { errorResponse, methodNotAllowed, notFound } from "./http/error_handlers.ts";
 import { CACHE_FOREVER } from "./http/headers.ts";
 import { requireUrl } from "./http/origin.ts";
-import { PAGE_FILES, pageFile, specificationFile } from "./http/page.ts";
+import { MANUAL_FOLDERS, manualFile, PAGE_FILES, pageFile } from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
 import { requestLog } from "./http/request_log.ts";
 import { responseCache } from "./http/response_cache.ts";
@@ -40,7 +38,7 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     app.on(method, path, (c) => endpoint.respond(c, registry));
   }
   app.get(`${PAGE_FILES}:file`, webFile);
-  for (const path of ["", "/", "/:page"]) app.get(SPECIFICATION + path, specification);
+  for (const folder of MANUAL_FOLDERS) app.get(`${folder}/*`, manual);
   for (const path of new Set(ENDPOINTS.map((endpoint) => endpoint.path))) {
     app.options(path, preflight(accessOf(path)));
     app.all(path, methodNotAllowed(accessOf(path)));
@@ -68,6 +66,6 @@ async function webFile(c: AppContext): Promise<Response> {
   return (await pageFile(c, c.req.path, { "Cache-Control": CACHE_FOREVER })) ?? c.notFound();
 }
 
-async function specification(c: AppContext): Promise<Response> {
-  return (await pageFile(c, specificationFile(c.req.path), DOCUMENT_CACHE)) ?? c.notFound();
+async function manual(c: AppContext): Promise<Response> {
+  return (await manualFile(c)) ?? c.notFound();
 }

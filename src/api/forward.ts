@@ -1,5 +1,6 @@
 import { CLIENT_GONE, Problem } from "../base/errors.ts";
 import { OVERLOAD_PAUSE_SECONDS } from "../base/limits.ts";
+import { manualPageOf } from "../report/manual_address.ts";
 import { API_HEADERS, setHeaders } from "./http/headers.ts";
 import { problemResponse } from "./http/respond.ts";
 
@@ -16,7 +17,7 @@ export async function forward(
   } catch (error) {
     if (request.signal.aborted) return new Response(null, { status: CLIENT_GONE });
     console.error(error);
-    const response = problemResponse(problemOf(error));
+    const response = problemResponse(problemOf(error, new URL(request.url).origin));
     setHeaders(response, API_HEADERS);
     // It says nothing about the request, so any page may read it.
     response.headers.set("Access-Control-Allow-Origin", "*");
@@ -25,7 +26,7 @@ export async function forward(
 }
 
 /** The app answers its own errors, so this one is the platform's (https://developers.cloudflare.com/durable-objects/best-practices/error-handling/). */
-function problemOf(error: unknown): Problem {
+function problemOf(error: unknown, origin: string): Problem {
   const { overloaded, message }: { overloaded?: unknown; message?: unknown } = Object(error);
   const unavailable = (detail: string, headers = {}) =>
     new Problem("unavailable", [{ detail }], headers);
@@ -41,7 +42,8 @@ function problemOf(error: unknown): Problem {
       { "Retry-After": String(OVERLOAD_PAUSE_SECONDS) },
     );
   }
+  // With `.html`, the platform serves the page without the Durable Object.
   return unavailable(
-    "the oracle's Durable Object was reset or can't be reached; try again, and see docs/deploy.md if that lasts",
+    `the oracle's Durable Object was reset or can't be reached; try again, and see ${origin}${manualPageOf("deploy")}.html if that lasts`,
   );
 }

@@ -222,7 +222,7 @@ test.each([
   const ORACLE = await standIn((_, response) =>
     response.writeHead(503, { "Content-Type": type, "Retry-After": "0" }).end(body),
   );
-  expect((await follow("", { ORACLE })).stderr).toMatch(/error 1102.*docs\/deploy.md\)\n$/);
+  expect((await follow("", { ORACLE })).stderr).toMatch(/error 1102.*docs\/deploy.html\)\n$/);
 });
 
 test.each([

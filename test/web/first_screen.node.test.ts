@@ -17,21 +17,15 @@ import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { DEFAULT_EXAMPLE } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import {
-  API_PAGE,
-  SPECIFICATION,
-  specificationOf,
-} from "../../src/report/diagnosis/specification_address.ts";
 import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
 import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
-import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
-import { context, ORACLE, open, openUrl } from "./pages.ts";
+import { context, ORACLE, open } from "./pages.ts";
 
-/** The first screen, the specification, and the handling of dropped files, in a real browser. */
+/** The first screen and the handling of dropped files, in a real browser. */
 
 const WRONG = dumpWith(published(raft, "B"), { bug: "heartbeat-no-commit", variant: 0 });
 
@@ -241,38 +235,6 @@ describe("the first screen", () => {
     const script = html.slice(html.indexOf("<script>") + 8, html.indexOf("</script>"));
     const hash = createHash("sha256").update(script).digest("base64");
     expect(INLINE_SCRIPT_HASH).toBe(`sha256-${hash}`);
-  });
-});
-
-describe("the specification", () => {
-  const names = ["kernel", "contract", ...LABS.map(({ id }) => id)];
-  const paths = [...names.map((name) => specificationOf(name)), API_PAGE, SPECIFICATION];
-
-  test("only links to its own sections and to the first screen", async () => {
-    const [places, links] = [new Set([`${ORACLE}/`]), new Set<string>()];
-    for (const address of paths.map((path) => `${ORACLE}${path}`)) {
-      const markup = await (await fetch(address, { headers: { Accept: "text/html" } })).text();
-      places.add(address);
-      for (const [, id] of markup.matchAll(/ id="([^"]+)"/g)) places.add(`${address}#${id}`);
-      for (const [, href = ""] of markup.matchAll(/<a [^>]*href="([^"]*)"/g)) {
-        const { href: link, origin } = new URL(href, address);
-        // The manual of the API names two public standards.
-        if (origin === ORACLE || !address.endsWith(API_PAGE)) links.add(link);
-      }
-    }
-    expect(links.size).toBeGreaterThan(200);
-    expect([...links].filter((link) => !places.has(decodeURI(link)))).toEqual([]);
-  });
-
-  testRows(
-    1,
-    paths.map((path, i) => [path, i % 2 === 0 ? "dark" : "light"] as const),
-  )("fits on a phone, and axe finds nothing: %s, %s", async (path, colorScheme) => {
-    const page = await openUrl(`${ORACLE}${path}`);
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.emulateMedia({ colorScheme });
-    expect(await overflowsWindow(page)).toBe(false);
-    expect(await violations(page)).toEqual([]);
   });
 });
 

@@ -1,8 +1,7 @@
-import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
 import type { Middleware } from "./app_env.ts";
 import { isGetOrHead, setCorsHeaders } from "./cors.ts";
 import { API_HEADERS, PAGE_HEADERS, SVG_HEADERS, setHeaders } from "./headers.ts";
-import { PAGE_FILES } from "./page.ts";
+import { MANUAL_FOLDERS, PAGE_FILES } from "./page.ts";
 
 /** Adds the headers for security, caching and CORS, to errors too. */
 export const commonHeaders: Middleware = async (c, next) => {
@@ -18,6 +17,7 @@ export const commonHeaders: Middleware = async (c, next) => {
 
 function headersOf(path: string) {
   if (path === "/" || path.startsWith(PAGE_FILES)) return PAGE_HEADERS;
-  if (path.startsWith(SPECIFICATION) && !path.endsWith(".txt")) return PAGE_HEADERS;
+  const isOfManual = MANUAL_FOLDERS.some((folder) => path.startsWith(folder));
+  if (isOfManual && !path.endsWith(".txt")) return PAGE_HEADERS;
   return path.endsWith(".svg") ? SVG_HEADERS : API_HEADERS;
 }

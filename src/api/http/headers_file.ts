@@ -1,6 +1,5 @@
-import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
 import { API_HEADERS, CACHE_FOREVER, PAGE_HEADERS } from "./headers.ts";
-import { PAGE_FILES } from "./page.ts";
+import { MANUAL_FOLDERS, PAGE_FILES } from "./page.ts";
 
 /** For files that any website may read. */
 const PUBLIC = { ...API_HEADERS, "Access-Control-Allow-Origin": "*" };
@@ -11,8 +10,12 @@ const RULES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "/openapi.json": PUBLIC,
   "/post_dumps.sh": { ...PUBLIC, "Content-Type": "text/plain; charset=utf-8" },
   "/schemas/*": PUBLIC,
-  [`${SPECIFICATION}/*.txt`]: PUBLIC,
-  [`${SPECIFICATION}/*.html`]: PAGE_HEADERS,
+  ...Object.fromEntries(
+    MANUAL_FOLDERS.flatMap((folder) => [
+      [`${folder}/*.txt`, PUBLIC],
+      [`${folder}/*.html`, PAGE_HEADERS],
+    ]),
+  ),
 };
 
 /**

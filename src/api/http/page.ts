@@ -1,5 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import { MANUAL } from "../../report/manual_address.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
@@ -8,10 +9,15 @@ import { apiResponse } from "./headers.ts";
 /** The URL prefix of the web UI's built files, which have content hashes in their names. */
 export const PAGE_FILES = "/assets/";
 
-/** Maps a specification URL, which omits `.html`, to its file. */
-export function specificationFile(path: string): string {
-  if (path === SPECIFICATION || path === `${SPECIFICATION}/`) return `${SPECIFICATION}/README.html`;
-  return path.includes(".") ? path : `${path}.html`;
+/** The URL prefixes of the served manual. */
+export const MANUAL_FOLDERS = [MANUAL, SPECIFICATION];
+
+/** Serves a file of the manual; null if it doesn't exist. A page's URL omits `.html`, and a folder's URL shows its README. */
+export async function manualFile(c: AppContext): Promise<Response | null> {
+  const path = c.req.path.replace(/\/$/, "");
+  if (path.includes(".")) return pageFile(c, path, DOCUMENT_CACHE);
+  const page = await pageFile(c, `${path}.html`, DOCUMENT_CACHE);
+  return page ?? pageFile(c, `${path}/README.html`, DOCUMENT_CACHE);
 }
 
 /** Whether this server has the web UI's assets. */

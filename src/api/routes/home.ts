@@ -2,6 +2,7 @@ import { listedScenarios } from "../../labs/define.ts";
 import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
+import { MANUAL } from "../../report/manual_address.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { exampleHashUrl } from "../http/example_url.ts";
 import { negotiate } from "../http/negotiate.ts";
@@ -92,6 +93,7 @@ Any other scenario, by its parameters
 
 To see both dumps side by side, open ${origin}/ in a browser.
 
+The manual: ${origin}${MANUAL}
 More: ${origin}/v1/labs  ${origin}/v1/problems  ${origin}/openapi.json  ${origin}/healthz
 `;
 }

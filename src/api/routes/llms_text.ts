@@ -2,6 +2,7 @@ import type { Labs } from "../../labs/lab_entry.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
 import { FROM_SPECIFICATION, IF_COURSE } from "../../report/course/course_words.ts";
 import { crossCommand } from "../../report/course/ways_on.ts";
+import { manualPageOf } from "../../report/manual_address.ts";
 
 export function overview(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const [lab] = labs;
@@ -58,6 +59,8 @@ ${list.join("\n")}
 - [Trace](${url}/trace?scenario=${id}&until=30&changes=1): what a correct run does, ${lab.step_name} by ${lab.step_name}
 - [Bugs](${url}/bugs): known bugs and their effects
 - [Problems](${origin}/v1/problems): error codes and limits
+- [Guide](${origin}${manualPageOf("api")}.txt): the common requests
+- [Routes](${origin}${manualPageOf("reference/http")}.txt): the parameters of each request
 - [OpenAPI](${origin}/openapi.json): every request
 
 ## Optional

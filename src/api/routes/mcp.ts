@@ -26,7 +26,7 @@ export const mcp = defineEndpoint({
   summary: "The oracle as tools for coding agents (Model Context Protocol)",
   description:
     "Streamable HTTP without sessions. The tools list_labs, expected, verify, diff, explain and trace call this API and have its " +
-    "limits and errors. Accept must contain both application/json and text/event-stream. docs/api.md has examples.",
+    "limits and errors. Accept must contain both application/json and text/event-stream. /docs/api has examples.",
   query: {},
   takes: "nothing",
   requestBody: {

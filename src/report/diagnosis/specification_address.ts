@@ -3,8 +3,6 @@ import type { Rule } from "../../labs/parts/rule_steps.ts";
 
 /** The folder where the specification is served: as pages, and as plain text with `.txt` at the end. */
 export const SPECIFICATION = "/specification";
-/** docs/api.md, which is served beside it. */
-export const API_PAGE = `${SPECIFICATION}/api`;
 
 /** The same anchor as GitHub generates, so the specification's links work both there and on our site. */
 export function anchorOfHeading(title: string): string {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { API_PAGE } from "../../report/diagnosis/specification_address.ts";
+import { API_PAGE } from "../../report/manual_address.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, TABS, type Tab } from "../../report/page_url.ts";
 
 export const TITLES: Readonly<Record<Tab, string>> = {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { PAGE_HEADERS } from "../../../src/api/http/headers.ts";
 import { HEADERS_FILE } from "../../../src/api/http/headers_file.ts";
 
-test.each(["/assets/*", "/index.html", "/specification/*.html"])(
+test.each(["/assets/*", "/index.html", "/specification/*.html", "/docs/*.html"])(
   "the platform serves %s with the same headers as the Worker",
   (path) => {
     const [, ...lines] =

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { manualFiles } from "../../../src/build/manual_pages.ts";
 import { checkIds, rulesOfPage } from "../../../src/build/rule_table.ts";
-import { specificationPages } from "../../../src/build/specification_pages.ts";
 import { pathsFrom, pathsTo } from "../../../src/diagnose/rules/rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
 import { anyOf } from "../../../src/diagnose/rules/suspect.ts";
@@ -60,13 +60,13 @@ test("the build refuses an id that the specification lacks", () => {
 });
 
 test("each rule and step has one anchor in its page, beside those of the headings", () => {
-  const pages = specificationPages(LABS, "");
+  const pages = manualFiles(LABS, "");
   const ids = RULES.flatMap(({ id, steps }) =>
     steps.length > 0 ? [id, ...steps.map((one) => one.id)] : [],
   );
   for (const id of [...ids, "raft#node-state", "zab#commite-z"]) {
     const [page, anchor] = id.split("#");
-    const markup = pages.get(`/specification/${page}.html`) ?? "";
+    const markup = String(pages.get(`/specification/${page}.html`));
     expect(markup.split(` id="${anchor}"`).length - 1, id).toBe(1);
   }
 });

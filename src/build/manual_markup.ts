@@ -1,0 +1,129 @@
+/** Renders one Markdown page of the manual as HTML, for an oracle to serve. */
+
+import { dirname, join } from "node:path";
+import { Marked, type Token, type Tokens } from "marked";
+import type { Labs } from "../labs/lab_entry.ts";
+import type { RuleId } from "../labs/parts/rule_id.ts";
+import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
+import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
+import { escapeHtml } from "./markup.ts";
+import { writtenRules } from "./specification_steps.ts";
+
+/** The oracle in the manual's commands, as the repository has them. */
+const LOCAL_ORACLE = "http://127.0.0.1:8787";
+/** Stands for the oracle in a served command, because a static file doesn't know its host. A browser's script replaces it. */
+const SOME_ORACLE = "https://YOUR_ORACLE";
+const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
+
+/** Longer words in code may be broken anywhere, so that every table fits a phone. */
+const MAX_UNBROKEN_LENGTH = 16;
+
+export interface Heading {
+  readonly depth: number;
+  readonly id: string;
+  /** As markup without elements. */
+  readonly text: string;
+}
+
+export interface RenderedPage {
+  /** The Markdown, as it is served. */
+  readonly text: string;
+  /** As markup without elements. */
+  readonly title: string;
+  readonly headings: readonly Heading[];
+  readonly markup: string;
+}
+
+/** What links can lead to. */
+export interface LinkTargets {
+  readonly labs: Labs;
+  /** The address of each served file, by its path in the repository. */
+  readonly addresses: ReadonlyMap<string, string>;
+}
+
+export function renderPage(file: string, targets: LinkTargets): RenderedPage {
+  const folder = dirname(file);
+  const text = String(readSource(file)).replace(CODE_BLOCK, (code) =>
+    code.replaceAll(LOCAL_ORACLE, SOME_ORACLE),
+  );
+  const headings: Heading[] = [];
+  const ids = new Set<string>();
+  const idOf = (title: string): string => {
+    const anchor = anchorOfHeading(title);
+    let id = anchor;
+    for (let i = 1; ids.has(id); i++) id = `${anchor}-${i}`;
+    ids.add(id);
+    return id;
+  };
+  const marked = new Marked({
+    renderer: {
+      heading({ tokens, depth, text }) {
+        const markup = this.parser.parseInline(tokens);
+        // GitHub makes the anchor from a link's text, not from its target.
+        const id = idOf(text.replace(/\]\([^)]*\)/g, ""));
+        headings.push({ depth, id, text: markup.replace(/<[^>]*>/g, "") });
+        const link = markup.includes("<a ") ? markup : `<a href="#${id}">${markup}</a>`;
+        return `<h${depth} id="${id}">${link}</h${depth}>\n`;
+      },
+      codespan({ text }) {
+        const isLong = text.split(" ").some((word) => word.length > MAX_UNBROKEN_LENGTH);
+        // Browsers break a line after each hyphen of a flag.
+        const markup = escapeHtml(text).replace(/--[a-z]+/g, "<span>$&</span>");
+        return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
+      },
+      link({ href, tokens }) {
+        return linkOf(href, this.parser.parseInline(tokens), folder, targets);
+      },
+      image({ href, text }) {
+        const address = targets.addresses.get(join(folder, href));
+        if (address === undefined) throw new Error(`${file}: the picture ${href} isn't served`);
+        return `<img src="${address}" alt="${escapeHtml(text)}">`;
+      },
+      html: ({ text }) => (text.startsWith("<!--") ? "" : text),
+    },
+  });
+  const tokens = marked.lexer(text);
+  if (folder === SPECIFICATION_FOLDER) addAnchors(tokens);
+  const markup = marked
+    .parser(tokens.filter((token) => !isTableOfContents(token)))
+    // A heading without text confuses screen readers.
+    .replaceAll("<th></th>", "<td></td>")
+    .replaceAll(SOME_ORACLE, '<span class="oracle">$&</span>');
+  return { text, title: headings[0]?.text ?? "", headings, markup };
+}
+
+/** Gives each rule and step an anchor. A rule's anchor is at the next step, unless its heading has the same one. */
+function addAnchors(tokens: readonly Token[]): void {
+  const rules = [...writtenRules("page", tokens)];
+  for (const [i, { id, heading, steps }] of rules.entries()) {
+    const anchorOf = (rule: RuleId) => `<span id="${rule.split("#")[1]}"></span>`;
+    for (const step of steps) step.prepend(anchorOf(step.id));
+    // A section may consist of procedures alone.
+    const first = steps[0] ?? rules[i + 1]?.steps[0];
+    if (id !== `page#${anchorOfHeading(heading)}`) first?.prepend(anchorOf(id));
+  }
+}
+
+/** Whether the token is a table of contents. It is dropped, because every page has one in its sidebar. */
+function isTableOfContents(token: Token): boolean {
+  if (token.type !== "list") return false;
+  return (token as Tokens.List).items.every(({ text }) => /^\[[^\]]*\]\(#[^)]*\)$/.test(text));
+}
+
+/** Renders a link. `folder` contains the linking document, and is the base for relative paths. */
+function linkOf(href: string, markup: string, folder: string, targets: LinkTargets): string {
+  const [path = "", anchor] = href.split("#");
+  if (/^https?:/.test(path)) return `<a href="${escapeHtml(href)}">${markup}</a>`;
+  const file = join(folder, path);
+  const address = path === "" ? "" : targets.addresses.get(file);
+  // Folders of programs aren't served, but they are in the package.
+  if (address === undefined) {
+    const name = `<code class="long">${file}</code>`;
+    return file.endsWith(markup.replace(/\/$/, "")) ? name : `${markup} (${name})`;
+  }
+  const bug = targets.labs
+    .flatMap((lab) => lab.bugs.map((bug) => ({ ...bug, anchor: `${lab.id}-${bug.id}` })))
+    .find((one) => one.anchor === anchor);
+  const mark = bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeHtml(bug.title)}"`;
+  return `<a href="${address}${anchor === undefined ? "" : `#${anchor}`}"${mark}>${markup}</a>`;
+}

@@ -1,0 +1,87 @@
+/** Which files of the repository an oracle serves as its manual, and at which addresses. */
+
+import { globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { SPECIFICATION, specificationOf } from "../report/diagnosis/specification_address.ts";
+import { MANUAL, manualPageOf } from "../report/manual_address.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
+export const SPECIFICATION_FOLDER = "docs/specification";
+/** The name of the page that is served at its folder's address. */
+const INDEX = "README";
+
+export interface Page {
+  /** The path in the repository. */
+  readonly file: string;
+  readonly address: string;
+  /** The paths of the served copies, without `.html` or `.txt`. */
+  readonly stems: readonly string[];
+}
+
+/** A part of the manual. Its first page is its entry. */
+export interface Section {
+  readonly title: string;
+  readonly address: string;
+  readonly pages: readonly Page[];
+}
+
+/** Other addresses that people have stored, by file. */
+const ALIASES: Readonly<Record<string, string>> = { "docs/api.md": specificationOf("api") };
+
+const CONTRACT: Page = {
+  file: "conformance/README.md",
+  address: specificationOf("contract"),
+  stems: [specificationOf("contract")],
+};
+
+export function manualSections(): Section[] {
+  return [
+    sectionOf("Guide", "docs", MANUAL),
+    sectionOf("Reference", "docs/reference", manualPageOf("reference")),
+    sectionOf("Specification", SPECIFICATION_FOLDER, SPECIFICATION, CONTRACT),
+  ];
+}
+
+/** The pictures and example files that pages may link to: the address of each, by its path in the repository. */
+export function attachments(): ReadonlyMap<string, string> {
+  const images = filesMatching("docs/images/*");
+  const examples = filesMatching("action.yml", "conformance/examples/*.*");
+  return new Map([
+    ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),
+    // Browsers save a file of most other types instead of showing it.
+    ...examples.map((file) => [file, manualPageOf(`examples/${basename(file)}.txt`)] as const),
+  ]);
+}
+
+/** The paths of all files that the served manual is built from. */
+export function manualSources(): string[] {
+  const pages = manualSections().flatMap((section) => section.pages.map(({ file }) => file));
+  return [...pages, ...attachments().keys()];
+}
+
+export function readSource(file: string): Buffer {
+  return readFileSync(join(ROOT, file));
+}
+
+/** A folder's pages, in the order in which its entry links to them. */
+function sectionOf(title: string, folder: string, address: string, ...more: Page[]): Section {
+  const entry = `${folder}/${INDEX}.md`;
+  const links = String(readSource(entry));
+  const rankOf = (file: string) => {
+    const at = links.indexOf(`](${basename(file)}`);
+    return at < 0 ? links.length : at;
+  };
+  const others = filesMatching(`${folder}/*.md`)
+    .filter((file) => file !== entry)
+    .sort((a, b) => rankOf(a) - rankOf(b));
+  const pages = [entry, ...others].map((file) => {
+    const stem = `${address}/${basename(file, ".md")}`;
+    const stems = [stem, ALIASES[file] ?? []].flat();
+    return { file, address: file === entry ? address : stem, stems };
+  });
+  return { title, address, pages: [...pages, ...more] };
+}
+
+function filesMatching(...patterns: string[]): string[] {
+  return globSync(patterns, { cwd: ROOT }).sort();
+}
