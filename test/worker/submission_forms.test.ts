@@ -40,6 +40,7 @@ async function labWith(dumps: Record<string, Bytes>) {
 const ODD = {
   signed: text(`sha256=${"1".repeat(64)}`),
   listed: text("sha256=none&size=3"),
+  named: text(`hash=${"3".repeat(64)}`),
   field: text("dump=all%20of%20it"),
   checksum: text(`${"2".repeat(64)}\n`),
   digits: Uint8Array.from(atob("0123456789abcdef"), (one) => one.charCodeAt(0)),
@@ -183,6 +184,16 @@ describe.each([
     const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
     expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
   });
+
+  test.each([
+    ["hash", `hash=${OTHER}`],
+    ["sha-256", `sha-256=${OTHER}`],
+    ["hash", `seed=1&hash=${OTHER}`],
+  ])("refuses a hash named %s with -d as with -F: %s", async (name, body) => {
+    const problemOf = async (sent: Sent) => (await post(path, sent)).json<ProblemBody>();
+    const { detail } = await problemOf(form([`name="${name}"`, OTHER]));
+    expect(await problemOf(urlEncoded(body))).toMatchObject({ code: "invalid-body", detail });
+  });
 });
 
 const oddCase = (name: string) => `/v1/labs/odd/verify?scenario=${name}`;
@@ -228,6 +239,15 @@ test("a served lab takes the field sha256, unless its dump looks like that field
   const verdictOf = async (name: keyof typeof ODD) =>
     (await reportOf(oddCase(name), urlEncoded(`sha256=${await sha256Hex(ODD[name])}`))).verdict;
   expect([await verdictOf("record"), await verdictOf("signed")]).toEqual(["match", "mismatch"]);
+});
+
+test("a wrong dump that looks like a misnamed hash is a mismatch if the lab's dump looks like a form", async () => {
+  for (const name of ["named", "listed"]) {
+    const report = await reportOf(oddCase(name), urlEncoded(`hash=${"4".repeat(64)}`));
+    expect(report).toMatchObject({ verdict: "mismatch", actual: { size_bytes: 69 } });
+  }
+  const sent = urlEncoded(`sha256=${await sha256Hex(ODD.named)}`);
+  expect(await reportOf(oddCase("named"), sent)).toMatchObject({ verdict: "match" });
 });
 
 test.each(["zab", "odd"])("%s asks for the scenario in the URL", async (lab) => {

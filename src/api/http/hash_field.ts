@@ -1,11 +1,15 @@
 import { Problem } from "../../base/errors.ts";
 import { HASH_EXPECTED } from "../../base/hash_text.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { beginningOf, hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { ExpectedDump } from "../../labs/any_lab.ts";
 
-/** A field `sha256` in a place that may also hold a dump. Only the lab can tell which of the two it is. */
+/** A field with a hash, in a place that may also hold a dump. Only the lab can tell which of the two it is. */
 export interface HashField {
   isIn(bytes: Uint8Array): boolean;
+  /** Whether bytes that have the field are a dump all the same. The dumps of a user's own lab may look like anything. */
+  isDump(bytes: Uint8Array, expected: ExpectedDump): Promise<boolean>;
   /** The hash in lower case. Throws `invalid-body`. */
   read(bytes: Uint8Array): string;
 }
@@ -13,19 +17,28 @@ export interface HashField {
 export const SCENARIO_IN_URL =
   "the scenario belongs in the URL, as in /v1/labs/{lab}/verify?scenario=ID";
 
+export const FORM_EXPECTED = "one file, as by curl -F dump=@FILE, or the field sha256";
+
 /** As by `curl -F sha256=@hash.txt`. */
 export const HASH_FILE: HashField = {
   isIn: (bytes) => hashInFile(bytes) !== null,
+  isDump: (bytes, expected) => resemblesExpected(bytes, expected, HASH_FILE.isIn),
   read: (bytes) => hashInFile(bytes) ?? refuse(`sha256 is not a hash; expected ${HASH_EXPECTED}`),
 };
 
 /** As by `curl -d sha256=HASH`. curl gives a raw dump the same Content-Type. */
 export const URL_ENCODED_HASH: HashField = {
-  isIn(bytes) {
-    const text = beginningOf(bytes);
-    return /^(\w+=[^&]*&)*sha256=/.test(text) && !/(^|&)dump=/.test(text);
+  isIn: (bytes) => hasSha256Field(bytes) || misnamedHashIn(bytes) !== null,
+  async isDump(bytes, expected) {
+    const misnamed = misnamedHashIn(bytes);
+    if (misnamed === null) return resemblesExpected(bytes, expected, hasSha256Field);
+    // If only the hash is recorded, any other one is a mismatch, whether it is a field or a dump.
+    if (expected.isHash) return misnamed.sha256 !== expected.sha256;
+    return FORM_START.test(beginningOf(expected.dump));
   },
   read(bytes) {
+    const misnamed = misnamedHashIn(bytes);
+    if (misnamed !== null) refuseUnknownField(misnamed.name, misnamed.text);
     const form = new URLSearchParams(beginningOf(bytes));
     if (form.has("scenario")) refuse(SCENARIO_IN_URL);
     if (form.size > 1) {
@@ -36,6 +49,44 @@ export const URL_ENCODED_HASH: HashField = {
     return HASH_FILE.read(utf8Bytes(form.get("sha256") ?? ""));
   },
 };
+
+const FORM_START = /^[\w-]+=/;
+const DUMP_FIELD = /(^|&)dump=/;
+
+function hasSha256Field(bytes: Uint8Array): boolean {
+  const text = beginningOf(bytes);
+  return /^(\w+=[^&]*&)*sha256=/.test(text) && !DUMP_FIELD.test(text);
+}
+
+/** A hash under another name than sha256, as by `curl -d hash=HASH`. */
+function misnamedHashIn(bytes: Uint8Array): { name: string; text: string; sha256: string } | null {
+  const form = beginningOf(bytes);
+  if (!FORM_START.test(form) || DUMP_FIELD.test(form) || hasSha256Field(bytes)) return null;
+  for (const [name, text] of new URLSearchParams(form)) {
+    const sha256 = hashInFile(utf8Bytes(text));
+    if (sha256 !== null) return { name, text, sha256 };
+  }
+  return null;
+}
+
+/** Whether the expected dump has the field too. If only its hash is recorded, whether the bytes have that hash. */
+async function resemblesExpected(
+  bytes: Uint8Array,
+  expected: ExpectedDump,
+  hasField: HashField["isIn"],
+): Promise<boolean> {
+  return expected.isHash ? (await sha256Hex(bytes)) === expected.sha256 : hasField(expected.dump);
+}
+
+export function refuseUnknownField(name: string, text: string): never {
+  refuse(
+    `the part ${quoted(name)} is the text ${quoted(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
+  );
+}
+
+export function quoted(text: string): string {
+  return JSON.stringify(text.slice(0, 80));
+}
 
 function refuse(detail: string): never {
   throw new Problem("invalid-body", [{ detail }]);

@@ -17,7 +17,7 @@ export interface PostedDump {
   readonly isRaw: boolean;
   /** Whether the request leaves open that the bytes are the text of a hash. */
   readonly mayBeHash: boolean;
-  /** Set if the request leaves open that the bytes are a form's field `sha256`. */
+  /** Set if the request leaves open that the bytes are a form's field with a hash. */
   readonly hashField: HashField | null;
   readonly feed: Feed;
   /** Throws `body-too-large` for more than `max` bytes. `remedy` is the advice for that. */
@@ -68,10 +68,7 @@ export async function postedHashInsteadOf(
   bytes: Uint8Array,
 ): Promise<string | null> {
   if (!hashField?.isIn(bytes)) return mayBeHash ? hashInsteadOf(expected, bytes) : null;
-  const isDump = expected.isHash
-    ? (await sha256Hex(bytes)) === expected.sha256
-    : hashField.isIn(expected.dump);
-  return isDump ? null : hashField.read(bytes);
+  return (await hashField.isDump(bytes, expected)) ? null : hashField.read(bytes);
 }
 
 async function requireHash(dump: Uint8Array, sha256: string): Promise<void> {

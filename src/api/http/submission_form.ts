@@ -1,10 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { HASH_FILE } from "./hash_field.ts";
+import { FORM_EXPECTED, HASH_FILE, quoted, refuseUnknownField } from "./hash_field.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import type { SubmissionFields } from "./submission_json.ts";
-
-const EXPECTED = "one file, as by curl -F dump=@FILE, or the field sha256";
 
 /** Reads a dump or a hash from a form. Throws `invalid-body` for any other part, since its sender expects it to count. */
 export function readSubmissionForm(headers: Headers, body: Uint8Array): SubmissionFields {
@@ -20,31 +18,22 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   const files = parts.filter(isFile);
   if (files.length > 1) {
     const names = files.map(({ name }) => quoted(name)).join(", ");
-    refuse(`the form has ${files.length} files (${names}); expected ${EXPECTED}`);
+    refuse(`the form has ${files.length} files (${names}); expected ${FORM_EXPECTED}`);
   }
   const fields = parts.filter((part) => !isFile(part));
   const unknown = fields.find(({ name }) => name !== "sha256");
-  if (unknown !== undefined) {
-    const text = quoted(asFileName(unknown.bytes) ?? "");
-    refuse(
-      `the part ${quoted(unknown.name)} is the text ${text}, not a file; expected ${EXPECTED}. Parameters belong in the URL`,
-    );
-  }
+  if (unknown !== undefined) refuseUnknownField(unknown.name, asFileName(unknown.bytes) ?? "");
   if (fields.length > 1) refuse("sha256 is given twice; expected it once");
   const [[file], [hash]] = [files, fields];
   const sha256 = hash === undefined ? null : HASH_FILE.read(hash.bytes);
   if (file !== undefined) return { dump: file.bytes, sha256 };
-  return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${EXPECTED}`) };
+  return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${FORM_EXPECTED}`) };
 }
 
 /** Some clients send bytes without a file name. Only a short line of text is then taken for a field. */
 function isFile({ name, filename, bytes }: FormPart): boolean {
   if (filename !== null) return name !== "sha256" || !HASH_FILE.isIn(bytes);
   return name !== "sha256" && bytes.length > 0 && asFileName(bytes) === null;
-}
-
-function quoted(text: string): string {
-  return JSON.stringify(text.slice(0, 80));
 }
 
 function refuse(detail: string): never {
