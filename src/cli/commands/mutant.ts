@@ -13,11 +13,12 @@ import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import { conflictsWithName, findScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
+import { withLabFirst } from "../lab_folder/lab_option.ts";
 import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay mutant LAB BUG FLAGS…
+export const help = `assay mutant [--lab] LAB BUG FLAGS…
 
 Runs a built-in program with a known bug. It takes the flags of the lab's program, or --scenario ID, and prints what
 a program with this bug prints. Use it to see whether a suite or a CI job notices the bug:
@@ -37,7 +38,7 @@ interface InjectedBugs {
 }
 
 export async function run({ args }: Invocation): Promise<number> {
-  const [labId, bugId, ...words] = args;
+  const [labId, bugId, ...words] = withLabFirst(args);
   if (labId === undefined || bugId === undefined) {
     throw new UsageError("a lab and a bug are expected: LAB BUG FLAGS…");
   }

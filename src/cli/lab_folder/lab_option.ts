@@ -51,6 +51,18 @@ export function isServedLab(lab: string): boolean {
   return /^https?:\/\//.test(lab) && lab.includes(LABS_PATH);
 }
 
+/** Moves the value of `--lab` to the front, for a command that also takes its lab as the first word. */
+export function withLabFirst(words: readonly string[]): readonly string[] {
+  const option = optionIn(words, "lab");
+  if (option === null) return words;
+  if (!option.value) throw new UsageError("--lab has no value; expected a lab");
+  const others = words.toSpliced(option.at, option.size);
+  if (optionIn(others, "lab") !== null || REGISTRY.some(({ id }) => id === others[0])) {
+    throw new UsageError("the lab is given twice; expected it once");
+  }
+  return [option.value, ...others];
+}
+
 /** The position of an option, and the number of words that it takes with its value. */
 export function optionIn(words: readonly string[], name: string) {
   const option = `--${name}`;

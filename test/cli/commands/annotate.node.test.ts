@@ -42,6 +42,14 @@ test("every field of a dump is listed, with the layout's imports", async () => {
   expect(JSON.parse(json)).toMatchObject({ fields: { length: 4 }, fault: null, breaches: [] });
 });
 
+test("--lab gives a built-in lab's layout to a dump that isn't recognised, unless --layout is given", async () => {
+  const file = write(folder, "damaged.bin", simulate(published("A")).with(0, 0));
+  expect(await runCli(["annotate", file])).toMatchObject({ code: 2 });
+  expect((await runCli(["annotate", file, "--lab", "zab"])).stdout).toContain("nodes[0].");
+  expect(await annotate(DUMP, "--lab", "zab")).toEqual(await annotate(DUMP));
+  expect(await annotate(DUMP, "--lab", "zap")).toMatchObject({ code: 2 });
+});
+
 test("an unparsable dump has field names up to the parse error", async () => {
   const { code, stdout, stderr } = await annotate(DUMP.subarray(0, 8));
   expect(code).toBe(1);

@@ -27,6 +27,24 @@ describe("assay mutant", () => {
     });
   });
 
+  test.each(["--lab zab none --scenario A", "none --scenario A --lab=zab"])(
+    "takes its lab from --lab: %s",
+    async (line) => {
+      const result = await runCli(["mutant", ...line.split(" ")]);
+      expect(result).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
+    },
+  );
+
+  test.each([
+    ["zab none --lab zab", "the lab is given twice"],
+    ["--lab zab none --lab kv", "the lab is given twice"],
+    ["none --lab", "--lab has no value"],
+    ["--lab zap none", 'there is no lab "zap"'],
+  ])("refuses %s", async (line, message) => {
+    const result = await runCli(["mutant", ...line.split(" ")]);
+    expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+  });
+
   test("prints the hash or digests of a program with the bug", async () => {
     const right = await sha256Hex(dumpWith(A, bug));
     expect((await runCli(["mutant", "zab", bug.bug, ...flags])).stdout).toBe(right);
