@@ -9,12 +9,20 @@ export const WORKER = "worker/worker.js";
 export const SETTINGS = "worker/settings.json";
 export const PAGE = "web";
 
+/** The oldest Node that Miniflare supports. The rest of the package also runs on older ones. */
+const OLDEST_NODE = "22.19";
+
 /**
  * Starts the oracle that was built with the package, where this file replaces cli/oracles/local_oracle.ts. The Workers runtime
- * takes 150 MB, so it isn't part of the package; only `serve` needs it. Throws a UsageError if it isn't installed.
+ * takes 150 MB, so it isn't part of the package; only `serve` needs it. Throws a UsageError if it isn't installed, or Node is too old.
  */
 export async function startOracle(given: OracleSettings = {}): Promise<Oracle> {
   const { startWorker } = await import("../oracles/miniflare_oracle.ts").catch((error) => {
+    const { node } = process.versions;
+    // Checked only after a failure, because Miniflare also loads on some versions that it doesn't support.
+    if (node.localeCompare(OLDEST_NODE, "en", { numeric: true }) < 0) {
+      throw new UsageError(`the oracle needs Node ${OLDEST_NODE} or later; this is Node ${node}`);
+    }
     if (error.code !== "ERR_MODULE_NOT_FOUND" || !error.message.includes("miniflare")) throw error;
     const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
     throw new UsageError(
