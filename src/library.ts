@@ -42,7 +42,8 @@ export interface ScenarioRequest {
 export interface ExpectedDump {
   /** 64 lower-case hex digits, as a program under test must print them. */
   readonly sha256: string;
-  readonly dump: Uint8Array;
+  /** A `Uint8Array<ArrayBuffer>`, which `fetch` takes as a body. TypeScript before 5.7 can't read that spelling. */
+  readonly dump: ReturnType<Uint8Array["slice"]>;
   /** `published` if the lab has published this hash, `computed` if it only follows from the specification. */
   readonly provenance: "published" | "computed";
 }
@@ -50,7 +51,7 @@ export interface ExpectedDump {
 /** Computes the expected dump of a scenario. Throws a {@link Problem} if the request is invalid. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
   const { sha256, dump, provenance } = await assay.expected(await scenarioOf(request));
-  return { sha256, dump, provenance };
+  return { sha256, dump: dump.slice(), provenance };
 }
 
 /**
