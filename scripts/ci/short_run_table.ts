@@ -27,11 +27,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
     command: "npm test -- --project core test/labs/kernel/splitmix64.test.ts",
     prints: /\d+ passed/,
   },
-  {
-    command: "npx wrangler dev --env local --port 0 --inspector-port 0",
-    prints: /Ready on/,
-    isServer: true,
-  },
+  { command: "npm run dev -- --port 0 --inspector-port 0", prints: /Ready on/, isServer: true },
   { command: "npm run docs -- docs/api.md", isWriting: true },
   { command: "node scripts/docs/screenshots.ts docs/images verify", isWriting: true },
   { command: "node scripts/support/build_commands.js", isWriting: true },
