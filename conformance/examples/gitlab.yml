@@ -1,5 +1,5 @@
 # Examines your program in GitLab CI. Copy this file to .gitlab-ci.yml in your repository.
-# ASSAY is the path or URL of the package, which `npm pack` makes in a checkout of Assay. If you commit that file, your jobs can
+# ASSAY is the path or URL of the package, which `npm run tarball` makes in a checkout of Assay. If you commit that file, your jobs can
 # install it without a network. The path must begin with ./ because npm reads ci/assay.tgz as a repository on GitHub.
 # The suite auto expects Assay's specification. For a program written from the course, use the suite published, and see docs/course.md.
 conformance:

@@ -24,7 +24,7 @@ jobs:
           suite: auto
           program: ./target/release/zabctl
           # known-failing: known-failing.txt
-          # package: ./ci/assay.tgz # made by `npm pack`; installs faster than a checkout
+          # package: ./ci/assay.tgz # made by `npm run tarball`; installs faster than a checkout
       - uses: actions/upload-artifact@v7
         if: always() && steps.exam.outputs.json != ''
         with:

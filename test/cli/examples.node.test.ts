@@ -43,7 +43,7 @@ function repository(paths: { package: string; program: string }, damage?: Damage
 
 // The main job runs the programs of depot, which need compilers. docs/reference/layouts.md uses sketch.ksy.
 // post_dumps.node.test.ts runs post_dumps.sh and its workflows, and action.node.test.ts the steps of three_ports.yml.
-// scripts/exam/clients.ts runs the clients.
+// scripts/exam/clients.ts runs the clients, and packaged/miniflare.node.test.ts runs oracle.test.mjs.
 test("every example is tested", () => {
   expect(readdirSync(EXAMPLES).toSorted()).toEqual(
     [
@@ -56,6 +56,7 @@ test("every example is tested", () => {
       "go.yml",
       "go_curl.yml",
       "life",
+      "oracle.test.mjs",
       "post_dumps.sh",
       "rust.yml",
       "rust_curl.yml",

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { beforeAll, expect, inject, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
@@ -17,6 +17,7 @@ import {
   temporaryFolder,
   write,
 } from "../support.ts";
+import { serveMiniflareRegistry } from "./fake_registry.ts";
 
 /** Tests `assay/miniflare` and the examples of docs/local.md, in a project that has installed the tarball. */
 
@@ -25,9 +26,11 @@ const exampleWith = (text: string) =>
   [...PAGE.matchAll(/^```\w+\n(.*?)^```$/gms)].find(([, code]) => code.includes(text))[1];
 
 let project = "";
+let withoutMiniflare = "";
 
 beforeAll(() => {
   project = install(inject("tarball"), temporaryFolder());
+  withoutMiniflare = install(inject("tarball"), temporaryFolder());
   for (const name of ["miniflare", "vitest"])
     symlinkSync(join(ROOT, "node_modules", name), join(project, "node_modules", name));
 });
@@ -47,19 +50,52 @@ function runModule(body: string, cwd = project) {
 
 const expectStopped = (url: string) => eventually(() => expect(fetch(url)).rejects.toThrow());
 
-test.each([
-  ["node:test", ["--test"]],
-  ["vitest", [join(ROOT, "node_modules/vitest/vitest.mjs"), "run"]],
-])("the example for %s passes a correct dump, and fails a wrong one", async (runner, args) => {
-  write(project, "dump.test.mjs", exampleWith(`from "${runner}"`));
-  const dump = simulate(published("A"));
-  write(project, "dump.bin", dump);
-  expect(await node(args)).toMatchObject({ code: 0 });
-  write(project, "dump.bin", dump.with(0x1d, 4));
-  const { code, stdout, stderr } = await node(args);
+/** A folder that stands in for a clone. It links to this checkout, so the package is not built again. */
+function linkedClone(): string {
+  const clone = join(temporaryFolder(), "clone");
+  mkdirSync(clone);
+  for (const name of ["package.json", "package-lock.json", "scripts", "node_modules"])
+    symlinkSync(join(ROOT, name), join(clone, name));
+  return clone;
+}
+
+async function expectWrongDumpToFail(args: string[], cwd: string): Promise<void> {
+  write(cwd, "dump.bin", simulate(published("A")).with(0x1d, 4));
+  const { code, stdout, stderr } = await node(args, cwd);
   expect(code).toBe(1);
   expect(stdout + stderr).toContain("nodes[0].last_zxid.counter is 4, expected 5");
+}
+
+test("the pasted commands lead from a clone to the example for node:test, which fails only a wrong dump", async () => {
+  const cwd = linkedClone();
+  const env = await serveMiniflareRegistry();
+  const pasted = await run("sh", ["-ec", exampleWith("npm run tarball")], { cwd, env });
+  expect(pasted.code, pasted.stdout + pasted.stderr).toBe(0);
+  expect(pasted.stdout).toMatch(/ pass 1$/m);
+  const created = join(cwd, "../first-test");
+  expect(readFileSync(join(created, "oracle.test.mjs"), "utf8")).toBe(exampleWith("node:test"));
+  await expectWrongDumpToFail(["--test"], created);
 });
+
+test("the example for vitest fails only a wrong dump", { tags: "deep" }, async () => {
+  const args = [join(ROOT, "node_modules/vitest/vitest.mjs"), "run"];
+  write(project, "dump.test.mjs", exampleWith('from "vitest"'));
+  write(project, "dump.bin", simulate(published("A")));
+  expect(await node(args)).toMatchObject({ code: 0 });
+  await expectWrongDumpToFail(args, project);
+});
+
+test.each(["node:test", "vitest"])(
+  "the example for %s says why a request is refused",
+  { tags: "deep" },
+  async (runner) => {
+    const args = runner === "vitest" ? [join(ROOT, "node_modules/vitest/vitest.mjs"), "run"] : [];
+    write(project, "dump.test.mjs", exampleWith(`from "${runner}"`).replace("=A", "=Q77"));
+    write(project, "dump.bin", "");
+    const { stdout, stderr } = await node([...args, "dump.test.mjs"]);
+    expect(stdout + stderr).toMatch(/AssertionError.*Q77/);
+  },
+);
 
 test("the lines of shell learn the oracle's URL, and stop it", async () => {
   const script = `${exampleWith("assay serve --port 0")}echo " $ORACLE $server"`;
@@ -119,7 +155,7 @@ test("wrong options, and a missing Miniflare, are named", () => {
   const { stdout } = runModule(
     `const wrong = [8787, { lab: "x" }, { port: "80" }, { labs: "x" }, { labs: ["zab"] }, {}];
     for (const options of wrong) await serve(options).catch(({ message }) => console.log(message));`,
-    install(inject("tarball"), temporaryFolder()),
+    withoutMiniflare,
   );
   expect(stdout.trimEnd().split("\n")).toEqual([
     "serve: expected options, such as { port: 8787 }",
@@ -131,15 +167,34 @@ test("wrong options, and a missing Miniflare, are named", () => {
   ]);
 });
 
-test("its types need no other package", async () => {
+test.each([
+  ["20.20.2", "the oracle needs Node 22.19 or later; this is Node 20.20.2"],
+  ["22.9.0", "the oracle needs Node 22.19 or later; this is Node 22.9.0"],
+  ["22.19.0", "the Workers runtime is not installed"],
+])("if Miniflare doesn't load on Node %s, serve says: %s", async (version, message) => {
+  const pretend = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
+  const body = `${pretend} await serve().catch(({ message }) => console.log(message));`;
+  expect(runModule(body, withoutMiniflare).stdout).toContain(message);
+  const preload = ["--import", `data:text/javascript,${encodeURIComponent(pretend)}`];
+  const args = [...preload, "node_modules/assay/dist/assay.js", "serve", "--port", "0"];
+  expect(await node(args, withoutMiniflare)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(`assay serve: ${message}`),
+  });
+});
+
+test("its types need no other package, and fetch takes a dump of the library", async () => {
   const lines = [
     'import { serve } from "assay/miniflare";',
     'await using oracle = await serve({ port: 0, labs: ["orchard"] });',
     "export const wrong: number = oracle.url;",
+    'import { expected } from "assay";',
+    'const { dump } = await expected({ lab: "zab", scenario: "A" });',
+    'await fetch(oracle.url, { method: "POST", body: dump });',
   ];
   const { stdout } = await node([
     join(ROOT, "node_modules/typescript/bin/tsc"),
-    ...["--ignoreConfig", "--noEmit", "--strict", "--types", "", "--lib", "es2024"],
+    ...["--ignoreConfig", "--noEmit", "--strict", "--types", "", "--lib", "es2024,dom"],
     ...["--target", "es2024", "--module", "nodenext"],
     write(project, "types.mts", lines.join("\n")),
   ]);
