@@ -7,22 +7,17 @@ import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
-import { BYTES_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { jsonText } from "../http/respond.ts";
 import { AFTER } from "../http/scenario_query.ts";
-import type { Content } from "./declarations.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ENDPOINTS } from "./index.ts";
 import { OPENAPI } from "./openapi.ts";
+import { COMPONENTS, contents, type Json, requestContents, schemaOf } from "./openapi_content.ts";
 import { problemSchema } from "./problems.ts";
 import { traceSchemaFile } from "./trace.ts";
 
-type Json = Record<string, unknown>;
-
 /** A lab with the names of all its scenarios. */
 type DescribedLab = Lab & { readonly names: string[] };
-
-const COMPONENTS = "#/components/schemas/";
 
 /**
  * Builds the OpenAPI 3.1 document from the app's endpoint declarations. A lab endpoint appears once per built-in lab, because the
@@ -48,6 +43,8 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: readonly Describe
       license: { name: "MIT", identifier: "MIT" },
     },
     servers: [{ url: "/" }],
+    // No route needs a key.
+    security: [],
     paths,
     components: { schemas: componentsOf(paths) },
   };
@@ -80,7 +77,7 @@ function operation(endpoint: Endpoint, lab: DescribedLab | null): Json {
       requestBody: {
         required: true,
         description: endpoint.requestBody.description,
-        content: requestContents(endpoint, lab),
+        content: requestContents(endpoint.requestBody.content, lab, hasLabParameter(endpoint, lab)),
       },
     }),
     responses: {
@@ -183,48 +180,6 @@ function scenarioParameters(lab: DescribedLab | null): Json[] {
 
 function textSchema({ pattern, values }: ParameterType<unknown>): Json {
   return values === undefined ? { type: "string", pattern } : { type: "string", enum: values };
-}
-
-/** The media types of a request body. Client generators only use the first, so types with a schema come first. */
-function requestContents(endpoint: Endpoint, lab: DescribedLab | null): Json {
-  const content = contents(endpoint.requestBody?.content ?? {}, lab);
-  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
-  // because other generators name their methods after it.
-  const isJsonRespelled = BYTES_TYPE in content && hasLabParameter(endpoint, lab);
-  const spell = (type: string) =>
-    isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
-  // Its Rust client sends a body of type string as JSON, so text comes after bytes.
-  const rank = (type: string) =>
-    "schema" in (content[type] as Json) && !type.startsWith("text/") ? 0 : 1;
-  const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
-  return Object.fromEntries(types.map((type) => [spell(type), content[type]]));
-}
-
-/** OpenAPI 3.1 needs no schema for raw bytes, but without this one, generators make a call that has no body. */
-const BYTES = { type: "string", format: "binary" };
-
-function contents(content: Readonly<Record<string, Content>>, lab: DescribedLab | null): Json {
-  return Object.fromEntries(
-    Object.entries(content).map(([mediaType, representation]) => {
-      if ("schema" in representation) {
-        const { schema } = representation;
-        const resolved = typeof schema === "function" ? schema(lab as Lab) : schema;
-        return [mediaType, { schema: schemaOf(resolved) }];
-      }
-      if (mediaType.startsWith("text/")) {
-        const { example } = representation;
-        return [mediaType, { schema: { type: "string" }, ...(example !== null && { example }) }];
-      }
-      return [mediaType, mediaType === BYTES_TYPE ? { schema: BYTES } : {}];
-    }),
-  );
-}
-
-/** A reference to the schema's component. Every response schema must have an id. */
-function schemaOf(schema: z.ZodType): Json {
-  const id = schema.meta()?.id;
-  if (id === undefined) throw new Error("a schema of an answer has no id");
-  return { $ref: `${COMPONENTS}${id}` };
 }
 
 /** Schemas of output that only the command line has. The document includes them too. */

@@ -17,7 +17,7 @@ export const scenarioBodySchema = z
   .meta({ id: "ScenarioSubmission" });
 
 const CONTENT = {
-  [FORM_TYPE]: { example: "seed=42&nodes=3&rounds=1000&proposals=5", is: "a form" },
+  [FORM_TYPE]: { schema: scenarioBodySchema, is: "a form" },
   [JSON_TYPE]: { schema: scenarioBodySchema, is: "an object of parameters" },
 };
 

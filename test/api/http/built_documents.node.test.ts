@@ -73,3 +73,39 @@ test("a generated client posts digests and events as bytes", async () => {
     expect(Object.keys(content)[0]).toBe("application/octet-stream");
   }
 });
+
+interface Body {
+  readonly content?: Record<string, { schema?: object }>;
+}
+interface OperationWithBodies {
+  readonly operationId: string;
+  readonly requestBody?: Body;
+  readonly responses: Record<string, Body>;
+}
+
+test("every media type of every request and response has a schema", async () => {
+  const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
+  const operations: OperationWithBodies[] = Object.values(paths).flatMap((path) =>
+    Object.values(path as object),
+  );
+  const bodies = operations.flatMap(({ operationId, requestBody = {}, responses }) =>
+    [requestBody, ...Object.values(responses)].flatMap(({ content = {} }) =>
+      Object.entries(content).map(([type, { schema = {} }]) => ({ operationId, type, schema })),
+    ),
+  );
+  expect(bodies.length).toBeGreaterThan(operations.length);
+  expect(bodies.filter(({ schema }) => Object.keys(schema).length === 0)).toEqual([]);
+});
+
+test("a generated client posts a scenario and a suite as JSON", async () => {
+  const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
+  for (const path of ["expected", "suites/{suite}/verify"]) {
+    const { content } = paths[`/v1/labs/zab/${path}`].post.requestBody;
+    expect(Object.keys(content)[0]).toBe("application/json");
+  }
+});
+
+test("the OpenAPI document says that no route needs a key", async () => {
+  const { security } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
+  expect(security).toEqual([]);
+});

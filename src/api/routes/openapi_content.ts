@@ -1,0 +1,77 @@
+import type * as z from "zod";
+import type { Lab } from "../../labs/lab.ts";
+import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
+import type { Content } from "./declarations.ts";
+
+/** Describes the media types of a body in the OpenAPI document. */
+
+export type Json = Record<string, unknown>;
+
+export const COMPONENTS = "#/components/schemas/";
+
+const TEXT = { type: "string" };
+const OBJECT = { type: "object", additionalProperties: true };
+/** It has no `type`, so that a TypeScript client may send a Uint8Array or a Blob as well as a string. */
+const ANY_BYTES = { contentMediaType: BYTES_TYPE };
+
+/** The schema of a body that declares none, by media type. Every `text/…` is a string. */
+const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
+  // Without this type and format, generators make a call that has no body.
+  [BYTES_TYPE]: { type: "string", format: "binary" },
+  [ANY_TYPE]: ANY_BYTES,
+  // curl --data-binary gives this type to any bytes.
+  [FORM_TYPE]: ANY_BYTES,
+  [MULTIPART_TYPE]: { type: "object", additionalProperties: ANY_BYTES },
+  [JSON_TYPE]: { anyOf: [OBJECT, { type: "array", items: OBJECT }] },
+  "application/problem+json": OBJECT,
+  "application/schema+json": OBJECT,
+  // In TypeScript, a reply is the union of its media types. With additionalProperties, the report's members would be `unknown`.
+  "application/sarif+json": { type: "object" },
+  "application/x-ndjson": TEXT,
+  "application/xml": TEXT,
+  "image/svg+xml": TEXT,
+};
+
+/** Gives every media type a schema. One without a schema would make the whole reply `unknown` in a TypeScript client. */
+export function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): Json {
+  return Object.fromEntries(
+    Object.entries(content).map(([type, declared]) => [type, mediaTypeObject(type, declared, lab)]),
+  );
+}
+
+function mediaTypeObject(type: string, declared: Content, lab: Lab | null): Json {
+  if ("schema" in declared) {
+    const { schema } = declared;
+    return { schema: schemaOf(typeof schema === "function" ? schema(lab as Lab) : schema) };
+  }
+  const schema = type.startsWith("text/") ? TEXT : DEFAULT_SCHEMAS[type];
+  if (schema === undefined) throw new Error(`the media type ${type} has no schema`);
+  const { example } = declared;
+  return { schema, ...(example !== null && { example }) };
+}
+
+/** The media types of a request body. Client generators only use the first, so bytes and declared schemas come first. */
+export function requestContents(
+  content: Readonly<Record<string, Content>>,
+  lab: Lab | null,
+  hasLabParameter: boolean,
+): Json {
+  const described = contents(content, lab);
+  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
+  // because other generators name their methods after it.
+  const isJsonRespelled = BYTES_TYPE in content && hasLabParameter;
+  const spell = (type: string) =>
+    isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
+  // Its Rust client sends a body of type string as JSON, so text comes after bytes. Released clients send JSON, not a URL-encoded form.
+  const rank = (type: string) =>
+    type === BYTES_TYPE || (type !== FORM_TYPE && "schema" in (content[type] as Content)) ? 0 : 1;
+  const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
+  return Object.fromEntries(types.map((type) => [spell(type), described[type]]));
+}
+
+/** A reference to the schema's component. Every response schema must have an id. */
+export function schemaOf(schema: z.ZodType): Json {
+  const id = schema.meta()?.id;
+  if (id === undefined) throw new Error("a schema of an answer has no id");
+  return { $ref: `${COMPONENTS}${id}` };
+}
