@@ -101,13 +101,14 @@ export const bisect = defineEndpoint({
   operationId: "bisect",
   summary: "Find the first wrong tick from a few hashes",
   description:
-    "Send the hashes that you know, as JSON or as lines; start with none. The answer names the next tick to send, or the first " +
-    "wrong tick and what a correct run does in it. Nothing is remembered between requests. A run of n ticks takes about log2(n) of them.",
+    "Start with an empty body. The answer names a tick: hash your program's output with `--dump-after` for that tick, and post " +
+    "all your hashes again. After about log2(n) requests for n ticks, the answer names the first wrong tick and what a correct " +
+    "run does in it. The search assumes that a wrong state stays wrong.",
   query: {
     of: {
       type: choice("dump", "digest"),
       description:
-        "The kind of hashes in a body of lines: dump (default) for hashes of the output of --dump-after, digest for those that --digests prints",
+        "The kind of hashes in a body of lines: `dump` (default) for hashes of the output of `--dump-after`, `digest` for those that `--digests` prints",
     },
     format: formatParameter(JSON_OR_TEXT),
     details: DETAILS,
@@ -115,8 +116,8 @@ export const bisect = defineEndpoint({
   takes: "run",
   requestBody: {
     description:
-      `At most ${LIMITS.bisect_digests} known hashes, as JSON or as lines \`T sha256\`. The \` -\` that sha256sum adds is allowed. ` +
-      "If you know none, send an empty body.",
+      `At most ${LIMITS.bisect_digests} known hashes, as lines \`TICK SHA256\` or as \`{"digests": [{"step": 999, "sha256": "…"}]}\`. ` +
+      "A line may end with the `-` that `sha256sum` adds.",
     content: {
       [JSON_TYPE]: { schema: bisectRequestSchema },
       ...plain(FORM_TYPE, "application/octet-stream"),

@@ -26,7 +26,8 @@ export const listBugs = defineEndpoint({
   path: "/v1/labs/:lab/bugs",
   operationId: "listBugs",
   summary: "The known bugs of a lab",
-  description: "Mistakes that people make, each with the scenarios that show it.",
+  description:
+    "Lists the common mistakes that Assay recognises, each with the scenarios that show it.",
   query: {},
   takes: "lab",
   responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
@@ -42,7 +43,7 @@ export const getBug = defineEndpoint({
   path: "/v1/labs/:lab/bugs/:bug",
   operationId: "getBug",
   summary: "One known bug",
-  description: "With its effect, cause and fix, and the scenarios that show it.",
+  description: "Gives the bug's effect, cause and fix, and the scenarios that show it.",
   query: {},
   takes: "lab",
   responses: { 200: { description: "The bug", content: json(bugSchema) } },

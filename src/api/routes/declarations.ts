@@ -9,9 +9,9 @@ import { SWITCH } from "../http/query.ts";
 
 /** The headers of requests with a body. */
 export const BODY_HEADERS = {
-  "Content-Encoding": "gzip, if the body is compressed",
+  "Content-Encoding": "`gzip`, if the body is compressed",
   "Content-Digest":
-    "sha-256 or sha-512 of the body as you send it (RFC 9530). The oracle checks it.",
+    "The `sha-256` or `sha-512` digest of the body as you send it (RFC 9530). The oracle checks it.",
 };
 
 /** The query parameter that chooses one of `offers`. */
@@ -24,9 +24,11 @@ export function formatParameter<Name extends string>(offers: Offers<Name>, what 
 }
 
 /** Documents the request header for cacheable responses. */
-export const REVALIDATION = { "If-None-Match": "ETags of your cached responses" };
+export const REVALIDATION = {
+  "If-None-Match": "The ETags of your cached responses. If one is still valid, the status is 304",
+};
 export const ETAG = {
-  ETag: "A strong entity tag of the parameters, the representation and the versions",
+  ETag: "A strong entity tag. It changes with the parameters, the format and the oracle's version",
 };
 export const NOT_MODIFIED = {
   description: "The client already has this answer (If-None-Match)",
@@ -42,7 +44,7 @@ export const FAIL = {
 
 export const DETAILS = {
   type: SWITCH,
-  description: "With 1, the text includes all findings, as JSON always does",
+  description: "With 1, a text report includes all findings. JSON always does",
 };
 
 /** Documents the responses of an endpoint that returns a verdict. `verdicts` lists the possible values. */

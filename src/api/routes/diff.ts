@@ -10,15 +10,14 @@ export const diff = defineEndpoint({
   method: "POST",
   path: "/v1/diff",
   operationId: "diff",
-  summary: "Compare two dumps of any program",
+  summary: "Compare any two files",
   description:
-    "The report of `assay diff`: where the dumps first differ, and what was inserted or lost. A layout names the fields. " +
-    "If you send several, the main one is the first that no other imports. Nothing is stored. With fail=1, the status is 422 " +
-    "unless the verdict is `match`, for `curl --fail-with-body`.",
+    "The report of `assay diff`: where the files first differ, and what was inserted or lost. A layout names the fields. " +
+    "If you send several layouts, the main one is the first that no other imports. Nothing is stored.",
   query: REPORT_QUERY,
   takes: "nothing",
   requestBody: {
-    description: `A form. Each dump has at most ${LIMITS.diffed_dump_bytes} bytes. Content-Encoding may be gzip.`,
+    description: `A form with the two files, each of at most ${LIMITS.diffed_dump_bytes} bytes. The other parts are the options of \`assay diff\`.`,
     content: { [MULTIPART_TYPE]: { schema: formSchema, is: exampleDiffRequest } },
   },
   headers: BODY_HEADERS,

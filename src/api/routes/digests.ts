@@ -35,8 +35,8 @@ export const getDigests = defineEndpoint({
   operationId: "getDigests",
   summary: "The expected hash after every tick",
   description:
-    "The expected output of --digests: a line with number and SHA-256 for each tick (operation), or an object as NDJSON. " +
-    `At most ${LIMITS.digest_lines} lines; ask for a longer run in parts.`,
+    "The expected output of `--digests`: one line for each tick or operation, with its number and the SHA-256 of the state. " +
+    `A response has at most ${LIMITS.digest_lines} lines, so ask for a longer run in parts.`,
   query: {
     from: FROM,
     until: UNTIL,
@@ -76,10 +76,10 @@ export const verifyDigests = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/digests/verify",
   operationId: "verifyDigests",
-  summary: "Find the first wrong line of your --digests",
+  summary: "Find the first wrong line of your digests",
   description:
-    "Names the first tick (operation) after which your program's state is wrong, and what a correct run does in it. " +
-    "from, until and stride select a part of the run. Without them, the verdict on correct but incomplete digests is `partial`. " +
+    "Names the first tick or operation after which your program's state is wrong, and what a correct run does in it. " +
+    "`from`, `until` and `stride` select a part of the run. Without them, the verdict on correct but incomplete digests is `partial`. " +
     "The report says so if your lines are numbered from 1 or belong to a neighbouring tick.",
   query: {
     from: FROM,
@@ -96,9 +96,7 @@ export const verifyDigests = defineEndpoint({
   takes: "run",
   isForAnyLab: true,
   requestBody: {
-    description:
-      `The program's output with --digests, or NDJSON as from GET …/digests: at most ${LIMITS.digest_lines} lines. ` +
-      "Content-Encoding may be gzip.",
+    description: `Your program's output with \`--digests\`, or the same as NDJSON, in at most ${LIMITS.digest_lines} lines.`,
     content: {
       "text/plain": {
         example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
@@ -109,7 +107,7 @@ export const verifyDigests = defineEndpoint({
   headers: BODY_HEADERS,
   responses: verdictResponses(
     json(digestsReportSchema, "text/plain"),
-    "match, mismatch, truncated, partial or trailing-lines",
+    "`match`, `mismatch`, `truncated`, `partial` or `trailing-lines`",
   ),
   async handle({ c, scenario, query }) {
     const { report, text } = await scenario.checkDigests(query, query.diagnosis !== false);

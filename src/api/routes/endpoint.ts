@@ -30,7 +30,7 @@ export interface ResponseDoc {
  */
 export type EndpointSubject = "nothing" | "lab" | "run" | "state";
 
-/** The documentation of an endpoint. The OpenAPI document is made from it. */
+/** The documentation of an endpoint. The OpenAPI document and docs/reference/http.md are made from it, so its texts are Markdown. */
 export interface EndpointDoc<
   T extends EndpointSubject = EndpointSubject,
   Q extends QueryDeclaration = QueryDeclaration,

@@ -16,8 +16,8 @@ export const getEpisodes = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/episodes",
   operationId: "getEpisodes",
-  summary: "A correct run in words: elections, leaders, cut links",
-  description: `What happens in the run, in the lab's own words. Lists at most ${LIMITS.listed_episodes} episodes and counts all.`,
+  summary: "A correct run in words",
+  description: `Describes the episodes of the run, such as elections and cut links. It lists at most ${LIMITS.listed_episodes} and counts all.`,
   query: {
     format: formatParameter(JSON_OR_TEXT),
   },

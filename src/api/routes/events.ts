@@ -27,7 +27,7 @@ export const getEvents = defineEndpoint({
   path: "/v1/labs/:lab/events",
   operationId: "getEvents",
   summary: "Every message, timer and proposal of a correct run",
-  description: `The expected output of --events, one line of JSON each. At most ${LIMITS.event_lines}; ask for a longer run in parts.`,
+  description: `The expected output of \`--events\`: one line of JSON for each event. A response has at most ${LIMITS.event_lines} lines, so ask for a longer run in parts.`,
   query: { from: FROM, until: UNTIL },
   takes: "run",
   headers: REVALIDATION,
@@ -51,11 +51,10 @@ export const verifyEvents = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/events/verify",
   operationId: "verifyEvents",
-  summary: "Find the first wrong line of your --events",
+  summary: "Find the first wrong line of your event log",
   description:
-    "Says whether the event is missing, additional, different or in the wrong order. Also shows the last correct events, the " +
-    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that reproduces your lines. " +
-    "from and until select a part of the run.",
+    "Says whether the first wrong event is missing, additional, different or in the wrong order. Also shows the last correct events, the " +
+    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that reproduces your lines.",
   query: {
     from: FROM,
     until: UNTIL,
@@ -65,13 +64,13 @@ export const verifyEvents = defineEndpoint({
   },
   takes: "run",
   requestBody: {
-    description: `The program's output with --events: at most ${LIMITS.verified_events} lines. Content-Encoding may be gzip.`,
+    description: `Your program's output with \`--events\`, in at most ${LIMITS.verified_events} lines.`,
     content: plain("application/x-ndjson", "text/plain", "application/octet-stream", FORM_TYPE),
   },
   headers: BODY_HEADERS,
   responses: verdictResponses(
     json(eventsReportSchema, "text/plain"),
-    "match, mismatch, truncated or trailing-lines",
+    "`match`, `mismatch`, `truncated` or `trailing-lines`",
   ),
   async handle({ c, scenario, query, runContext }) {
     const range = rangeOf(scenario, query);

@@ -13,9 +13,10 @@ import type { OfferedRun } from "./offered_lab.ts";
 
 const HEADERS = {
   ...ETAG,
-  "Assay-Provenance": "published, computed or recorded",
-  "Assay-Ignored": "what a recorded lab allows to differ, if anything",
-  "Assay-Expected": "computed for this answer, or cached",
+  "Assay-Provenance":
+    "Where the hash comes from: `published` by the course, `computed` by the oracle, or `recorded` in your own lab",
+  "Assay-Ignored": "The fields that your own lab allows to differ, if any",
+  "Assay-Expected": "`computed` for this request, or `cached`",
 };
 
 const OFFERS = [
@@ -40,8 +41,8 @@ export const getExpected = defineEndpoint({
   operationId: "getExpected",
   summary: "The expected hash or dump of a scenario",
   description:
-    "As JSON (hash, size, provenance), as text/plain (the 64 hex digits of the hash, without a newline) " +
-    "or as application/octet-stream (the dump). `format` chooses, then Accept. The default is JSON.",
+    "The format `json` has the hash, the dump's size and where the hash comes from. `text` or `hash` gives the 64 hex digits " +
+    "of the hash, without a newline. `dump` or `binary` gives the dump.",
   query: { format: FORMAT },
   takes: "state",
   isForAnyLab: true,
@@ -50,7 +51,10 @@ export const getExpected = defineEndpoint({
     200: {
       description: "The expected hash or dump",
       content: json(expectedSchema, "text/plain", "application/octet-stream"),
-      headers: { ...HEADERS, "Repr-Digest": "sha-256 of the dump (RFC 9530); only with a dump" },
+      headers: {
+        ...HEADERS,
+        "Repr-Digest": "The SHA-256 of the dump (RFC 9530), if the response is a dump",
+      },
     },
     304: NOT_MODIFIED,
   },
@@ -70,7 +74,7 @@ export const getAnnotated = defineEndpoint({
   operationId: "getAnnotated",
   summary: "The expected dump, field by field",
   description:
-    "A hex dump like that of xxd, with the path and value of each field. For dumps of up to " +
+    "A hex dump like that of `xxd`, with the path and value of each field. The dump may have up to " +
     `${LIMITS.annotated_dump_bytes} bytes.`,
   query: {
     format: { type: choice("text"), description: "The only format is text" },

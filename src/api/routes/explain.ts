@@ -63,9 +63,9 @@ export const explainProgram = defineEndpoint({
   operationId: "explain",
   summary: "Find out which rule a program breaks",
   description:
-    "Send all hashes that one program printed; start with none. The answer names the scenarios to run next, or what it found: " +
-    "where the program goes wrong first, the rules involved, and the known bugs or mutations that explain all hashes. " +
-    "Nothing is remembered between requests. `assay explain --endpoint` does all of this for you.",
+    'Start with `{"observations": []}`. Run the scenarios that the answer names, and post all observations again. ' +
+    "The last answer says where the program goes wrong first, the rules involved, and the known bugs or mutations that explain all hashes. " +
+    "`assay explain --endpoint URL` runs this loop for you.",
   query: { details: DETAILS, format: formatParameter(FORMATS) },
   takes: "lab",
   requestBody: {

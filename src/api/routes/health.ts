@@ -32,8 +32,8 @@ export const healthz = defineEndpoint({
   operationId: "healthz",
   summary: "Check that the oracle works",
   description:
-    "Each request simulates a scenario of one more lab and compares its hash with the suite's, until this instance has checked " +
-    "all labs. If a hash differs, the answer is 500 with the code oracle-inconsistent.",
+    "Each request simulates a scenario of one lab and compares its hash with the stored one, until this instance has checked " +
+    "all labs. If a hash differs, the status is 500 and the error code is `oracle-inconsistent`.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The oracle works", content: json(healthSchema) } },

@@ -23,47 +23,51 @@ import { decideVerdicts } from "./verdicts.ts";
 import { verify, verifyAny } from "./verify.ts";
 import { getJobScript, verifySuite } from "./verify_suite.ts";
 
-const DECLARED: readonly Endpoint[] = [
-  home,
+/** The endpoints in the order of the manual. */
+export const DECLARED_ENDPOINTS: readonly Endpoint[] = [
+  getExpected,
+  verify,
+  verifyAny,
+  getAnnotated,
+  diff,
   listLabs,
   getLab,
   listScenarios,
   getScenario,
   listSuites,
   getSuite,
-  scoreSuite,
   verifySuite,
+  scoreSuite,
   decideVerdicts,
-  explainProgram,
-  listBugs,
-  getBug,
-  getExpected,
-  getAnnotated,
   getDigests,
   verifyDigests,
   bisect,
+  getEvents,
+  verifyEvents,
+  explainProgram,
+  listBugs,
+  getBug,
   getTrace,
   getTraceSchema,
   getDiagram,
   getEpisodes,
-  getEvents,
-  verifyEvents,
-  verify,
-  verifyAny,
-  diff,
   getLabFile,
   readLabFiles,
+  getJobScript,
+  mcp,
   listProblems,
   healthz,
   openApi,
   llms,
-  getJobScript,
-  mcp,
+  home,
 ];
 
-/** Every endpoint of the API. GET endpoints for runs also accept POST, with the scenario as the body. */
-export const ENDPOINTS: readonly Endpoint[] = DECLARED.flatMap((endpoint) => {
-  const { method, takes } = endpoint;
-  const takesScenario = takes === "run" || takes === "state";
-  return method === "GET" && takesScenario ? [endpoint, postVariantOf(endpoint)] : [endpoint];
-});
+/** GET endpoints for runs also accept POST, with the scenario as the body. */
+export function hasPostVariant({ method, takes }: Endpoint): boolean {
+  return method === "GET" && (takes === "run" || takes === "state");
+}
+
+/** Every endpoint of the API. */
+export const ENDPOINTS: readonly Endpoint[] = DECLARED_ENDPOINTS.flatMap((endpoint) =>
+  hasPostVariant(endpoint) ? [endpoint, postVariantOf(endpoint)] : [endpoint],
+);

@@ -23,17 +23,17 @@ const WORD: ParameterType<string> = {
   shrink: () => [],
 };
 
-const LAB = { type: WORD, description: "The name of the lab" };
+const LAB = { type: WORD, description: "The name of your own lab" };
 
 export const getLabFile = defineEndpoint({
   method: "GET",
   path: "/v1/lab-files",
   operationId: "getLabFile",
-  summary: "A file of a lab with recorded dumps",
+  summary: "A file of your own lab",
   description: "The command line reads these files for `assay exam --endpoint URL --lab NAME`.",
   query: {
     lab: LAB,
-    path: { type: WORD, description: "The path in the lab's folder, such as golden/spring.bin" },
+    path: { type: WORD, description: "The path in the lab's folder, such as `golden/spring.bin`" },
   },
   takes: "nothing",
   responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
@@ -47,7 +47,9 @@ export const getLabFile = defineEndpoint({
 /** {@link labFilesRequestSchema} documents this shape. */
 export const labFilesRequestShape = membersOf({ paths: listOf(text(), LIMITS.batch_files) });
 export const labFilesRequestSchema = z
-  .strictObject({ paths: z.array(z.string()).max(LIMITS.batch_files) })
+  .strictObject({
+    paths: z.array(z.string()).max(LIMITS.batch_files).describe("The files to read"),
+  })
   .meta({ id: "LabFilesRequest" });
 
 const labFilesSchema = z
@@ -62,8 +64,8 @@ export const readLabFiles = defineEndpoint({
   method: "POST",
   path: "/v1/lab-files",
   operationId: "readLabFiles",
-  summary: "Several small files of a lab with recorded dumps",
-  description: `Saves requests. A file is null if it is missing or has more than ${LIMITS.batch_file_bytes} bytes.`,
+  summary: "Several small files of your own lab",
+  description: `Gives the files as base64. A file is null if it is missing or has more than ${LIMITS.batch_file_bytes} bytes.`,
   query: { lab: LAB },
   takes: "nothing",
   requestBody: {

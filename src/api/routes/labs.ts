@@ -37,8 +37,8 @@ export const getLab = defineEndpoint({
   operationId: "getLab",
   summary: "One lab",
   description:
-    "Parameters with types, bounds and defaults; published scenarios; the dump's layout; the runbook; " +
-    "invariants; and behaviour that the published hashes don't check.",
+    "Gives the lab's parameters, published scenarios, dump layout, invariants and runbook (the likely bug for each part of a " +
+    "dump). It also lists the behaviour that the published hashes don't check.",
   query: {},
   takes: "lab",
   isForAnyLab: true,
@@ -51,7 +51,8 @@ export const listScenarios = defineEndpoint({
   path: "/v1/labs/:lab/scenarios",
   operationId: "listScenarios",
   summary: "The published scenarios of a lab",
-  description: "With parameters, command line, published hash and size.",
+  description:
+    "Lists the scenarios whose hashes the course publishes, or those of your own lab. Each has its parameters, command line, hash and size.",
   query: {},
   takes: "lab",
   isForAnyLab: true,
@@ -65,7 +66,7 @@ export const getScenario = defineEndpoint({
   path: "/v1/labs/:lab/scenarios/:id",
   operationId: "getScenario",
   summary: "One scenario of a suite",
-  description: "With parameters, command line, hash and size.",
+  description: "Gives the scenario's parameters, command line, hash and size.",
   query: {},
   takes: "lab",
   isForAnyLab: true,

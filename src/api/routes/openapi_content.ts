@@ -25,8 +25,7 @@ const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
   [JSON_TYPE]: { anyOf: [OBJECT, { type: "array", items: OBJECT }] },
   "application/problem+json": OBJECT,
   "application/schema+json": OBJECT,
-  // In TypeScript, a reply is the union of its media types. With additionalProperties, the report's members would be `unknown`.
-  "application/sarif+json": { type: "object" },
+  "application/sarif+json": OBJECT,
   "application/x-ndjson": TEXT,
   "application/xml": TEXT,
   "image/svg+xml": TEXT,

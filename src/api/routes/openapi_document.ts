@@ -13,6 +13,12 @@ import type { Endpoint } from "./endpoint.ts";
 import { ENDPOINTS } from "./index.ts";
 import { OPENAPI } from "./openapi.ts";
 import { COMPONENTS, contents, type Json, requestContents, schemaOf } from "./openapi_content.ts";
+import {
+  describeAfter,
+  describeDefault,
+  PATH_DESCRIPTIONS,
+  SCENARIO_DESCRIPTION,
+} from "./parameter_descriptions.ts";
 import { problemSchema } from "./problems.ts";
 import { traceSchemaFile } from "./trace.ts";
 
@@ -103,7 +109,8 @@ function pathParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
   const others = Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
     if (!endpoint.path.split("/").includes(`:${name}`)) return [];
     const schema = { type: "string", ...(lab !== null && { enum: valuesOf(lab) }) };
-    return [{ name, in: "path", required: true, schema }];
+    const description = PATH_DESCRIPTIONS[name as keyof typeof PATH_DESCRIPTIONS];
+    return [{ name, in: "path", required: true, description, schema }];
   });
   return hasLabParameter(endpoint, lab) ? [ANY_LAB, ...others] : others;
 }
@@ -112,7 +119,7 @@ const ANY_LAB = {
   name: "lab",
   in: "path",
   required: true,
-  description: "Any lab that GET /v1/labs lists, including your own",
+  description: PATH_DESCRIPTIONS.lab,
   schema: { type: "string" },
 };
 
@@ -153,7 +160,7 @@ function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
     return [declared, { ...declared, name: older, deprecated: true, description: instead }];
   });
   if (endpoint.takes === "nothing" || endpoint.takes === "lab") return own;
-  const step = `Use the state after this ${lab?.step_name ?? "step"}, counted from 0. Default: the final state.`;
+  const step = describeAfter(lab?.step_name ?? "step");
   const after = optional(AFTER, "query", step, textSchema(u32()));
   return [...scenarioParameters(lab), ...(endpoint.takes === "state" ? [after] : []), ...own];
 }
@@ -163,16 +170,13 @@ function scenarioParameters(lab: DescribedLab | null): Json[] {
     const scenario = optional("scenario", "query", "A scenario of the lab", { type: "string" });
     return [{ ...scenario, required: true }];
   }
-  const scenario = optional(
-    "scenario",
-    "query",
-    "A case of any built-in suite. Send either this or the lab's parameters.",
-    { type: "string", enum: lab.names },
-  );
+  const scenario = optional("scenario", "query", SCENARIO_DESCRIPTION, {
+    type: "string",
+    enum: lab.names,
+  });
   const labParameters = Object.entries(lab.parameters).map(([name, parameter]) => {
-    const { description, type, required, example } = parameter;
-    const need = required ? "Required unless scenario is given." : `Default: ${parameter.default}.`;
-    const words = `${description} Expected: ${type.expected}. ${need}`;
+    const { description, type, example } = parameter;
+    const words = `${description} Expected: ${type.expected}. ${describeDefault(parameter)}`;
     return { ...optional(name, "query", words, textSchema(type)), example };
   });
   return [scenario, ...labParameters];

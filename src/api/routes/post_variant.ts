@@ -33,8 +33,8 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
     operationId: operationId.replace(/^get/, "post"),
     summary: `${summary}, with the scenario as the body`,
     description:
-      "For a scenario that is too long for a URL, for example with many links or outages: Cloudflare takes up to 16 KB. " +
-      "Send the scenario's parameters as a form or as a JSON object. The answer is the same as for GET.",
+      "Use POST if a scenario is too long for a URL, which Cloudflare limits to 16 KB. " +
+      "Send the scenario's parameters as a form or as a JSON object, and keep the route's own parameters in the query. The answer is the same as for GET.",
     query,
     takes: "lab",
     isForAnyLab,
@@ -42,7 +42,7 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
       description: `The parameters of the scenario, at most ${LIMITS.scenario_body_bytes} bytes.`,
       content: CONTENT,
     },
-    headers: { "Content-Encoding": "gzip, if the body is compressed" },
+    headers: { "Content-Encoding": "`gzip`, if the body is compressed" },
     // `responses` is undefined in the built Worker: build_worker.ts strips properties that only document an endpoint.
     responses: responses === undefined ? {} : { 200: withoutEtag(responses[200] as ResponseDoc) },
   };

@@ -7,15 +7,15 @@ import type { QueryParameter } from "../http/query.ts";
 /** Query parameters for a range of steps. */
 export const FROM: QueryParameter<number> = {
   type: u32(),
-  description: "The first step. Default: 0",
+  description: "The first tick or operation. Default: 0",
 };
 export const UNTIL: QueryParameter<number> = {
   type: u32(),
-  description: "The range ends before this step. Default: the end of the run",
+  description: "The range ends before this tick or operation. Default: the end of the run",
 };
 export const STRIDE: QueryParameter<number> = {
   type: u32(1),
-  description: "Use every n-th step. Default: 1",
+  description: "Use every n-th tick or operation. Default: 1",
   older_name: "step",
 };
 

@@ -39,7 +39,7 @@ export const REPORT_QUERY = {
 
 export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
   REPORT_CONTENT,
-  "match, mismatch, truncated or trailing-bytes",
+  "`match`, `mismatch`, `truncated` (correct but too short) or `trailing-bytes` (correct but too long)",
 );
 
 /** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */

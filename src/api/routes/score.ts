@@ -10,11 +10,13 @@ import { scoredSuiteSchema } from "./score_schema.ts";
 
 export const hashesSchema = z
   .strictObject({
-    hashes: z.record(z.string(), sentHashSchema),
+    hashes: z
+      .record(z.string(), sentHashSchema)
+      .describe("An object with the hash of each scenario, by its id"),
     digests: z
       .record(z.string(), sentHashSchema)
       .default({})
-      .describe("The SHA-256 of the whole output of --digests, for any of the scenarios"),
+      .describe("The SHA-256 of the whole output of `--digests`, for any of the scenarios"),
   })
   .meta({ id: "SuiteHashes" });
 
@@ -25,8 +27,8 @@ export const scoreSuite = defineEndpoint({
   summary: "Score a program's hashes for a suite",
   description:
     "Says which scenarios pass, which known bugs that rules out, and which remain possible. If you also send the hash of a " +
-    "scenario's --digests, both must be correct. If you send the scenarios of an earlier version of the suite, that version is " +
-    "scored. With fail=1 the status is 422 unless every scenario passes.",
+    "scenario's `--digests`, both must be correct. If you send the scenarios of an earlier version of the suite, that version is " +
+    "scored.",
   query: {
     format: formatParameter(JSON_OR_TEXT),
     fail: {
@@ -36,7 +38,7 @@ export const scoreSuite = defineEndpoint({
   },
   takes: "lab",
   requestBody: {
-    description: `The hashes by scenario, as JSON or as lines \`ID sha256\`. A line may end with the hash of the output of --digests. Send \`ID\` alone if the program failed. At most ${LIMITS.score_body_bytes} bytes.`,
+    description: `The hashes by scenario, as JSON or as lines \`ID SHA256\`. A line may end with the hash of the output of \`--digests\`. Send \`ID\` alone if the program failed. The body may have at most ${LIMITS.score_body_bytes} bytes.`,
     content: { [JSON_TYPE]: { schema: hashesSchema }, ...plain("text/plain", FORM_TYPE) },
   },
   headers: BODY_HEADERS,

@@ -27,7 +27,7 @@ export const listSuites = defineEndpoint({
   operationId: "listSuites",
   summary: "The suites of a lab",
   description:
-    "Sets of scenarios that are run together, the published one first. Renamed suites are listed again under their " +
+    "A suite is a set of scenarios that are run together. The published suite comes first. Renamed suites are listed again under their " +
     "older id, with `alias_of`.",
   query: {},
   takes: "lab",
@@ -45,16 +45,16 @@ export const getSuite = defineEndpoint({
   operationId: "getSuite",
   summary: "One suite",
   description:
-    "As JSON, or as text/plain with one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
-    "separated by tabs. digests=1 adds the hash of the output of --digests. format=job is for older copies of post_dumps.sh: a line `total N`, " +
-    "then a line `case ID :WORD :WORD …` for each scenario, with the program's arguments escaped for printf %b. " +
-    "A lab with input files has no text form, and its lines are `accept` or `reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines. " +
-    "A suite with a case that isn't recorded is an error.",
+    "The format `text` has one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
+    "separated by tabs. A lab with input files doesn't have this format. A suite with a case that isn't recorded is an error.\n\n" +
+    "The format `job` is for older copies of `post_dumps.sh`. It has a line `total N`, then a line `case ID :WORD :WORD …` for each " +
+    "scenario, with the program's arguments escaped for `printf %b`. In a lab with input files, these lines are `accept` or " +
+    "`reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines.",
   query: {
     format: { ...formatParameter(JSON_OR_TEXT), type: choice("json", "text", "job") },
     digests: {
       type: SWITCH,
-      description: "With 1, the text has a fifth column: the SHA-256 of the output of --digests",
+      description: "With 1, the text has a fifth column: the SHA-256 of the output of `--digests`",
     },
   },
   takes: "lab",

@@ -21,24 +21,24 @@ export const getTrace = defineEndpoint({
   operationId: "getTrace",
   summary: "The state of every node after every tick",
   description:
-    "A table, or a line of NDJSON for each tick (operation), with the main fields of each node and the nodes that changed. " +
-    `At most ${LIMITS.trace_rows} rows; each tick has one for each node.`,
+    "A table, or a line of NDJSON for each tick or operation, with the main fields of each node and the nodes that changed. " +
+    `A response has at most ${LIMITS.trace_rows} rows, one for each tick and node.`,
   query: {
     from: FROM,
     until: UNTIL,
     stride: STRIDE,
     changes: {
       type: SWITCH,
-      description: "With 1, only ticks that change something",
+      description: "With 1, the trace has only the ticks that change something",
     },
     events: {
       type: SWITCH,
-      description: "With 1, also the messages, timers and proposals of each step",
+      description: "With 1, the trace also has the messages, timers and proposals of each tick",
     },
     fields: {
       type: choice("scope", "all"),
       description:
-        "With all, also fields that aren't in the dump: votes, deadlines, acknowledgements, waiting messages",
+        "`scope` is the default. `all` adds the fields that aren't in the dump: votes, deadlines, acknowledgements and waiting messages",
     },
     format: formatParameter(TEXT_OR_NDJSON),
   },
@@ -96,13 +96,14 @@ export const getDiagram = defineEndpoint({
   summary: "A diagram of a part of a correct run",
   description:
     "Each node is a line, with time from left to right. Each message is an arrow from its sender to its receiver, or to where it " +
-    `was lost. At most ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,
+    `was lost. A diagram has at most ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,
   query: {
     from: FROM,
-    until: { ...UNTIL, description: "The diagram ends before this step" },
+    until: { ...UNTIL, description: "The diagram ends before this tick or operation" },
     mark: {
       type: u32(),
-      description: "Marks this step. Without from and until, the diagram shows the steps around it",
+      description:
+        "Marks this tick or operation. Without `from` and `until`, the diagram shows the part of the run around it",
     },
   },
   takes: "run",

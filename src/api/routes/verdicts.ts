@@ -51,8 +51,8 @@ export const decideVerdicts = defineEndpoint({
   operationId: "decideVerdicts",
   summary: "Check the hashes of many scenarios",
   description:
-    "Says which hashes are correct, in any scenarios, without reports or causes. If the simulations take long, only the first " +
-    "cases get verdicts; send the others again. `assay exam --endpoint` asks in this way.",
+    "Checks hashes of any scenarios, without reports or causes. Each hash gets `match` or `mismatch`, or null if its run is beyond " +
+    "the limits. If the answer has fewer verdicts than you sent cases, send the others again.",
   query: {},
   takes: "lab",
   requestBody: {

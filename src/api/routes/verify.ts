@@ -23,7 +23,7 @@ import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
 const hashSchema = sentHashSchema.describe("The dump's hash");
-const base64Schema = z.string().describe("The dump as base64");
+const base64Schema = z.string().describe("The dump. In JSON it is base64");
 
 /** Generated clients know the schema by this id. */
 export const submissionSchema = z
@@ -47,9 +47,9 @@ const submissionFormSchema = z
 const dumpOrHash = (max: number) => ({
   requestBody: {
     description:
-      `A dump of at most ${max} bytes, or its hash. The dump is the whole body, the one file of a form, or base64 in JSON. ` +
-      `A form or JSON has at most ${LIMITS.wrapped_dump_bytes} bytes. A body of any other type but ${BYTES_TYPE} may be a hash as plain text. ` +
-      "A URL-encoded form may have only sha256. Content-Encoding may be gzip.",
+      `A dump of at most ${max} bytes, or its hash. Send it as the whole body, in a multipart form or in JSON. ` +
+      `A form or JSON may have at most ${LIMITS.wrapped_dump_bytes} bytes. A URL-encoded form may have only \`sha256\`. ` +
+      `A whole body of the type \`${BYTES_TYPE}\` is always a dump, never a hash.`,
     content: {
       [BYTES_TYPE]: { example: null },
       // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
@@ -71,15 +71,15 @@ export const verify = defineEndpoint({
   operationId: "verify",
   summary: "Check a dump or a hash",
   description:
-    "The status is 200 whether the dump is correct or wrong; the report has the verdict, and so does the header Assay-Verdict. " +
-    "With fail=1, the status is 422 unless the verdict is `match`, for `curl --fail`.",
+    "The report says whether the dump is correct. For a wrong dump, it names the first wrong byte and field, and the likely cause. " +
+    "The status is 200 in both cases, unless you send `fail=1`.",
   query: {
     ...REPORT_QUERY,
     diagnosis: {
       type: choice("0", "bugs", "1"),
       description:
-        "How far to look for the cause. 0: only say where the dump differs. bugs: try the known bugs. 1 (default): also try " +
-        "mutations, which takes the longest",
+        "How far to look for the cause. `0` only says where the dump differs, and `bugs` tries the known bugs. `1`, the default, " +
+        "also tries mutations (small changes to the simulation), which takes the longest",
     },
   },
   takes: "state",
@@ -109,8 +109,8 @@ export const verifyAny = defineEndpoint({
   summary: "Check a dump or a hash without naming its scenario",
   description:
     "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a correct dump. " +
-    "The report names them. Served labs come first. A wrong dump may look like another scenario's, so a CI job should name the scenario: " +
-    "POST /v1/labs/{lab}/verify.",
+    "The report names them. Your own labs are tried first. A wrong dump may look like another scenario's, so a CI job should name the scenario " +
+    "with `POST /v1/labs/{lab}/verify`.",
   query: REPORT_QUERY,
   takes: "nothing",
   ...dumpOrHash(LIMITS.kept_submission_bytes),

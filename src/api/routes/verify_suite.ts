@@ -19,8 +19,8 @@ export const verifySuite = defineEndpoint({
   isForAnyLab: true,
   requestBody: {
     description:
-      "A part for each case, named like it, with the dump or its hash. Optional parts are CASE:exit, CASE:stderr and CASE:digests, " +
-      `and in a built-in lab CASE:hash and CASE:events. JSON has the same as members. At most ${LIMITS.suite_body_bytes} bytes.`,
+      `A form or JSON of at most ${LIMITS.suite_body_bytes} bytes. In a form, the part \`A\` has the dump or hash of case A. ` +
+      "The optional parts `A:hash`, `A:digests`, `A:events`, `A:exit` and `A:stderr` mean the same as the members of JSON.",
     content: {
       [JSON_TYPE]: { schema: postedSuiteSchema },
       "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" },
@@ -30,10 +30,10 @@ export const verifySuite = defineEndpoint({
   responses: {
     ...verdictResponses(
       json(examSchema, "text/plain", "text/markdown", "application/xml", "application/sarif+json"),
-      "match, mismatch or trouble",
+      "`match`, `mismatch` or `trouble` (the program failed to run)",
     ),
     202: {
-      description: "Only for post_dumps.sh: what to run and send next",
+      description: "Only `post_dumps.sh` gets this status. The body says what to run and send next",
       content: plain("text/plain"),
     },
   },
@@ -48,7 +48,8 @@ export const getJobScript = defineEndpoint({
   path: JOB_SCRIPT,
   operationId: "getJobScript",
   summary: "The CI job, a bash script",
-  description: "It runs PROGRAM on the suite SUITE of LAB, and prints the report of ORACLE.",
+  description:
+    "The script runs your program on a suite and prints the oracle's report. Set the variables `ORACLE`, `LAB` and `PROGRAM`, and optionally `SUITE`.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The script", content: plain("text/plain") } },
