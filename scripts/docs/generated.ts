@@ -4,6 +4,7 @@ import { goTest, shortReply } from "./client_example.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
 import { errorsPage, runbooksPage } from "./reference.ts";
+import { routeReference } from "./route_reference.ts";
 import { suiteTable } from "./suite_table.ts";
 
 /** Documents that are completely generated, by path. */
@@ -18,6 +19,7 @@ function generatedParts(): ReadonlyMap<string, string> {
     ["reply", shortReply()],
     ["go test", goTest()],
     ["limits", limitTables()],
+    ["routes", routeReference()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
     ...LABS.map((lab) => [`pins ${lab.id}`, knownBugsSection(lab)] as const),
   ]);

@@ -77,7 +77,10 @@ export function limitTables(): string {
 
 function valueText(name: keyof typeof LIMITS): string {
   const value = LIMITS[name];
-  if (!name.endsWith("_bytes")) return value.toLocaleString("en-US");
-  const kibibytes = value / 1024;
+  return name.endsWith("_bytes") ? sizeText(value) : value.toLocaleString("en-US");
+}
+
+export function sizeText(bytes: number): string {
+  const kibibytes = bytes / 1024;
   return kibibytes < 1024 ? `${kibibytes} KiB` : `${kibibytes / 1024} MiB`;
 }

@@ -1,0 +1,173 @@
+import type { Endpoint } from "../../src/api/routes/endpoint.ts";
+import { DECLARED_ENDPOINTS, hasPostVariant } from "../../src/api/routes/index.ts";
+import { postVariantOf } from "../../src/api/routes/post_variant.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
+import { sizeText } from "./limit_tables.ts";
+import { code, table } from "./reference.ts";
+import {
+  formatRow,
+  formatsOf,
+  labParameterRows,
+  memberRows,
+  pathRows,
+  type RouteRows,
+  type Row,
+  routeRows,
+  scenarioRows,
+  sentence,
+} from "./route_rows.ts";
+
+/** Generates the routes of docs/reference/http.md from the endpoints' declarations. */
+
+const SHARED = "Shared parameters and headers";
+const SCENARIOS = "Scenarios";
+
+/** These need no line of their own: `If-None-Match` explains 304, and `fail` explains 422. */
+const USUAL_STATUSES = ["200", "304", "422"];
+
+export function routeReference(): string {
+  const endpoints = DECLARED_ENDPOINTS;
+  const shared = sharedRows(endpoints.map(routeRows));
+  const index = endpoints.map((one) => [code(routeOf(one)), linkTo(one.summary)]);
+  return paragraphs(
+    table(["route", "purpose"], index),
+    ...endpoints.map((endpoint) => routeSection(endpoint, shared)),
+    `## ${SHARED}`,
+    rowTable("in the path", pathRows()),
+    ...rowTables({ ...shared, query: [formatRow(endpoints), ...shared.query] }),
+    scenarioSection(endpoints.find(hasPostVariant) as Endpoint),
+  ).replace(/\b(\d+) bytes\b/g, (text, count) => (count % 1024 === 0 ? sizeText(+count) : text));
+}
+
+function routeSection(endpoint: Endpoint, shared: RouteRows): string {
+  const rows = routeRows(endpoint);
+  const isOwn = (kind: keyof RouteRows, row: Row) => !shared[kind].some((one) => isSame(row, one));
+  const own = (kind: keyof RouteRows) => rows[kind].filter((row) => isOwn(kind, row));
+  const names = (kind: keyof RouteRows) =>
+    rows[kind].map((row) => (isOwn(kind, row) ? code(row.name) : linkTo(SHARED, code(row.name))));
+  const formats = formatsOf(endpoint);
+  const types = Object.keys(endpoint.responses[200]?.content ?? {});
+  return paragraphs(
+    `## ${endpoint.summary}`,
+    code(routeOf(endpoint)),
+    endpoint.description,
+    factList({
+      Labs: labsOf(endpoint),
+      Parameters: [...scenarioLinks(endpoint), ...names("query")],
+      Formats: formats,
+      "Request headers": names("request"),
+      "Response type": formats.length === 0 ? types.map(code) : [],
+      "Response headers": names("response"),
+      ...otherStatuses(endpoint),
+    }),
+    ...rowTables({ query: own("query"), request: own("request"), response: own("response") }),
+    bodyOf(endpoint),
+  );
+}
+
+function labsOf({ takes, isForAnyLab }: Endpoint): string[] {
+  if (takes === "nothing") return [];
+  return [isForAnyLab ? "built-in and your own" : "only built-in"];
+}
+
+function scenarioLinks({ takes }: Endpoint): string[] {
+  if (takes !== "run" && takes !== "state") return [];
+  const after = takes === "state" ? [linkTo(SCENARIOS, code("after"))] : [];
+  return [linkTo(SCENARIOS, "a scenario"), ...after];
+}
+
+function otherStatuses({ responses }: Endpoint): Record<string, string[]> {
+  return Object.fromEntries(
+    Object.entries(responses)
+      .filter(([status]) => !USUAL_STATUSES.includes(status))
+      .map(([status, { description }]) => [`Status ${status}`, [sentence(description)]]),
+  );
+}
+
+function bodyOf({ requestBody }: Endpoint): string {
+  if (requestBody === undefined) return "";
+  const { description, content } = requestBody;
+  return paragraphs(
+    `**Body:** ${description}`,
+    `**Content-Type:** ${Object.keys(content).map(code).join(", ")}`,
+    rowTable("in the body", memberRows(Object.values(content))),
+  );
+}
+
+/** `endpoint` is any that has a POST variant; all of them take the same body. */
+function scenarioSection(endpoint: Endpoint): string {
+  const post = postVariantOf(endpoint);
+  return paragraphs(
+    `## ${SCENARIOS}`,
+    "A scenario is one run of a lab's simulation. Name it in the query, by its id or by the lab's parameters.",
+    rowTable("parameter", scenarioRows()),
+    ...labParameterSections(),
+    "### A scenario as the body",
+    `Every GET route that takes a scenario also accepts POST. ${post.description}`,
+    bodyOf(post),
+  );
+}
+
+/** One table for each set of labs that have the same parameters. */
+function labParameterSections(): string[] {
+  const rows = distinct(LABS.flatMap(labParameterRows));
+  const byLabs = Map.groupBy(rows, (row) =>
+    LABS.filter((lab) => labParameterRows(lab).some((other) => isSame(row, other)))
+      .map(({ id }) => id)
+      .join(", "),
+  );
+  return [...byLabs].map(([labs, own]) =>
+    paragraphs(`### Parameters of ${labs}`, rowTable("parameter", own)),
+  );
+}
+
+/** The rows that several routes have. They stand once, in the shared section. */
+function sharedRows(routes: readonly RouteRows[]): RouteRows {
+  const repeated = (kind: keyof RouteRows) => {
+    const rows = routes.flatMap((route) => route[kind]);
+    return distinct(rows).filter((row) => rows.filter((other) => isSame(row, other)).length > 1);
+  };
+  return { query: repeated("query"), request: repeated("request"), response: repeated("response") };
+}
+
+function isSame(a: Row, b: Row): boolean {
+  return a.name === b.name && a.meaning === b.meaning;
+}
+
+function distinct(rows: readonly Row[]): Row[] {
+  return rows.filter((row, i) => rows.findIndex((other) => isSame(row, other)) === i);
+}
+
+function routeOf({ method, path }: Endpoint): string {
+  return `${method} ${path.replace(/:(\w+)/g, "{$1}")}`;
+}
+
+function linkTo(heading: string, text = heading): string {
+  return `[${text}](#${anchorOfHeading(heading)})`;
+}
+
+function rowTables({ query, request, response }: RouteRows): string[] {
+  return [
+    rowTable("parameter", query),
+    rowTable("request header", request),
+    rowTable("response header", response),
+  ];
+}
+
+/** Two columns fit a phone's screen. */
+function rowTable(head: string, rows: readonly Row[]): string {
+  const cells = rows.map(({ name, meaning }) => [code(name), meaning]);
+  return rows.length === 0 ? "" : table([head, "meaning"], cells);
+}
+
+function factList(facts: Readonly<Record<string, readonly string[]>>): string {
+  return Object.entries(facts)
+    .filter(([, values]) => values.length > 0)
+    .map(([label, values]) => `- **${label}:** ${values.join(", ")}`)
+    .join("\n");
+}
+
+function paragraphs(...texts: readonly string[]): string {
+  return texts.filter((text) => text !== "").join("\n\n");
+}
