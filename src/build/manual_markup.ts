@@ -88,6 +88,8 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
     .parser(tokens.filter((token) => !isTableOfContents(token)))
     // A heading without text confuses screen readers.
     .replaceAll("<th></th>", "<td></td>")
+    // Output scrolls on a phone, so the keyboard must reach it.
+    .replaceAll(/<pre(?=><code class="language-console")/g, '<pre class="output" tabindex="0"')
     .replaceAll(SOME_ORACLE, '<span class="oracle">$&</span>');
   return { text, title: headings[0]?.text ?? "", headings, markup };
 }

@@ -25,8 +25,8 @@ export const mcp = defineEndpoint({
   operationId: "mcp",
   summary: "The oracle as tools for coding agents (Model Context Protocol)",
   description:
-    "Streamable HTTP without sessions. The tools list_labs, expected, verify, diff, explain and trace call this API and have its " +
-    "limits and errors. Accept must contain both application/json and text/event-stream. /docs/api has examples.",
+    "Streamable HTTP without sessions or subscriptions. The tools list_labs, expected, verify, diff, explain and trace call this API and have its " +
+    "limits and errors. Accept must contain both application/json and text/event-stream.",
   query: {},
   takes: "nothing",
   requestBody: {
