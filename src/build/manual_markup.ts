@@ -14,6 +14,8 @@ const LOCAL_ORACLE = "http://127.0.0.1:8787";
 /** Stands for the oracle in a served command, because a static file doesn't know its host. A browser's script replaces it. */
 const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
+/** The start of a table with at least six columns. */
+const WIDE_TABLE = /<table(?=>\s*<thead>\s*<tr>(?:\s*<t[hd].*){6})/g;
 
 /** Longer words in code may be broken anywhere, so that every table fits a phone. */
 const MAX_UNBROKEN_LENGTH = 16;
@@ -88,7 +90,8 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
     .parser(tokens.filter((token) => !isTableOfContents(token)))
     // A heading without text confuses screen readers.
     .replaceAll("<th></th>", "<td></td>")
-    // Output scrolls on a phone, so the keyboard must reach it.
+    // Output and wide tables scroll on a phone, so the keyboard must reach them.
+    .replaceAll(WIDE_TABLE, '<table class="wide" tabindex="0"')
     .replaceAll(/<pre(?=><code class="language-console")/g, '<pre class="output" tabindex="0"')
     .replaceAll(SOME_ORACLE, '<span class="oracle">$&</span>');
   return { text, title: headings[0]?.text ?? "", headings, markup };
