@@ -1,5 +1,5 @@
+import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
-import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
 import { withWhoseRule } from "./course/whose_rule.ts";

@@ -1,7 +1,7 @@
+import { joinList } from "../../base/text/lists.ts";
 import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
 import { largeRunOf } from "../../engine/verdict/decide_suite.ts";
 import { settingsMembers } from "../../engine/verdict/offers.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_words.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";

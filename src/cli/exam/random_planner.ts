@@ -1,9 +1,9 @@
+import { joinList } from "../../base/text/lists.ts";
 import { loadProbes } from "../../engine/auto_suite.ts";
 import { planOpening, takesParameters } from "../../engine/plan/plan_suite.ts";
 import { type FlagSettings, missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { randomCases, type SuiteCase } from "./cases.ts";
 import { type Planner, withEveryOutput } from "./planned_runs.ts";
 

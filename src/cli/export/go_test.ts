@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { capitalise } from "../../labs/parts/narration.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
 import { HINTS, NO_HINT } from "./test_words.ts";

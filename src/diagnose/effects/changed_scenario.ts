@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
+import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { layoutChangesOf } from "../../labs/mutations/layout_mutations.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../labs/parts/bug.ts";
-import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { parameterChangesOf } from "../../labs/parts/parameter_changes.ts";
 import { ChangedRuns, isEncodingChange, type ProgramChange } from "../hypotheses/changed_runs.ts";
 import { displayableRun } from "./displayable_run.ts";

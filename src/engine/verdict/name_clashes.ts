@@ -1,4 +1,4 @@
-import { joinList } from "../../labs/parts/narration.ts";
+import { joinList } from "../../base/text/lists.ts";
 import type { CaseVerdict, ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput } from "./outputs.ts";
 

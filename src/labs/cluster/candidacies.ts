@@ -1,6 +1,6 @@
+import { compareDottedNumbers } from "../../base/text/dotted_numbers.ts";
 import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.ts";
 import type { Episode, NodeRows } from "../parts/narration.ts";
-import { compareDottedNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
 import { type Candidacy, type CandidacyTexts, describeElections } from "./describe_elections.ts";
 

@@ -1,3 +1,4 @@
+import { joinList } from "../../base/text/lists.ts";
 import type { IntegerField, Layout, RepeatField } from "../../dumps/layout/layout.ts";
 import {
   bigEndian,
@@ -7,7 +8,6 @@ import {
   withType,
 } from "../../dumps/layout/layout_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
-import { joinList } from "../parts/narration.ts";
 
 const MAGIC = "magic";
 const ROLE = "nodes[].role";

@@ -1,13 +1,13 @@
+import { describeStepRange } from "../../base/text/lists.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import type { Link, Outage } from "../kernel/links.ts";
 import { isMessage, isTimer, type LabEvent, type RunEvent } from "../parts/events.ts";
-import {
-  capitalise,
-  describeStepRange,
-  type Episode,
-  type NarratedScenario,
-  type Narration,
-  type Narrator,
-  type NodeRows,
+import type {
+  Episode,
+  NarratedScenario,
+  Narration,
+  Narrator,
+  NodeRows,
 } from "../parts/narration.ts";
 import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 

@@ -1,5 +1,5 @@
+import { joinList, nounWithIds } from "../../base/text/lists.ts";
 import type { Link, Outage } from "../kernel/links.ts";
-import { joinList, nounWithIds } from "../parts/narration.ts";
 
 /** Links that a scenario cuts in the ticks from <= tick < until. */
 export interface Cut {

@@ -1,10 +1,8 @@
+import { compareDottedNumbers } from "../../base/text/dotted_numbers.ts";
+import { nounWithIdsOrCount } from "../../base/text/lists.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
-import {
-  capitalise,
-  compareDottedNumbers,
-  type Episode,
-  nounWithIdsOrCount,
-} from "../parts/narration.ts";
+import type { Episode } from "../parts/narration.ts";
 import type { ElectionContext } from "./cluster_narration.ts";
 
 /** A lab's words for elections. */

@@ -1,4 +1,4 @@
-import { capitalise } from "../parts/narration.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import {
   describeConstants,
   type TimerConstants,

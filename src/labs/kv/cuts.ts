@@ -1,4 +1,6 @@
 import { Problem } from "../../base/errors.ts";
+import { describeStepRange, nounWithIds } from "../../base/text/lists.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { linksOf } from "../cluster/cuts.ts";
 import type {
   CutPlan,
@@ -7,7 +9,6 @@ import type {
   NewCut,
   PlannedCut,
 } from "../parts/cut_plan.ts";
-import { capitalise, describeStepRange, nounWithIds } from "../parts/narration.ts";
 import type { Values } from "../parts/parameter_types.ts";
 import { type declaration, REPLICAS, resolve } from "./parameters.ts";
 

@@ -1,13 +1,8 @@
+import { nounWithIds } from "../../base/text/lists.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import type { RunEvent } from "../parts/events.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
-import {
-  capitalise,
-  type Episode,
-  type Narration,
-  type Narrator,
-  type NodeRows,
-  nounWithIds,
-} from "../parts/narration.ts";
+import type { Episode, Narration, Narrator, NodeRows } from "../parts/narration.ts";
 import type { Values } from "../parts/parameter_types.ts";
 import { type declaration, resolve, stopOf } from "./parameters.ts";
 

@@ -1,5 +1,7 @@
+import { nounWithIdsOrCount } from "../../base/text/lists.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import type { ElectionListener } from "../cluster/cluster_narration.ts";
-import { capitalise, type Episode, type NodeRows, nounWithIdsOrCount } from "../parts/narration.ts";
+import type { Episode, NodeRows } from "../parts/narration.ts";
 
 /** A node looks for a leader in the ticks from <= tick < until. */
 interface Search {

@@ -1,5 +1,5 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { excuseBlock } from "../course/ways_on.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";

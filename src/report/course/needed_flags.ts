@@ -1,6 +1,6 @@
+import { joinList } from "../../base/text/lists.ts";
 import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 
 /** A program from the course lacks Assay's own flags, so a report names those of a scenario that it suggests. */

@@ -1,4 +1,5 @@
 import { hexOffset } from "../../base/hex.ts";
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/dump/budget.ts";
 import type { DifferenceShape } from "../../diagnose/dump/difference_shape.ts";
@@ -15,7 +16,6 @@ import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { type CourseMarks, courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
 import { describeNeededFlags, type NeededFlags, neededFlagsOf } from "../course/needed_flags.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_words.ts";

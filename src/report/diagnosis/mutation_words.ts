@@ -1,7 +1,7 @@
+import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
 import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { withoutFullStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
 /** Describes a mutation that isn't a known bug, in the specification's terms. */

@@ -1,7 +1,7 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Shift, ShiftPlace } from "../../dumps/align/shift.ts";
 import { WIDTHS } from "../../dumps/align/widths.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
 import { describeEntry } from "./entry_words.ts";
 

@@ -1,6 +1,6 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import type { DiagnosisDocument, PredictionsDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 

@@ -1,6 +1,6 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { isEncodingOrTransport } from "../cause.ts";
 import { autoCommand, crossCommand, waysOn } from "../course/ways_on.ts";
 import { describeShiftCause } from "../diagnosis/shift_words.ts";

@@ -1,7 +1,7 @@
+import { capitalise } from "../../base/text/sentences.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { CatchUp, Heal } from "../../labs/parts/catch_up.ts";
-import { capitalise } from "../../labs/parts/narration.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { Report } from "../schema.ts";
 import type { Case, CatchUpFinding } from "./exam.ts";

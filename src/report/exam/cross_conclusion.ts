@@ -1,5 +1,5 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
 import { describeBaseline, describeChange, describeGroups, OWN_FAILURES } from "./cross_words.ts";

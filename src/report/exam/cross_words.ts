@@ -1,6 +1,6 @@
 import { hexOffset } from "../../base/hex.ts";
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import { type Block, block } from "../words/block.ts";

@@ -1,3 +1,4 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { SendInterval } from "../../diagnose/events/node_actions.ts";
@@ -15,7 +16,6 @@ import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/ru
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { isMalformed } from "../course/whose_rule.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";

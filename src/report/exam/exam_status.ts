@@ -1,5 +1,5 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import type { Exam } from "./exam.ts";
 import { shownName } from "./summary.ts";
 

@@ -1,4 +1,4 @@
-import { joinList } from "../../labs/parts/narration.ts";
+import { joinList } from "../../base/text/lists.ts";
 import { autoCommand, crossCommand } from "../course/ways_on.ts";
 import type { Exam } from "./exam.ts";
 import { statusOf } from "./exam_status.ts";

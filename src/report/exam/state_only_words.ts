@@ -1,10 +1,10 @@
+import { joinList } from "../../base/text/lists.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { Deadline } from "../../diagnose/events/timer_cause.ts";
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { describeHidden } from "../blocks.ts";
 import { namesOfRules, quoteOf } from "../diagnosis/rule_quote.ts";
 import { eventsLink, ruleLink } from "../diagnosis/specification_address.ts";

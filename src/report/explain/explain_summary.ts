@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
+import { withoutFullStop } from "../../base/text/sentences.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
 import type { Observations } from "../course/whose_rule.ts";

@@ -1,5 +1,5 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { overviewLines } from "../answer/answer_text.ts";
 import { rowHints } from "../answer/case_text.ts";

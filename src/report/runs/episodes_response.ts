@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
+import { describeStepRange } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { describeStepRange } from "../../labs/parts/narration.ts";
 import type { Episodes } from "../../labs/trace/episodes.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";

@@ -1,10 +1,10 @@
+import { joinList } from "../../base/text/lists.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Deadline, TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { ArrivedMessage, FoundationDefect } from "../../labs/parts/events.ts";
-import { joinList } from "../../labs/parts/narration.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
 import { describeEventBriefly } from "./event_words.ts";
 

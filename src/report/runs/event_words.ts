@@ -1,3 +1,4 @@
+import { capitalise } from "../../base/text/sentences.ts";
 import {
   type EventRecord,
   type LoggedEvent,
@@ -5,7 +6,6 @@ import {
 } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
-import { capitalise } from "../../labs/parts/narration.ts";
 
 /** Describes events for the terminal, the API and the web UI. They come from a simulation or from a program's event log. */
 

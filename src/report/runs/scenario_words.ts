@@ -1,9 +1,9 @@
+import { describeStepRange, joinList, nounWithIds } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { InferredParameter } from "../../diagnose/recognition/inferred_parameters.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { describeStepRange, joinList, nounWithIds } from "../../labs/parts/narration.ts";
 import { WRONG_STEP } from "../diagnosis/findings.ts";
 import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";

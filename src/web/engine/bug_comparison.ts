@@ -1,3 +1,4 @@
+import { capitalise, withoutFullStop } from "../../base/text/sentences.ts";
 import { finished } from "../../base/work.ts";
 import { effectsOfBug } from "../../diagnose/effects/bug_effects.ts";
 import { type ChangedScenario, changedScenarios } from "../../diagnose/effects/changed_scenario.ts";
@@ -5,7 +6,6 @@ import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
 import { ChangedRuns } from "../../diagnose/hypotheses/changed_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { capitalise, withoutFullStop } from "../../labs/parts/narration.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_words.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeHarm } from "../../report/runs/effect_words.ts";

@@ -1,3 +1,4 @@
+import { capitalise } from "../../base/text/sentences.ts";
 import { finished } from "../../base/work.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import {
@@ -8,7 +9,6 @@ import {
 import type { StepDifference } from "../../diagnose/events/step_difference.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
-import { capitalise } from "../../labs/parts/narration.ts";
 import { fieldName, firstDifferingMember } from "../../report/runs/effect_words.ts";
 import { describeEvent, describeEventBriefly } from "../../report/runs/event_words.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";

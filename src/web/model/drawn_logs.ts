@@ -1,5 +1,6 @@
+import { compareDottedNumbers } from "../../base/text/dotted_numbers.ts";
+import { joinList } from "../../base/text/lists.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
-import { compareDottedNumbers, joinList } from "../../labs/parts/narration.ts";
 import { type LogChange, type LogTail, maxTailEntries, type Story } from "./story_event.ts";
 
 /** An entry of a node's log, ready to draw. */

@@ -1,12 +1,10 @@
+import { compareDottedNumbers } from "../../base/text/dotted_numbers.ts";
+import { nounWithIdsOrCount } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { MAX_ELECTION_TIMEOUT } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import {
-  capitalise,
-  compareDottedNumbers,
-  nounWithIdsOrCount,
-} from "../../labs/parts/narration.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import type { StoryEvent } from "./story_event.ts";
 import { leaderStateOf, type Timeline, type Track, valueAt } from "./timeline.ts";

@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
+import { compareDottedNumbers } from "../../../src/base/text/dotted_numbers.ts";
 import { scenarioById, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { isTimer } from "../../../src/labs/parts/events.ts";
 import type { Episode } from "../../../src/labs/parts/narration.ts";
-import { compareDottedNumbers } from "../../../src/labs/parts/narration.ts";
 import { type Episodes, episodesOf } from "../../../src/labs/trace/episodes.ts";
 import { type TraceLine, traceOf } from "../../../src/labs/trace/lines.ts";
 import { sampled } from "../../support/deep.ts";

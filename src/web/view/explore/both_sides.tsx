@@ -1,7 +1,7 @@
 import { plural } from "../../../base/text/plural.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
-import { capitalise } from "../../../labs/parts/narration.ts";
 import type { BugComparison, ComparedStep } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT_MS } from "../../model/story.ts";
 import "../../style/both.css";

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from "preact/hooks";
-import { capitalise } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
 import type { BugComparison, ComparedStep, DivergentStep } from "../../engine/protocol.ts";
 import { stepsWithChanges } from "../../model/moment.ts";

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { nounWithIds } from "../../../base/text/lists.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
-import { capitalise, nounWithIds } from "../../../labs/parts/narration.ts";
 import {
   cutLinks,
   cutStep,

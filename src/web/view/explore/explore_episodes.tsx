@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { describeStepRange, type Episode } from "../../../labs/parts/narration.ts";
+import { describeStepRange } from "../../../base/text/lists.ts";
+import type { Episode } from "../../../labs/parts/narration.ts";
 import { firstActiveStep, highlightedSpan, openingStep } from "../../model/moment.ts";
 import type { RunProps } from "../parts/props.ts";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";

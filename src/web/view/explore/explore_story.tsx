@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { capitalise } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
 import { adjacentEventIndex, describeChanges, findEventIndex } from "../../model/story.ts";
 import type { StoryEvent } from "../../model/story_event.ts";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
-import { capitalise } from "../../../labs/parts/narration.ts";
 import {
   FROM_SPECIFICATION,
   IF_COURSE,

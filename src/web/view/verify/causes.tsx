@@ -1,5 +1,5 @@
 import { plural } from "../../../base/text/plural.ts";
-import { capitalise } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { causeBlocks, describeNotFound } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_words.ts";

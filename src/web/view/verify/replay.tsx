@@ -1,4 +1,4 @@
-import { capitalise } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
