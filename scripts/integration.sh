@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The quick tests of the command line and of the web UI, and the checks of generated files that no test covers. Needs the compilers of
-# cross_test.sh, and Python, gdb, shellcheck and a Chromium. It installs the last three if it can. Ends with `=== OK ===`.
+# The quick tests of the command line and of the web UI, the examples, and the checks of generated files that no test covers. Needs
+# the compilers of cross_test.sh, and Python, gdb, shellcheck and a Chromium. It installs the last three if it can. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 bash scripts/ci/setup_tools.sh
@@ -11,16 +11,16 @@ quick_tests() {
   tests quick shells,alone,package page
 }
 
-generated_files() {
+other_checks() {
   step "dry run of a deployment" node scripts/ci/dry_run.ts
   step "bindings" node scripts/ci/bindings.ts --check
-  counted deep_exam node scripts/exam/deep_exam.ts examples
+  counted deep_exam node scripts/exam/deep_exam.ts examples life depot
 }
 
 step "shellcheck" shellcheck conformance/examples/post_dumps.sh
 # Once, before all that follows needs it.
 step "build" node scripts/build.ts
-side_by_side quick_tests generated_files
+side_by_side quick_tests other_checks
 echo "not run here: the tests tagged deep (npm run deep)"
 finish integration
 echo "=== OK ==="

@@ -11,9 +11,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { examineCurlJob } from "./curl_job.ts";
-import { examineExampleLab } from "./example_lab.ts";
 import { build, missingTool, PORTS, type Port, programOf, runOwnTests } from "./ports.ts";
-import { findByRandomFlags } from "./random_flags.ts";
 import { type RecordedRun, recordedGroups } from "./recorded.ts";
 import { examineDamage, oracleMismatches, programMismatches, reportOn } from "./run_checks.ts";
 import { examineSharedRule } from "./shared_rule.ts";
@@ -102,14 +100,6 @@ if (built.length === PORTS.length) {
   console.log("\nthree ports with a heartbeat every 40 ticks, compared with each other");
   await examineSharedRule(tally);
 } else skipped.push("the ports with another rule (all three must be built)");
-if (ports.some(({ name }) => name === "cpp")) {
-  console.log("\na lab in a folder: conformance/examples/life");
-  examineExampleLab(tally);
-} else skipped.push("conformance/examples/life (its port needs g++)");
-if (["rust", "cpp"].every((language) => ports.some(({ name }) => name === language))) {
-  console.log("\nrandom flags: conformance/examples/depot");
-  findByRandomFlags(tally);
-} else skipped.push("conformance/examples/depot (its programs need rustc and g++)");
 
 for (const [who, { scenario, sha256 }] of firstWrong) {
   const what = who === "the oracle" ? `expected ${sha256}` : await reportOn(who, scenario);

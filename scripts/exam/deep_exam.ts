@@ -9,11 +9,13 @@ import { examineChanges } from "./changed_specification.ts";
 import { examineCheckedBuilds, examineCheckedPorts } from "./checked_ports.ts";
 import { examineClients } from "./clients.ts";
 import type { DeepRun } from "./deep_part.ts";
+import { examineExampleLab } from "./example_lab.ts";
 import { examineExamples } from "./examples.ts";
 import { sendFuzzRequests } from "./fuzz_requests.ts";
 import { examineKnownBugs } from "./known_bugs.ts";
 import { examineMistakes } from "./mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./ports.ts";
+import { findByRandomFlags } from "./random_flags.ts";
 import { examineRandomRuns } from "./random_runs.ts";
 import { printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
@@ -24,11 +26,13 @@ const SEED = { hi: 0, lo: 20 };
 
 interface Part {
   readonly title: string;
-  readonly examine: (run: DeepRun) => Promise<void>;
+  readonly examine: (run: DeepRun) => Promise<void> | void;
 }
 
 const PARTS: Readonly<Record<string, Part>> = {
   examples: { title: "the documents' examples print what they show", examine: examineManual },
+  life: { title: "a lab in a folder: conformance/examples/life", examine: examineExampleLab },
+  depot: { title: "random flags: conformance/examples/depot", examine: findByRandomFlags },
   clients: { title: "the example tests in Go, Rust and C++", examine: examineClients },
   bugs: { title: "each known bug is diagnosed over HTTP", examine: examineKnownBugs },
   bodies: { title: "random, damaged and broken bodies", examine: examineBodies },

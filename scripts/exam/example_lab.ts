@@ -3,9 +3,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type Case, programsExamSchema } from "../../src/report/exam/exam.ts";
+import type { DeepRun } from "./deep_part.ts";
 import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
-import type { Tally } from "./tally.ts";
 
 const LAB = "conformance/examples/life";
 const BUILD = join(ROOT, "build/life");
@@ -17,7 +17,7 @@ const BUGGY_LINE = "const Board& before = board;";
  * Examines the example lab: the reference program and the C++ port must give the recorded dumps. With a bug planted in the port, the
  * report must name the wrong row and the layout's hint.
  */
-export function examineExampleLab(tally: Tally): void {
+export function examineExampleLab({ tally }: DeepRun): void {
   try {
     const source = readFileSync(join(ROOT, LAB, "life.cpp"), "utf8");
     if (!source.includes(CORRECT_LINE)) throw new Error("life.cpp has no line for the planted bug");

@@ -3,9 +3,9 @@ import { mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
+import type { DeepRun } from "./deep_part.ts";
 import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
-import type { Tally } from "./tally.ts";
 
 const LAB = "conformance/examples/depot";
 const BUILD = join(ROOT, "build/depot");
@@ -18,7 +18,7 @@ const REQUIRED_FLAGS = "--crates --owners --seed --price";
  * Checks that random flags find what recorded cases miss: depot.cpp passes all cases of its lab, and has five mistakes. Each must be
  * found, and shrunk to the flags that it needs.
  */
-export function findByRandomFlags(tally: Tally): void {
+export function findByRandomFlags({ tally }: DeepRun): void {
   try {
     mkdirSync(BUILD, { recursive: true });
     const [rust, cpp] = ["reference", "port"].map((name) => join(BUILD, name)) as [string, string];
