@@ -21,28 +21,12 @@ export function nameOf({ bug, changes }: ExplainedChange): string {
   return bug ?? changes[0]?.id ?? "?";
 }
 
-/** Whether the changes name every planted bug, and nothing else. */
-export function namesAllBugs(
-  planted: readonly PlantedBug[],
-  changes: readonly ExplainedChange[],
-): boolean {
-  return planted.length === changes.length && namesOnlyPlantedBugs(planted, changes);
-}
-
-/** Whether each change names a different planted bug. */
-export function namesOnlyPlantedBugs(
-  planted: readonly PlantedBug[],
+/** Whether the changes name the planted bug, and nothing else. */
+export function namesOnly(
+  plant: PlantedBug,
   [change, ...others]: readonly ExplainedChange[],
 ): boolean {
-  if (change === undefined) return true;
-  return planted.some(
-    (plant) =>
-      namesPlantedBug(plant, claimOf(change)) &&
-      namesOnlyPlantedBugs(
-        planted.filter((one) => one !== plant),
-        others,
-      ),
-  );
+  return change !== undefined && others.length === 0 && namesPlantedBug(plant, claimOf(change));
 }
 
 function claimOf({ bug, changes }: ExplainedChange) {

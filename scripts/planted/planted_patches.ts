@@ -98,7 +98,7 @@ export function plantsIn({ id }: Lab, plants: readonly PlantedBug[]): readonly P
 }
 
 /** One program with all these bugs, which must be of the same lab and port. */
-export function combined(bugs: readonly PlantedBug[]): PlantedBug {
+function combined(bugs: readonly PlantedBug[]): PlantedBug {
   const [first] = bugs as [PlantedBug];
   return {
     ...first,
