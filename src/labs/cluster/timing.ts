@@ -8,7 +8,7 @@ export interface Timing {
   readonly span: number;
 }
 
-/** Each lab's node.ts has these values too, so that mutations can change them. */
+/** Each lab's node.ts has these values too, so that mutations can change them. test/labs/timing.node.test.ts compares them. */
 export const EXPECTED_TIMING: Timing = { heartbeat: 50, min: 150, span: 150 };
 
 /** The id of the misreading with these constants. */
