@@ -3,11 +3,12 @@
  * which takes a few minutes. With --check it writes nothing, and fails if a file would change.
  */
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DATA } from "../../src/build/build_cause_index.ts";
 import { buildMutants } from "../../src/build/build_mutants.ts";
+import { writeWhole } from "../../src/build/write_whole.ts";
 import { indexPath } from "../../src/diagnose/cause_index/index_file.ts";
 import { makeDigestsTable } from "../../src/diagnose/cause_index/make_digests_table.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
@@ -30,9 +31,11 @@ if (labs.length === 0) {
 await buildMutants();
 for (const lab of labs) {
   const files = new Map<string, string>();
-  for (const listed of offeredScenarios(lab)) {
+  const all = offeredScenarios(lab);
+  for (const listed of all) {
     const path = join(DATA, indexPath(lab.id, listed.id));
     files.set(path, await makeIndex(scenarioOfSuite(lab, listed)));
+    if (files.size % 10 === 0) console.error(`${lab.id}: scenario ${files.size} of ${all.length}`);
   }
   files.set(join(DATA, digestsTablePath(lab.id)), await makeDigestsTable(lab));
   const stale = [...files].filter(
@@ -45,8 +48,8 @@ for (const lab of labs) {
     if (stale.length > 0) process.exitCode = 1;
     continue;
   }
-  const folder = dirname(join(DATA, indexPath(lab.id, "*")));
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  for (const [path, text] of files) writeFileSync(path, text);
+  for (const [path, text] of stale) writeWhole(path, text);
+  for (const path of globSync(`.${indexPath(lab.id, "*")}`, { cwd: DATA })) {
+    if (!files.has(join(DATA, path))) rmSync(join(DATA, path));
+  }
 }

@@ -28,16 +28,17 @@ export const SHORT_RUNS: readonly ShortRun[] = [
     prints: /\d+ passed/,
   },
   { command: "npm run dev -- --port 0 --inspector-port 0", prints: /Ready on/, isServer: true },
-  { command: "npm run docs -- docs/api.md", isWriting: true },
   { command: "node scripts/docs/screenshots.ts docs/images verify", isWriting: true },
   { command: "node scripts/support/build_commands.js", isWriting: true },
-  { command: "npm run golden", prints: /: mismatch/, isWriting: true },
   { command: "npm run format -- --linter-enabled=false", prints: /Checked [1-9]/, isWriting: true },
   { command: "node scripts/causes/main.ts kv --check", prints: /^kv: 0 of/ },
   // These change data/, which would make later commands rebuild everything.
-  { command: "npm run suites -- keep src/labs/kv", isWriting: true },
+  {
+    command: "npm run generate -- --accept-new-hashes --force kv",
+    prints: /changes are new.*kv: 0 of \d+ files changed.*: mismatch.*done/s,
+    isWriting: true,
+  },
   { command: "npm run suites -- auto src/labs/kv", isWriting: true },
-  { command: "node scripts/mutants/main.ts update kv", prints: /changes are new/, isWriting: true },
   { command: "node scripts/mutants/main.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
   // Last: after a change of the lock file, other scripts would install the packages again.
   { command: "npm run lock", isWriting: true },

@@ -3,8 +3,9 @@
  * documents to get their output. `npm run docs -- docs/api.md` runs only the examples of the named pages.
  */
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { documentPaths, withExamples } from "../exam/examples.ts";
 import { generatedDocuments, withGenerated } from "./generated.ts";
@@ -21,10 +22,10 @@ if (unknown !== undefined) {
 execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
 const whole = generatedDocuments();
-for (const [path, text] of Object.entries(whole)) writeFileSync(join(ROOT, path), text);
+for (const [path, text] of Object.entries(whole)) writeWhole(join(ROOT, path), text);
 
 const library = join(ROOT, LIBRARY_PAGE);
-writeFileSync(library, updateExampleOutput(readFileSync(library, "utf8")));
+writeWhole(library, updateExampleOutput(readFileSync(library, "utf8")));
 
 const oracle = await startOracle();
 try {
@@ -32,7 +33,9 @@ try {
     if (path in whole) continue;
     const file = join(ROOT, path);
     const document = readFileSync(file, "utf8");
-    writeFileSync(file, withGenerated(await withExamples(document, oracle.url)));
+    const renewed = withGenerated(await withExamples(document, oracle.url));
+    writeWhole(file, renewed);
+    console.log(`${path}: ${renewed === document ? "unchanged" : "changed"}`);
   }
 } finally {
   await oracle.stop();

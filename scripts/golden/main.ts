@@ -1,11 +1,14 @@
 /**
  * `npm run golden` writes the expected reports in fixtures/<lab>/<case>/ again: the text of each, and the JSON of some. If a
  * report changes, the API answers differently, which needs a new version in package.json.
- * It also exports the ports' tests and their data again.
+ * It also exports the ports' tests and their data again. If a verdict would change, it writes nothing.
+ *   -- --keep LAB: leaves the reports of this lab as they are.
  */
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
+import { writeWhole } from "../../src/build/write_whole.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { renderText } from "../../src/report/text.ts";
 import { goldenReport } from "./golden_report.ts";
@@ -13,21 +16,37 @@ import { portTestFiles } from "./port_tests.ts";
 
 const FIXTURES = join(import.meta.dirname, "../../fixtures");
 
-for (const [path, content] of await portTestFiles()) {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
+const { keep = [] } = parseArgs({ options: { keep: { type: "string", multiple: true } } }).values;
+
+/** The first word of a report. */
+function verdictOf(text: string): string {
+  return text.split(/\s/, 1).join();
 }
 
 await buildMutants();
-for (const path of globSync("*/*/dump.hex", { cwd: FIXTURES }).toSorted()) {
-  const [id = "", name = ""] = path.split("/");
-  const folder = join(FIXTURES, id, name);
-  const [scenario = "", dump = ""] = ["scenario.txt", "dump.hex"].map((file) =>
-    readFileSync(join(folder, file), "utf8"),
-  );
-  const report = await goldenReport(findLab(id), scenario, dump);
-  writeFileSync(join(folder, "report.txt"), renderText(report));
-  const json = join(folder, "report.json");
-  if (existsSync(json)) writeFileSync(json, `${JSON.stringify(report, null, 2)}\n`);
-  console.log(`${id}/${name}: ${report.verdict}`);
+const files = new Map<string, string>();
+const flipped: string[] = [];
+for (const name of globSync("*/*/dump.hex", { cwd: FIXTURES }).map(dirname).sort()) {
+  const lab = dirname(name);
+  if (keep.includes(lab)) continue;
+  const pathOf = (file: string) => join(FIXTURES, name, file);
+  const read = (file: string) => readFileSync(pathOf(file), "utf8");
+  const report = await goldenReport(findLab(lab), read("scenario.txt"), read("dump.hex"));
+  const text = renderText(report);
+  const before = verdictOf(existsSync(pathOf("report.txt")) ? read("report.txt") : text);
+  if (before !== verdictOf(text))
+    flipped.push(`fixtures/${name}: ${before} would become ${verdictOf(text)}`);
+  files.set(pathOf("report.txt"), text);
+  if (existsSync(pathOf("report.json"))) {
+    files.set(pathOf("report.json"), `${JSON.stringify(report, null, 2)}\n`);
+  }
+  console.log(`${name}: ${report.verdict}`);
 }
+if (flipped.length > 0) {
+  console.error(`
+${flipped.join("\n")}
+Nothing was written. If the specification has changed, take each dump.hex from a port that follows it.
+If the new verdict is correct, delete that report.txt. Otherwise Assay has a bug.`);
+  process.exit(1);
+}
+for (const [path, content] of [...files, ...(await portTestFiles())]) writeWhole(path, content);

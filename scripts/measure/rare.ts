@@ -1,7 +1,7 @@
 /**
  * `node scripts/measure/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the mutations that all suites miss, and known bugs
- * marked as unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
- * adds them to the suite `thorough`, and `node scripts/mutants/main.ts update` to the tables. The same seed gives the same scenarios.
+ * marked as unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run generate` then
+ * adds them to the suite `thorough` and to the tables. The same seed gives the same scenarios.
  */
 
 import { buildMutants, readTable } from "../../src/build/build_mutants.ts";

@@ -1,5 +1,5 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
+import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { MutationData, MutationTable } from "../../src/labs/parts/mutation_table.ts";
@@ -7,8 +7,7 @@ import type { MutationData, MutationTable } from "../../src/labs/parts/mutation_
 /** Writes data/<lab>/changes.json. */
 export function writeTable({ id }: Lab, table: MutationTable): void {
   const file = join(ROOT, "data", id, "changes.json");
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(serializeMutationTable(table), null, 2)}\n`);
+  writeWhole(file, `${JSON.stringify(serializeMutationTable(table), null, 2)}\n`);
 }
 
 /** Converts a table to the form that `tableOf` reads. */

@@ -66,9 +66,10 @@ export async function ambiguousScenarios(
   for (const published of lab.scenarios) {
     const scenario = scenarioOfSuite(lab, published);
     const correct = runOf(scenario);
+    const expected = await sha256Hex(correct.dump());
     const add = async (dump: Uint8Array) => {
       const sha256 = await sha256Hex(dump);
-      if (sha256 !== published.sha256) wrongHashes.add(sha256);
+      if (sha256 !== expected) wrongHashes.add(sha256);
     };
     await add(scenario.start().dump());
     for (const variant of bugVariantsOf(lab)) await add(dumpWithBug(correct, scenario, variant));

@@ -2,7 +2,7 @@
  * `npm run suites` searches for each lab's suites again. It writes them to data/<lab>/suites.json, with the hashes of all digests
  * and the result of every known bug in every scenario. Options:
  *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
- *      the hashes and results.
+ *      the hashes and results. Changed hashes of published scenarios go into the lab's index.ts.
  *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
  *   -- auto: only draws the further scenarios of `auto`, for data/<lab>/auto.json.
  *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
@@ -12,25 +12,27 @@
  * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
  * same files. Run `node scripts/mutants/main.ts classify` afterwards to measure the suites.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import { scenarioOfSuite } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { isBasic, type SuiteScenario } from "../../src/labs/parts/suite.ts";
 import { AUTO_SUITES, REGISTRY } from "../../src/labs/registry.ts";
-import { drawAutoSuite } from "./auto/auto_file.ts";
+import { drawAutoSuite, withCurrentKills } from "./auto/auto_file.ts";
 import { basicFileBeside, writeBasic } from "./basic/basic_file.ts";
 import { searchBasic } from "./basic/search.ts";
 import { ambiguousScenarios, bugVariantsOf } from "./bug_kills.ts";
+import { extraRareScenarios, fixtureScenarios } from "./fixture_scenarios.ts";
+import { renewPublished } from "./published_hashes.ts";
 import {
+  createIfMissing,
   currentSuites,
   killsOfScenarios,
-  prepare,
   publishedDigestHashes,
   suiteFileOf,
   suiteOf,
@@ -39,11 +41,9 @@ import {
 } from "./suite_files.ts";
 import { searchSuite } from "./suite_search.ts";
 import { type Counts, searchThorough } from "./thorough_search.ts";
+import { importSuitesWithoutKills } from "./without_kills.ts";
 
 const SEED = 1;
-/** Fixture scenarios with more steps or longer flags aren't used as starting points for the search. */
-const MAX_STEPS = 3000;
-const MAX_FLAGS_LENGTH = 3000;
 
 /** The maximum number of scenarios in `thorough`: a larger suite wouldn't be run often. */
 const MAX_THOROUGH = 30;
@@ -79,27 +79,6 @@ async function importLab(folder: string): Promise<Lab> {
   const lab = Object.values(exported).find((value) => value?.suites !== undefined);
   if (lab === undefined) throw new Error(`${folder}/index.ts exports no lab`);
   return lab as Lab;
-}
-
-/** The scenarios in a column of a table in fixtures/<lab>; none if the table doesn't exist. */
-function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
-  const file = join(ROOT, "fixtures", lab.id, table);
-  if (!existsSync(file)) return [];
-  const lines = readFileSync(file, "utf8").trimEnd().split("\n");
-  return lines.map((line) => scenarioOfFlags(lab, line.split("\t")[column] as string));
-}
-
-/** The scenarios of the lab's fixtures, which are known to be hard for programs. */
-function fixtureScenarios(lab: Lab): Scenario[] {
-  return [...scenariosIn(lab, "bugs.tsv", 2), ...scenariosIn(lab, "vectors.tsv", 0)].filter(
-    ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= MAX_FLAGS_LENGTH,
-  );
-}
-
-/** The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly ever do. */
-function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scenario[] {
-  const listed = new Set(others.map(({ flags }) => flags));
-  return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
 
 function progress(text: string): void {
@@ -138,7 +117,9 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
   return found.scenarios;
 }
 
-async function write(lab: Lab, file: string): Promise<void> {
+async function write(lab: Lab, folder: string): Promise<void> {
+  const file = suiteFileOf(folder);
+  const published = renewPublished(lab, join(folder, "index.ts"));
   const before = currentSuites(lab);
   const isSought = (suite: string): boolean => task === "all" || task === suite;
   const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
@@ -157,7 +138,7 @@ async function write(lab: Lab, file: string): Promise<void> {
     catalogue,
     thorough: await suiteOf(before.thorough, [...own, ...rare], "T"),
   };
-  const all = [...lab.scenarios, ...found.catalogue.scenarios, ...found.thorough.scenarios];
+  const all = [...published, ...found.catalogue.scenarios, ...found.thorough.scenarios];
   writeSuites(file, found, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
   const basicBefore = lab.suites.find(isBasic);
   if (basicBefore === undefined) return;
@@ -168,33 +149,20 @@ async function write(lab: Lab, file: string): Promise<void> {
   await writeBasic(basicFileBeside(file), lab, await suiteOf(basicBefore, basic, "B"));
 }
 
-async function writeAuto(lab: Lab, suiteFile: string): Promise<void> {
-  const before = await AUTO_SUITES[lab.id]?.();
-  if (before)
-    writeData(join(dirname(suiteFile), "auto.json"), await drawAutoSuite(lab, before.auto));
-}
-
-/** Makes a lab loadable. Returns a function that restores its files. */
-function prepareLab(folder: string): () => void {
-  const file = suiteFileOf(folder);
-  const restores = [file, ...[basicFileBeside(file)].filter(existsSync)].map(prepare);
-  return () => {
-    for (const restore of restores) restore();
-  };
+async function writeAuto(lab: Lab, folder: string): Promise<void> {
+  const before = (await AUTO_SUITES[lab.id]?.())?.auto;
+  if (before === undefined) return;
+  const auto = task === "auto" ? await drawAutoSuite(lab, before) : withCurrentKills(lab, before);
+  writeData(join(dirname(suiteFileOf(folder)), "auto.json"), auto);
 }
 
 const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
-// Loading one lab may load others, so prepare all of them first.
-const restores = new Map(
-  (task === "auto" ? [] : folders).map((folder) => [folder, prepareLab(folder)]),
-);
-try {
-  await buildMutants();
-  for (const folder of folders) {
-    const [lab, file] = [await importLab(folder), suiteFileOf(folder)];
-    await (task === "auto" ? writeAuto(lab, file) : write(lab, file));
-    restores.delete(folder);
-  }
-} finally {
-  for (const restore of restores.values()) restore();
+// Loading one lab may load others.
+for (const folder of folders) createIfMissing(suiteFileOf(folder));
+if (task !== "auto") importSuitesWithoutKills();
+await buildMutants();
+for (const folder of folders) {
+  const lab = await importLab(folder);
+  if (task !== "auto") await write(lab, folder);
+  await writeAuto(lab, folder);
 }

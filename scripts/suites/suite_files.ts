@@ -1,8 +1,10 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
+import { runOf, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { AutoSuiteData } from "../../src/labs/parts/auto_data.ts";
 import {
@@ -44,25 +46,17 @@ export function suiteFileOf(folder: string): string {
   return join(isRegistered ? join(ROOT, "data", basename(folder)) : folder, "suites.json");
 }
 
-/**
- * Makes a lab loadable before a search. It removes what is known about bugs, which may not fit the current bugs and scenarios, and
- * creates missing files. Returns a function that restores the old data.
- */
-export function prepare(file: string): () => void {
-  const before = existsSync(file) ? readFileSync(file, "utf8") : null;
-  writeData(file, { ...read(file), kills: {} });
-  return () => {
-    if (before !== null) writeFileSync(file, before);
-  };
+/** A new lab imports its suites before it has any. */
+export function createIfMissing(file: string): void {
+  if (!existsSync(file)) writeData(file, EMPTY_SUITE_DATA);
 }
 
 function read(file: string): SuiteData {
-  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : EMPTY_SUITE_DATA;
+  return JSON.parse(readFileSync(file, "utf8"));
 }
 
 export function writeData(file: string, data: SuiteData | BasicSuiteData | AutoSuiteData): void {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(data, null, 2)}\n`);
+  writeWhole(file, `${JSON.stringify(data, null, 2)}\n`);
 }
 
 /** `kills` must have the results of all scenarios, published ones first. */
@@ -163,12 +157,13 @@ export async function suiteOf(
   let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
   const scenarios: SuiteScenario[] = [];
   for (const scenario of found) {
-    const { dump, sha256 } = await toExpected(scenario, simulate(scenario));
+    // Not `toExpected`, which refuses a hash that differs from the stored one.
+    const dump = simulate(scenario);
     scenarios.push({
       id: scenario.listed?.id ?? `${letter}${String(++last).padStart(2, "0")}`,
       title: titleOf(scenario),
       parameters: Object.fromEntries(scenario.query),
-      sha256,
+      sha256: hash("sha256", dump),
       digests_sha256: await digestsSha256(scenario),
       size_bytes: dump.length,
     });

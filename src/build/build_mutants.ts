@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
 import { findLayoutBugs } from "../labs/mutations/layout_mutations.ts";
@@ -27,6 +27,7 @@ import {
 import { rulesModule } from "./rule_table.ts";
 import { Specification } from "./specification.ts";
 import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
+import { writeWhole } from "./write_whole.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
@@ -79,7 +80,7 @@ export async function buildMutants(): Promise<void> {
   for (const [path, text] of columns) modules.set(path, text);
   modules.set("rules.js", await rulesModule(labs));
   modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
-  for (const [path, text] of modules) writeIfChanged(join(GENERATED, path), text);
+  for (const [path, text] of modules) writeWhole(join(GENERATED, path), text);
   for (const path of filesIn("src/labs/mutations/generated")) {
     const file = join(ROOT, path);
     if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
@@ -102,20 +103,6 @@ layoutBugs: ${JSON.stringify(lab === undefined ? null : findLayoutBugs(lab))},
 export function readTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;
-}
-
-/** Leaves a file alone if its text is the same, because Vite and wrangler watch the folder. */
-function writeIfChanged(file: string, text: string): void {
-  const before = existsSync(file) ? readFileSync(file, "utf8") : null;
-  if (before !== text) replace(file, text);
-}
-
-/** Replaces a file atomically, since other processes may be reading it. */
-function replace(file: string, text: string): void {
-  mkdirSync(dirname(file), { recursive: true });
-  const fresh = `${file}.${process.pid}`;
-  writeFileSync(fresh, text);
-  renameSync(fresh, file);
 }
 
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
@@ -202,7 +189,7 @@ export async function publishNames(): Promise<void> {
     for (const [path, { program }] of sources) names[`src/${path}`] = namesOf(program);
   }
   const sorted = Object.entries(names).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  writeIfChanged(
+  writeWhole(
     join(ROOT, PUBLISHED_NAMES),
     `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`,
   );

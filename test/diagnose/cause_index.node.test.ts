@@ -23,7 +23,7 @@ import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts
 import { renderText } from "../../src/report/text.ts";
 import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
-const REMEDY = "run node scripts/causes/main.ts";
+const REMEDY = "run npm run generate -- --force";
 
 /** Reads a stored index file. Returns "" for a lab's directory file, which only the build generates. */
 function stored(path: string): string {

@@ -46,12 +46,9 @@ async function evidenceOf(lab: Lab, suite: string, bug: Bug) {
 const bugsIn = (diagnosis: Diagnosis | null) =>
   diagnosis?.findings.flatMap(({ bugs }) => bugs.map(({ id }) => id));
 
-test.each(LABS)(
-  "the tables of $id are fresh; else run node scripts/causes/main.ts",
-  async (lab) => {
-    expect(await lookUpSuite({ lab, cases: [] }, served())).not.toBeNull();
-  },
-);
+test.each(LABS)("the tables of $id are fresh; else run npm run generate", async (lab) => {
+  expect(await lookUpSuite({ lab, cases: [] }, served())).not.toBeNull();
+});
 
 describe.each([
   ["kv", "thorough"],

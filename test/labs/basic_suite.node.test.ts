@@ -51,7 +51,7 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
   test("is scored on the same mutations as the published suite, and catches more", () => {
     const { tried, seen, by_dump = Infinity } = lab.suites[0].mutation ?? {};
     const score = lab.suites.find(isBasic)?.mutation;
-    expect(score, "run npm run suites -- keep").toMatchObject({ tried, seen });
+    expect(score, "run npm run generate").toMatchObject({ tried, seen });
     expect(score?.by_dump).toBeGreaterThan(by_dump);
   });
 

@@ -4,8 +4,9 @@ import { basicScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs
 import { runOf, simulate, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { readAutoLine } from "../../../src/labs/named_scenarios.ts";
 import type { AutoSuiteData } from "../../../src/labs/parts/auto_data.ts";
-import { pairsOf } from "../../../src/labs/parts/suite_data.ts";
+import { pairsOf, type SuiteData } from "../../../src/labs/parts/suite_data.ts";
 import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
@@ -66,10 +67,20 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
   return isSame ? before : { ...drawn, version: String(Number(before.version) + 1) };
 }
 
+/** The same scenarios, with what the known bugs do in them now. */
+export function withCurrentKills(lab: Lab, auto: AutoSuiteData): AutoSuiteData {
+  const runs = auto.heal?.map((line) => scenarioOfSuite(lab, readAutoLine(line)));
+  return runs === undefined ? auto : { ...auto, heal_kills: killsIn(lab, runs) };
+}
+
 function healData(lab: Lab, runs: readonly Scenario[]): Pick<AutoSuiteData, "heal" | "heal_kills"> {
+  return { heal: linesOf("H", runs), heal_kills: killsIn(lab, runs) };
+}
+
+function killsIn(lab: Lab, runs: readonly Scenario[]): SuiteData["kills"] {
   const variants = bugVariantsOf(lab);
   const columns = runs.map((scenario) => killColumn(runOf(scenario), scenario, variants));
-  return { heal: linesOf("H", runs), heal_kills: serializeKills(killsOf(variants, columns)) };
+  return serializeKills(killsOf(variants, columns));
 }
 
 function isWithinRanges({ lab, parameters }: Scenario): boolean {

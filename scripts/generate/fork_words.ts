@@ -1,0 +1,30 @@
+/** What `npm run generate` says about hashes that change. */
+
+import { globSync } from "node:fs";
+import { joinList } from "../../src/base/text/lists.ts";
+import { plural } from "../../src/base/text/plural.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+
+export const ACCEPT = "accept-new-hashes";
+const NAMED_SCENARIOS = 5;
+
+export function describeRefusal(lab: string, ids: readonly string[]): string {
+  const others = ids.length - NAMED_SCENARIOS;
+  const named = others > 0 ? [...ids.slice(0, NAMED_SCENARIOS), `${others} more`] : ids;
+  return `${lab}: the released hashes of ${plural(ids.length, "scenario")} would change: ${joinList(named)}.
+If you didn't mean to change the specification, the simulation or the layout has a bug.
+A fork accepts the new hashes with: npm run generate -- ${lab} --${ACCEPT}`;
+}
+
+/** What no generator can write for a lab with new hashes. */
+export function describeRemainingWork(lab: string): string {
+  // The scenarios of rare.tsv have no hashes.
+  const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: ROOT }).filter(
+    (file) => !file.endsWith("/rare.tsv"),
+  );
+  const fixtures = [...tables.sort(), `fixtures/${lab}/*/dump.hex`];
+  return `${lab} has new hashes. These fixtures check the oracle, so they must come from a port that follows the new rules:
+${fixtures.map((file) => `  ${file}`).join("\n")}
+fixtures/README.md describes them. Then run npm run generate again, for the golden reports of those dumps.
+Also rewrite docs/specification/${lab}.md, and give it a new version under \`specification\` in src/labs/${lab}/index.ts.`;
+}

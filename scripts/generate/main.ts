@@ -1,0 +1,124 @@
+/**
+ * `npm run generate -- [LAB]` brings the generated files up to date: the data of all labs or of one, the golden reports and the
+ * manual. It skips what is current, and writes nothing if a released hash would change.
+ *   --accept-new-hashes: writes the new hashes of a changed specification.
+ *   --force: skips nothing. No fingerprint notices an edit of a misreading, or of a known bug that the same scenarios still catch.
+ */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { buildMutants } from "../../src/build/build_mutants.ts";
+import { BuildStamp } from "../../src/build/build_stamp.ts";
+import { writeWhole } from "../../src/build/write_whole.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import type { LabEntry } from "../../src/labs/lab_entry.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { importSuitesWithoutKills } from "../suites/without_kills.ts";
+import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_words.ts";
+import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./steps.ts";
+
+const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
+/** What the golden reports and the manual are made from. */
+const SOURCES = ["package.json", "package-lock.json", "src", "scripts", "data"];
+
+function readArguments() {
+  try {
+    const { values, positionals } = parseArgs({
+      allowPositionals: true,
+      options: { [ACCEPT]: { type: "boolean" }, force: { type: "boolean" } },
+    });
+    const unknown = positionals.find((name) => !REGISTRY.some(({ id }) => id === name));
+    if (unknown !== undefined) throw new Error(`there is no lab ${unknown}`);
+    const labs = REGISTRY.filter(({ id }) => positionals.length === 0 || positionals.includes(id));
+    return { labs, accepts: values[ACCEPT] === true, isForced: values.force === true };
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`);
+    return process.exit(2);
+  }
+}
+
+function progress(text: string): void {
+  console.log(`[${(performance.now() / 1000).toFixed(0).padStart(4)} s] ${text}`);
+}
+
+/** Notes a lab's work until it is done. After an interruption, its first files are current and would hide that the others aren't. */
+function unfinishedFile(id: string): string {
+  return join(ROOT, "build/generate", `${id}.json`);
+}
+
+/** Null if the lab's data is current. Adds a refusal if its hashes would change without consent. */
+async function examine({ id, load }: LabEntry, refusals: string[]): Promise<StaleLab | null> {
+  const lab = await load();
+  const changed = (await findChangedHashes(lab)).map((scenario) => scenario.id);
+  if (changed.length > 0) {
+    if (!accepts) refusals.push(describeRefusal(id, changed));
+    progress(`${id}: its hashes have changed`);
+    return { id, hasNewHashes: true };
+  }
+  if (existsSync(unfinishedFile(id))) {
+    progress(`${id}: the last run didn't finish`);
+    return JSON.parse(readFileSync(unfinishedFile(id), "utf8"));
+  }
+  const reason = isForced ? "--force" : await describeStaleness(lab);
+  progress(`${id}: ${reason ?? "its data is current"}`);
+  return reason === null ? null : { id, hasNewHashes: false };
+}
+
+/** Runs a generator in a new process, which loads the files that the last one wrote. Exits if it fails. */
+async function run({ title, command }: Step): Promise<void> {
+  progress(`${title} ...`);
+  const child = spawn(process.execPath, command, { cwd: ROOT, stdio: "inherit" });
+  const stop = () => child.kill();
+  process.on("SIGTERM", stop);
+  const [code, signal] = await once(child, "exit");
+  process.off("SIGTERM", stop);
+  if (code === 0) return;
+  console.error(`node ${command.join(" ")} ended with ${code ?? signal}; the next run repeats it`);
+  process.exit(1);
+}
+
+/** Runs a step, unless it has run on these sources before. `product` is one of its files. */
+async function runIfStale(step: Step, product: string, sources: readonly string[]): Promise<void> {
+  const stamp = new BuildStamp(join(ROOT, product), [...SOURCES, ...sources]);
+  if (stamp.isCurrent && !isForced) return progress(`${step.title}: current`);
+  await run(step);
+  stamp.write();
+}
+
+const { labs, accepts, isForced } = readArguments();
+importSuitesWithoutKills();
+await buildMutants();
+// Only now, because this module loads the labs.
+const { describeStaleness, findChangedHashes } = await import("./lab_state.ts");
+
+const refusals: string[] = [];
+const stale: StaleLab[] = [];
+for (const entry of labs) {
+  const lab = await examine(entry, refusals);
+  if (lab !== null) stale.push(lab);
+}
+if (refusals.length > 0) {
+  console.error(`\n${refusals.join("\n\n")}\n\nNothing was written.`);
+  process.exit(1);
+}
+
+for (const lab of stale) writeWhole(unfinishedFile(lab.id), JSON.stringify(lab));
+for (const step of dataSteps(stale)) await run(step);
+
+const forked = stale.filter(({ hasNewHashes }) => hasNewHashes).map(({ id }) => id);
+// The dumps of a fork's golden reports still follow the old rules.
+if (forked.length > 0) await run(goldenStep(forked));
+else await runIfStale(goldenStep([]), "fixtures/README.md", ["fixtures", "docs/specification"]);
+await runIfStale(DOCS_STEP, "docs/README.md", [
+  "docs",
+  "README.md",
+  "conformance/README.md",
+  "conformance/examples",
+]);
+
+for (const { id } of stale) rmSync(unfinishedFile(id));
+progress("done");
+for (const id of forked) console.log(`\n${describeRemainingWork(id)}`);

@@ -1,0 +1,59 @@
+/** The generators, in the order in which each needs the files of those before it. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { readTable } from "../../src/build/build_mutants.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+
+/** A lab whose data must be generated again. */
+export interface StaleLab {
+  readonly id: string;
+  readonly hasNewHashes: boolean;
+}
+
+export interface Step {
+  readonly title: string;
+  /** A script and its arguments. */
+  readonly command: readonly string[];
+}
+
+/** A classification tries this many random scenarios. Its default takes many times as long, and finds few more mutations. */
+const RANDOM_SCENARIOS = "200";
+
+const DATA_STEPS: readonly ((lab: StaleLab) => Step | null)[] = [
+  // First, because a lab may not load until the results of its known bugs are current.
+  ({ id }) => suitesStep(id, "keep", "hashes, and the results of known bugs"),
+  mutationsStep,
+  ({ id }) => suitesStep(id, "keep", "the suites' scores"),
+  // Users rely on the scenarios of `auto`, and a new draw may choose others.
+  ({ id, hasNewHashes }) => (hasNewHashes ? suitesStep(id, "auto", "the suite auto") : null),
+  ({ id }) => ({ title: `${id}: the cause index`, command: ["scripts/causes/main.ts", id] }),
+];
+
+/** Each step is done for all labs before the next one begins, because most generators load every lab. */
+export function dataSteps(labs: readonly StaleLab[]): Step[] {
+  return DATA_STEPS.flatMap((stepOf) => labs.flatMap((lab) => stepOf(lab) ?? []));
+}
+
+function suitesStep(id: string, task: string, what: string): Step {
+  return { title: `${id}: ${what}`, command: ["scripts/suites/main.ts", task, `src/labs/${id}`] };
+}
+
+function mutationsStep({ id, hasNewHashes }: StaleLab): Step | null {
+  if (!existsSync(join(ROOT, "src/labs", id, "simulation.ts"))) return null;
+  const script = "scripts/mutants/main.ts";
+  // Under other rules, the old mutations have other outcomes too.
+  return hasNewHashes || readTable(id) === null
+    ? { title: `${id}: all mutations`, command: [script, "classify", id, RANDOM_SCENARIOS] }
+    : { title: `${id}: new mutations`, command: [script, "update", id] };
+}
+
+/** `kept` are the labs whose golden reports must stay as they are. */
+export function goldenStep(kept: readonly string[]): Step {
+  return {
+    title: "golden reports, and the ports' exported tests",
+    command: ["scripts/golden/main.ts", ...kept.map((id) => `--keep=${id}`)],
+  };
+}
+
+export const DOCS_STEP: Step = { title: "the manual", command: ["scripts/docs/main.ts"] };

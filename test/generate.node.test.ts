@@ -1,0 +1,148 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { describeStaleness, findChangedHashes } from "../scripts/generate/lab_state.ts";
+import { dataSteps } from "../scripts/generate/steps.ts";
+import { withNewHash } from "../scripts/suites/published_hashes.ts";
+import { kv } from "../src/labs/kv/index.ts";
+
+const OTHER_HASH = "1".repeat(64);
+
+/** kv, with one stored scenario changed. */
+function kvWith(id: string, change: object) {
+  const changed = new Map(
+    kv.suites.flatMap(({ scenarios }) =>
+      scenarios.map((one) => [one, one.id === id ? { ...one, ...change } : one]),
+    ),
+  );
+  const suites = kv.suites.map((suite) => ({
+    ...suite,
+    scenarios: suite.scenarios.map((one) => changed.get(one)),
+  }));
+  return { ...kv, suites };
+}
+
+test.each([
+  ["A", { sha256: OTHER_HASH }],
+  ["B02", { digests_sha256: OTHER_HASH }],
+])("only %s counts as changed if it has %j", async (id, change) => {
+  expect((await findChangedHashes(kvWith(id, change))).map((one) => one.id)).toEqual([id]);
+});
+
+test("a lab's data is current until it has other known bugs", async () => {
+  expect(await describeStaleness(kv)).toBeNull();
+  expect(await describeStaleness({ ...kv, bugs: kv.bugs.slice(1) })).not.toBeNull();
+});
+
+test("only new hashes draw `auto` again, and classify all mutations", () => {
+  const steps = dataSteps([
+    { id: "kv", hasNewHashes: true },
+    { id: "zab", hasNewHashes: false },
+  ]);
+  expect(steps.map(({ command }) => command.slice(1).join(" "))).toEqual([
+    "keep src/labs/kv",
+    "keep src/labs/zab",
+    "classify kv 200",
+    "update zab",
+    "keep src/labs/kv",
+    "keep src/labs/zab",
+    "auto src/labs/kv",
+    "kv",
+    "zab",
+  ]);
+});
+
+describe("a published hash in a lab's source", () => {
+  const before = { id: "A", sha256: "a".repeat(64), size_bytes: 366 };
+  const now = { id: "A", sha256: "b".repeat(64), size_bytes: 369 };
+
+  test.each([
+    ({ size_bytes, sha256 }) => `A: [${size_bytes}, "${sha256}"],\nB: [366, "c"],`,
+    ({ size_bytes, sha256 }) => `ops: 366,\nsha256: "${sha256}",\n  size_bytes: ${size_bytes},`,
+  ])("is replaced with its size, in form %#", (sourceOf) => {
+    expect(withNewHash(sourceOf(before), before, now)).toBe(sourceOf(now));
+  });
+
+  test("is an error in any other form", () => {
+    expect(() => withNewHash(`hash("${before.sha256}")`, before, now)).toThrow(now.sha256);
+  });
+});
+
+describe("in a copy of the checkout", { tags: "deep" }, () => {
+  const COPIED = [
+    "package.json",
+    "package-lock.json",
+    "src",
+    "scripts",
+    "data",
+    "docs",
+    "fixtures",
+  ];
+  const SUITES = "data/kv/suites.json";
+  const [{ sha256: PUBLISHED }] = kv.scenarios;
+
+  function copyCheckout() {
+    const cwd = mkdtempSync(join(tmpdir(), "assay-generate-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    for (const path of COPIED) cpSync(path, join(cwd, path), { recursive: true });
+    symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
+    const read = (path: string) => readFileSync(join(cwd, path), "utf8");
+    return {
+      cwd,
+      read,
+      edit: (path: string, from: string | RegExp, to: string) =>
+        writeFileSync(join(cwd, path), read(path).replace(from, to)),
+      node: (...args: string[]) => spawnSync(process.execPath, args, { cwd, encoding: "utf8" }),
+    };
+  }
+
+  test("generate refuses to change a hash, and `suites keep` changes it", () => {
+    const { read, edit, node } = copyCheckout();
+    edit("src/labs/kv/index.ts", PUBLISHED, OTHER_HASH);
+    edit(SUITES, /(?<="K01 \d+ )\w+/, OTHER_HASH);
+    // No lab loads with the results of a bug that it lacks.
+    edit(SUITES, '"kills": {', '"kills": { "removed": "a",');
+    const edited = read(SUITES);
+
+    const refused = node("scripts/generate/main.ts", "kv");
+    expect(refused.status).toBe(1);
+    expect(refused.stderr).toContain(
+      "kv: the released hashes of 2 scenarios would change: A and K01.",
+    );
+    expect(refused.stderr).toContain("npm run generate -- kv --accept-new-hashes");
+    expect(read(SUITES)).toBe(edited);
+
+    expect(node("scripts/suites/main.ts", "keep", "src/labs/kv").status).toBe(0);
+    expect(read("src/labs/kv/index.ts")).toBe(readFileSync("src/labs/kv/index.ts", "utf8"));
+    const [expected, actual] = [readFileSync(SUITES, "utf8"), read(SUITES)].map((text) =>
+      JSON.parse(text),
+    );
+    expect(actual.catalogue.scenarios).toEqual(expected.catalogue.scenarios);
+    expect(actual.kills).toEqual(expected.kills);
+  });
+
+  test("an interrupted search leaves the suites whole", async () => {
+    const { cwd, read, edit } = copyCheckout();
+    // The script prints a line about this hash, before it computes the suites.
+    edit("src/labs/kv/index.ts", PUBLISHED, OTHER_HASH);
+    const child = spawn(process.execPath, ["scripts/suites/main.ts", "keep", "src/labs/kv"], {
+      cwd,
+    });
+    await once(child.stdout, "data");
+    child.kill();
+    expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);
+    expect(read(SUITES)).toBe(readFileSync(SUITES, "utf8"));
+  });
+
+  test("golden refuses to flip a verdict", () => {
+    const { read, edit, node } = copyCheckout();
+    edit("fixtures/zab/match/dump.hex", /^44/, "45");
+    const { status, stderr } = node("scripts/golden/main.ts");
+    expect(status).toBe(1);
+    expect(stderr).toContain("fixtures/zab/match: MATCH would become MISMATCH");
+    expect(read("fixtures/zab/match/report.txt")).toMatch(/^MATCH/);
+  });
+});
