@@ -1,4 +1,4 @@
-import { labDocument } from "../../src/api/routes/documents.ts";
+import { labDocument } from "../../src/api/labs/documents.ts";
 import { PROBLEMS } from "../../src/base/errors.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";

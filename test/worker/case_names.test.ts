@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { scenarioSchema } from "../../src/api/routes/documents.ts";
+import { scenarioSchema } from "../../src/api/labs/documents.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { raft } from "../../src/labs/raft/index.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { expectedSchema } from "../../src/api/routes/documents.ts";
+import { expectedSchema } from "../../src/api/labs/documents.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { call, dumpOf, getJson, type ProblemBody } from "./client.ts";

@@ -15,11 +15,11 @@ import { choiceOf, integer, listOf, membersOf, sentHash } from "../http/json_sha
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
+import { invalidParameter } from "../http/range.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { invalidParameter } from "./range.ts";
 
 /** Locates a member of the i-th state in the body, for a Problem about it. */
 type StatePointer = (index: number, member: "step" | "sha256") => Omit<ProblemItem, "detail">;

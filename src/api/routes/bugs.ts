@@ -4,8 +4,9 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { withOlderIds } from "../../labs/parts/suite.ts";
 import { bugDocument, bugDocumentSchema } from "../../report/diagnosis/bug_document.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
+import { findOrThrow } from "../http/path_parameter.ts";
 import { jsonResponse } from "../http/respond.ts";
-import { findOrThrow, json } from "./declarations.ts";
+import { json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const bugSchema = bugDocumentSchema.extend({ href: z.string() }).meta({ id: "Bug" });

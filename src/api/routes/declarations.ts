@@ -1,11 +1,10 @@
 import type * as z from "zod";
-import { Problem } from "../../base/errors.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import type { Offers } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 
-/** Shared parts of endpoint declarations, and the lookup of path parameters. */
+/** Shared parts of endpoint declarations. */
 
 /** The headers of requests with a body. */
 export const BODY_HEADERS = {
@@ -77,21 +76,4 @@ export function json(schema: z.ZodType, ...others: readonly string[]): Record<st
 /** Documents the 200 and 304 responses of an endpoint with ETags. */
 export function cacheableResponses(description: string, content: Record<string, Content>) {
   return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
-}
-
-/**
- * Finds the element with the id that the path's `parameter` gives. Throws `not-found` if there is none: `lacking` begins the
- * message, for example `zab has no suite`, and `known` ends it with the valid ids or where to find them.
- */
-export function findOrThrow<T extends { readonly id: string }>(
-  all: readonly T[],
-  id: string,
-  parameter: string,
-  lacking: string,
-  known = `one of ${all.map((one) => one.id).join(", ")}`,
-): T {
-  const found = all.find((one) => one.id === id);
-  if (found !== undefined) return found;
-  const shown = JSON.stringify(id.slice(0, 80));
-  throw new Problem("not-found", [{ parameter, detail: `${lacking} ${shown}; expected ${known}` }]);
 }

@@ -10,7 +10,7 @@ import type { AppContext } from "../http/app_env.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { replacingLabs } from "./replaced_lab.ts";
+import { replacingLabs } from "../labs/replaced_lab.ts";
 
 /** Worst-case memory use of a comparison, in bytes per byte of input. */
 const MEMORY_PER_INPUT_BYTE = 16;

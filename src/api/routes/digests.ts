@@ -4,6 +4,7 @@ import { digestsReportSchema } from "../../report/runs/digests_report.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT, TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
+import { FROM, STRIDE, UNTIL } from "../http/range.ts";
 import { jsonOrText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
@@ -17,7 +18,6 @@ import {
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { FROM, STRIDE, UNTIL } from "./range.ts";
 
 type Format = (typeof TEXT_OR_NDJSON)[number]["name"];
 

@@ -10,9 +10,9 @@ import { type QueryDeclaration, type QueryValues, readQuery } from "../http/quer
 import { servedLabs } from "../http/recorded_labs.ts";
 import { RequestRunContext } from "../http/request_run_context.ts";
 import { NO_SCENARIO } from "../http/scenario_query.ts";
+import { offerSimulated } from "../labs/offer_simulated.ts";
+import type { OfferedLab, OfferedRun } from "../labs/offered_lab.ts";
 import type { Content } from "./declarations.ts";
-import { offerSimulated } from "./offer_simulated.ts";
-import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
 /** A kind of request body. `is` describes it in the error for a wrong media type. */
 export type RequestContent = Content & { readonly is?: Description };
@@ -126,7 +126,7 @@ async function offeredLab(
   const simulated = registry.find((one) => one.id === id);
   const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
   if ("load" in found) return offerSimulated(c, registry, await found.load(), runContext);
-  const { offerRecorded } = await import("./offer_recorded.ts");
+  const { offerRecorded } = await import("../labs/offer_recorded.ts");
   return offerRecorded(c, registry, found, runContext);
 }
 

@@ -7,6 +7,7 @@ import { conditionalResponse } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
+import { FROM, rangeOf, UNTIL } from "../http/range.ts";
 import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
@@ -20,7 +21,6 @@ import {
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { FROM, rangeOf, UNTIL } from "./range.ts";
 
 export const getEvents = defineEndpoint({
   method: "GET",

@@ -6,10 +6,10 @@ import type { AppContext } from "../http/app_env.ts";
 import { reprDigest } from "../http/digest.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
+import { type CaseMetadata, expectedSchema } from "../labs/documents.ts";
+import type { OfferedRun } from "../labs/offered_lab.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
-import { type CaseMetadata, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import type { OfferedRun } from "./offered_lab.ts";
 
 const HEADERS = {
   ...ETAG,

@@ -3,8 +3,8 @@ import { loadLabs } from "../../labs/lab_entry.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse } from "../http/respond.ts";
+import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "../labs/documents.ts";
 import { json } from "./declarations.ts";
-import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const labsSchema = z.strictObject({ labs: z.array(labSummarySchema) }).meta({ id: "LabList" });
@@ -25,7 +25,7 @@ export const listLabs = defineEndpoint({
     const labs = (await loadLabs(registry)).map(labSummary);
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
-    const { recordedLabSummaries } = await import("./offer_recorded.ts");
+    const { recordedLabSummaries } = await import("../labs/offer_recorded.ts");
     const recorded = await recordedLabSummaries(c, served);
     return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
   },

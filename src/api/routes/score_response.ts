@@ -29,7 +29,7 @@ import { membersOf, recordOf, sentHash } from "../http/json_shape.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { findSuite } from "./documents.ts";
+import { findSuite } from "../labs/documents.ts";
 import type { Call } from "./endpoint.ts";
 import type { ScoredSuite } from "./score_schema.ts";
 

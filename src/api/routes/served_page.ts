@@ -7,7 +7,7 @@ import type { ServedPreview } from "../../report/exam/lab_previews.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { pageText } from "../http/page.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
-import { recordedScenarios, SUITE_ID } from "./recorded_documents.ts";
+import { recordedScenarios, SUITE_ID } from "../labs/recorded_documents.ts";
 
 /** Keeps the page small for a lab with thousands of cases. */
 const MAX_PREVIEWED_CASES = 200;

@@ -8,7 +8,7 @@ import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { IF_SPECIFICATION } from "../../report/course/course_words.ts";
 import { visible } from "../../report/words/visible.ts";
-import type { OfferedLab } from "./offered_lab.ts";
+import type { OfferedLab } from "../labs/offered_lab.ts";
 
 /** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script: see "The job's protocol" in api.md. */
 export function renderInstructions(

@@ -23,9 +23,9 @@ import { logResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { readSuiteForm } from "../http/suite_form.ts";
 import { readSuiteJson } from "../http/suite_json.ts";
 import { readWholeBody } from "../http/whole_body.ts";
-import { findSuite } from "./documents.ts";
+import { findSuite } from "../labs/documents.ts";
+import { notesOnReplacement } from "../labs/replaced_lab.ts";
 import type { Call } from "./endpoint.ts";
-import { notesOnReplacement } from "./replaced_lab.ts";
 import { examResponse } from "./report_response.ts";
 import { renderInstructions, requireNoPlaceholder } from "./suite_job.ts";
 import type { SUITE_QUERY } from "./suite_schema.ts";
@@ -128,7 +128,7 @@ async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSui
   if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
   const known = new Map((await lab.suite(id)).scenarios.map((one) => [one.id, one]));
   const { verifyRecordedSuite } = await import("../../engine/suite/recorded_suite.ts");
-  const { withLabFileErrors } = await import("./offer_recorded.ts");
+  const { withLabFileErrors } = await import("../labs/offer_recorded.ts");
   return {
     names: recorded.cases.map(({ name }) => name),
     verify: (context) =>

@@ -5,8 +5,8 @@ import { varyHeader } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";
+import { scenarioSchema, suiteSummarySchema } from "../labs/documents.ts";
 import { formatParameter, json } from "./declarations.ts";
-import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const suitesSchema = z

@@ -10,10 +10,10 @@ import { conditionalResponse } from "../http/conditional.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
+import { FROM, invalidParameter, rangeOf, STRIDE, UNTIL } from "../http/range.ts";
 import { streamText, textResponse } from "../http/respond.ts";
 import { cacheableResponses, formatParameter, plain, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { FROM, invalidParameter, rangeOf, STRIDE, UNTIL } from "./range.ts";
 
 export const getTrace = defineEndpoint({
   method: "GET",

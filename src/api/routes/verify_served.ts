@@ -9,7 +9,7 @@ import type { Report } from "../../report/schema.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { openOfferedLab, withLabFileErrors } from "./offer_recorded.ts";
+import { openOfferedLab, withLabFileErrors } from "../labs/offer_recorded.ts";
 
 /**
  * Checks a dump or a hash against the served lab that it belongs to; null if there is none. A lab that can't be read is an error,

@@ -21,7 +21,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../../report/schema.ts";
-import { findOrThrow } from "./declarations.ts";
+import { findOrThrow } from "../http/path_parameter.ts";
 
 /** The JSON documents that describe labs, suites and scenarios, with their schemas. */
 

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
-import type { QueryParameter } from "../http/query.ts";
+import type { QueryParameter } from "./query.ts";
 
 /** Query parameters for a range of steps. */
 export const FROM: QueryParameter<number> = {

@@ -24,14 +24,14 @@ import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
+import { findOrThrow } from "../http/path_parameter.ts";
+import { rangeOf } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { postedHashInsteadOf } from "../http/submission_body.ts";
 import { readText } from "../http/whole_body.ts";
-import { findOrThrow } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
-import { rangeOf } from "./range.ts";
 import {
   recordedLabDocument,
   recordedScenarios,

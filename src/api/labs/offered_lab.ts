@@ -7,9 +7,9 @@ import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CacheStatus } from "../http/expected_store.ts";
+import type { RangeQuery } from "../http/range.ts";
 import type { PostedSubmission } from "../http/submission_body.ts";
 import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
-import type { RangeQuery } from "./range.ts";
 
 /** Adds caching headers to a response, or returns 304. `facts` lists the response's inputs other than the lab or run. */
 type CachingWrapper = (

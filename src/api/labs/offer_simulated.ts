@@ -17,12 +17,12 @@ import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
+import { invalidParameter, type RangeQuery, rangeOf } from "../http/range.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { postedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
-import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
 
 /** A simulated lab, for one request. */
 export function offerSimulated(
