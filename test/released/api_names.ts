@@ -3,6 +3,7 @@
 interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly required?: readonly string[];
+  readonly default?: unknown;
   readonly enum?: readonly (string | number)[];
   readonly const?: string | number;
   readonly items?: Schema;
@@ -65,7 +66,8 @@ function addMembers(names: Names, path: string, schema: Schema): void {
   for (const [name, member] of Object.entries(properties)) {
     // A required member also satisfies programs that expect an optional one.
     known.add(`${name}?`);
-    if (required.includes(name)) known.add(name);
+    // Only a request leaves a member with a default optional, and programs may still send it.
+    if (required.includes(name) || "default" in member) known.add(name);
     addMembers(names, `${path}.${name}`, member);
   }
   if (items !== undefined) addMembers(names, `${path}[]`, items);

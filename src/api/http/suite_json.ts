@@ -25,7 +25,8 @@ const caseShape = membersOf(
   },
   { dump: null, sha256: null, hash: null, digests: null, events: null, exit: null, stderr: null },
 );
-const suiteShape = membersOf({ cases: listOf(caseShape, LIMITS.job_starts) });
+/** `postedSuiteSchema` in suite_schema.ts documents this shape. */
+export const suiteShape = membersOf({ cases: listOf(caseShape, LIMITS.job_starts) });
 
 /** The parts that a form with the same results would have. */
 export function readSuiteJson(body: Uint8Array): FormPart[] {

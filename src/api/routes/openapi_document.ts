@@ -194,25 +194,30 @@ const CLI_SCHEMAS = [examSchema, programsExamSchema];
  * more, for example of other labs.
  */
 function componentsOf(paths: Readonly<Record<string, Json>>): Json {
-  const { schemas } = z.toJSONSchema(z.globalRegistry, {
-    uri: (id) => `${COMPONENTS}${id}`,
-  });
-  const requests = requestSchemas(paths);
-  const components: Json = {};
-  const open = [paths, ...CLI_SCHEMAS.map(schemaOf)].flatMap(referencesOf);
-  for (let id = open.pop(); id !== undefined; id = open.pop()) {
-    if (Object.hasOwn(components, id)) continue;
-    const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;
-    components[id] = adaptForClientGenerators(requests.has(id) ? schema : openSchema(schema));
-    open.push(...referencesOf(schema));
-  }
-  return Object.fromEntries(Object.entries(components).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  const operations = Object.values(paths).flatMap((path) => Object.values(path) as Json[]);
+  const bodies = operations.map(({ requestBody = {} }) => requestBody as Json);
+  // A member with a default is optional in the input of a schema, and required in its output.
+  const requests = schemasReachedFrom(bodies, "input");
+  const all = schemasReachedFrom([paths, ...CLI_SCHEMAS.map(schemaOf)], "output");
+  const components = [...all].map(([id, schema]): [string, Json] => [
+    id,
+    adaptForClientGenerators(requests.get(id) ?? openSchema(schema)),
+  ]);
+  return Object.fromEntries(components.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The ids of the schemas of request bodies. */
-function requestSchemas(paths: Readonly<Record<string, Json>>): Set<string> {
-  const operations = Object.values(paths).flatMap((path) => Object.values(path) as Json[]);
-  return new Set(operations.flatMap(({ requestBody = {} }) => referencesOf(requestBody as Json)));
+/** The schemas that `roots` refer to, directly or through another schema, by id. */
+function schemasReachedFrom(roots: readonly Json[], io: "input" | "output"): Map<string, Json> {
+  const { schemas } = z.toJSONSchema(z.globalRegistry, { io, uri: (id) => `${COMPONENTS}${id}` });
+  const reached = new Map<string, Json>();
+  const open = roots.flatMap(referencesOf);
+  for (let id = open.pop(); id !== undefined; id = open.pop()) {
+    if (reached.has(id)) continue;
+    const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;
+    reached.set(id, schema);
+    open.push(...referencesOf(schema));
+  }
+  return reached;
 }
 
 /** Allows additional members in a response schema, because later versions may add some. */
