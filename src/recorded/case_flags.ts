@@ -1,0 +1,54 @@
+import type { FlagRow } from "../base/text/flag_table.ts";
+import { shellWord } from "../base/text/shell_word.ts";
+import { OpenQuoteError, shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
+
+/** Matches a name after spaces or a comma, which editors and spreadsheets may write instead of a tab. */
+const TAB_SUBSTITUTE = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
+/** Matches the dashes that word processors and spreadsheets substitute for `--`. */
+const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
+
+/**
+ * Quotes the words of a line if a shell would expand them. Earlier versions recorded such flags without quotes; those stay as they
+ * are, because the recorded dump is that of the expanded flags.
+ */
+export function quotedFlags(
+  flags: string,
+  recorded: string | undefined,
+  refuse: (why: string) => never,
+): string {
+  // Earlier versions took the quotes of more cells for a part of the flags.
+  if (recorded === `"${flags}"`) return recorded;
+  if (flags === recorded || shellSyntaxIn(flags) === null) return flags;
+  try {
+    return splitWords(flags).map(shellWord).join(" ");
+  } catch (error) {
+    if (error instanceof OpenQuoteError) refuse(error.message);
+    throw error;
+  }
+}
+
+/** Explains why a line may be a heading or have mistyped flags; null if it is unambiguous. */
+export function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | null {
+  const [flags = ""] = row.cells;
+  const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.isDivided ? "" : flags) ?? [];
+  if (sign.startsWith(",")) {
+    return `found a comma before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
+  }
+  if (sign !== "") return `found spaces before ${after}; expected a tab`;
+  if (flags.includes("\u00a0")) {
+    return "a no-break space is in the flags, perhaps copied from a web page; type a plain one";
+  }
+  const [, dash] = LONG_DASH.exec(flags) ?? [];
+  if (dash !== undefined) return `the flags have a long dash, ${dash}; type -- instead`;
+  const isOdd = row === rows[0] && rows.length > 1 && /^[^\d-]+$/.test(flags);
+  return isOdd && rows.every((one) => one === row || one.cells[0]?.startsWith("-"))
+    ? `${JSON.stringify(flags)} may be a heading, because all other lines have flags that begin with -; write # before it`
+    : null;
+}
+
+/** Explains why flags from a file that isn't Unicode may be wrong; null if they are ASCII. */
+export function findEncodingDoubt(flags: string): string | null {
+  return /[^\0-\x7f]/.test(flags)
+    ? `the file isn't Unicode, so ${JSON.stringify(flags)} may be wrong; save it as UTF-8`
+    : null;
+}
