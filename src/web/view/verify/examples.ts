@@ -1,0 +1,27 @@
+import { EMPTY_STATE, type Subject } from "../../../report/page_url.ts";
+import { type EngineError, runJob } from "../../engine/client.ts";
+import type { ChangeState } from "../parts/props.ts";
+import type { SubmissionState } from "./submission.ts";
+
+/** Checks an example: the dump of a program with a known bug. */
+export function useExample(
+  { submitDump }: Pick<SubmissionState, "submitDump">,
+  onError: (detail: string) => void,
+): (subject: Subject) => void {
+  return (subject) => {
+    runJob("example", { subject }).then(
+      (dump) => submitDump("example.bin", dump, subject),
+      ({ message }: EngineError) => onError(message),
+    );
+  };
+}
+
+/** Opens the example with two files. */
+export async function compareExample(change: ChangeState): Promise<void> {
+  const [{ setFilesToCompare }, { exampleFiles }] = await Promise.all([
+    import("../compare/linked_files.ts"),
+    import("../../model/example_files.ts"),
+  ]);
+  setFilesToCompare(exampleFiles());
+  change({ ...EMPTY_STATE, tab: "compare" }, "push");
+}

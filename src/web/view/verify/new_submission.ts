@@ -1,0 +1,61 @@
+import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
+import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import type { PageState, Subject } from "../../../report/page_url.ts";
+import type { RunLogFile } from "../../engine/protocol.ts";
+import type { FileContent } from "../parts/drop.tsx";
+import type { DumpFile } from "../parts/props.ts";
+import { startsWithMagic } from "./dropped_set.ts";
+import { dumpForLink } from "./held_files.ts";
+
+/** A submission that replaces the current one. */
+export interface NewSubmission {
+  readonly held: DumpFile | null;
+  readonly runLog: RunLogFile | null;
+  /** The changes to the URL. A subject of null has to be recognised. */
+  readonly address: Partial<PageState>;
+}
+
+export interface Refusal {
+  readonly error: string;
+}
+
+export const NO_SUBMISSION: NewSubmission = { held: null, runLog: null, address: {} };
+
+export function dumpSubmission(
+  name: string,
+  dump: Uint8Array,
+  address: Partial<PageState>,
+): NewSubmission {
+  const held = { name, dump, sha256: null };
+  return { held, runLog: null, address: { ...address, dump: dumpForLink(dump) } };
+}
+
+export function runLogSubmission(runLog: RunLogFile, subject: Subject | null): NewSubmission {
+  return { held: null, runLog, address: { subject } };
+}
+
+export function hashSubmission(text: string, subject: Subject | null): NewSubmission | Refusal {
+  const sha256 = hashInText(text);
+  if (sha256 === null) return { error: `That is not a SHA-256; expected ${HASH_EXPECTED}.` };
+  return { held: null, runLog: null, address: { subject, sha256 } };
+}
+
+/** The submission in a file. It is checked against the `chosen` subject, unless it is a dump of another lab. */
+export function fileSubmission(
+  content: FileContent,
+  chosen: Subject | null,
+  labs: readonly LabPreview[],
+  served: readonly ServedPreview[],
+): NewSubmission | Refusal {
+  if ("error" in content) return content;
+  if ("hash" in content) return hashSubmission(content.hash, chosen);
+  if ("runLog" in content) return runLogSubmission(content, chosen);
+  const { name, dump } = content;
+  if (dump.length === 0) {
+    return { error: `${name} is empty: your program wrote nothing to it. Look at its exit code.` };
+  }
+  const labByMagic = labs.find(({ magic }) => startsWithMagic(dump, magic));
+  const own = served.find(({ id }) => id === chosen?.lab);
+  const isOtherLab = labByMagic !== undefined && labByMagic.id !== (own?.replaces ?? chosen?.lab);
+  return dumpSubmission(name, dump, { subject: isOtherLab ? null : chosen });
+}

@@ -1,0 +1,103 @@
+import { useCallback, useRef, useState } from "preact/hooks";
+import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import {
+  defaultSubject,
+  EMPTY_STATE,
+  formatOtherDumps,
+  type Subject,
+} from "../../../report/page_url.ts";
+import type { EngineError } from "../../engine/client.ts";
+import { bufferFiles } from "../../engine/early_input.ts";
+import { readSubmittedFile } from "../parts/drop.tsx";
+import type { ChangeState } from "../parts/props.ts";
+import { type DumpInSet, dumpToOpenFirst, findDumpSet } from "./dropped_set.ts";
+import { dumpSubmission, type NewSubmission, runLogSubmission } from "./new_submission.ts";
+
+/** Takes several files as a set of dumps, and opens one of them at a time. */
+export function useSubmittedSet({
+  labs,
+  served,
+  change,
+  onSubject,
+  onOpen,
+  setError,
+}: {
+  labs: readonly LabPreview[];
+  served: readonly ServedPreview[];
+  change: ChangeState;
+  /** Gets the run of the file that is opened; null unless it is certain. */
+  onSubject(subject: Subject | null): void;
+  onOpen(next: NewSubmission): void;
+  setError(error: string | ((before: string | null) => string)): void;
+}) {
+  const [set, setSet] = useState<readonly DumpInSet[]>([]);
+  const [isCheckingFiles, setCheckingFiles] = useState(false);
+  /** Counts submissions, so that a slow folder never replaces a newer one. */
+  const submissions = useRef(0);
+  /** Stops waiting for dropped files, and keeps the set only if it has the dump that is shown next. */
+  const keepOnlyWith = useCallback((dump: Uint8Array | undefined) => {
+    submissions.current++;
+    setCheckingFiles(false);
+    setSet((before) => (before.some((one) => one.dump === dump) ? before : []));
+  }, []);
+  /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
+  const open = useCallback(
+    async (one: DumpInSet, all: readonly DumpInSet[], opensEvents = one.hasWrongEvents) => {
+      const { lab, scenario, isSure, events } = one;
+      const content = opensEvents && events !== null ? await readSubmittedFile(events) : null;
+      const subject = isSure ? { ...defaultSubject(lab), scenario } : null;
+      keepOnlyWith(one.dump);
+      onSubject(subject);
+      if (content !== null && "runLog" in content) onOpen(runLogSubmission(content, subject));
+      else onOpen(submissionInSet(one, all, subject, labs));
+      setSet(all);
+      if (content !== null && "error" in content) setError(content.error);
+    },
+    [labs, keepOnlyWith, onSubject, onOpen, setError],
+  );
+  const takeSet = useCallback(
+    async (files: readonly File[]) => {
+      const turn = ++submissions.current;
+      setCheckingFiles(files.length > 2);
+      const servedIds = served.map(({ id }) => id);
+      const found = await findDumpSet(files, labs, servedIds).catch(
+        ({ message }: EngineError) => message,
+      );
+      if (turn !== submissions.current) return;
+      setCheckingFiles(false);
+      if (typeof found === "string") return setError(found);
+      const { set: all, others } = found;
+      const first = dumpToOpenFirst(all);
+      if (first === undefined) return handToCompare(files, change);
+      await open(first, all);
+      if (others.length === 0) return;
+      const note = `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`;
+      setError((before) => (before === null ? note : `${before} ${note}`));
+    },
+    [labs, served, change, open, setError],
+  );
+  return { set, isCheckingFiles, takeSet, open, keepOnlyWith };
+}
+
+/** A dump of a set, with the other dumps beside it. */
+function submissionInSet(
+  one: DumpInSet,
+  all: readonly DumpInSet[],
+  subject: Subject | null,
+  labs: readonly LabPreview[],
+): NewSubmission {
+  const { name, dump, lab, scenario } = one;
+  const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
+  // Only a simulation can diagnose dumps together.
+  const isSimulated = labs.some(({ id }) => id === lab);
+  const beside = formatOtherDumps(
+    all.filter((other) => isSimulated && other !== one && other.dump.length > 0),
+  );
+  return dumpSubmission(name, dump, { subject, beside, guess });
+}
+
+/** Files that are no set of dumps belong in Compare, and so does a layout. */
+function handToCompare(files: readonly File[], change: ChangeState): void {
+  bufferFiles(files);
+  change({ ...EMPTY_STATE, tab: "compare" }, "push");
+}
