@@ -1,0 +1,29 @@
+import type { ComponentProps } from "preact";
+import { capitalise } from "../../../base/text/sentences.ts";
+import { describeCause } from "../../../report/blocks.ts";
+import { summarizeReport } from "../../../report/report_summary.ts";
+import type { Announcement } from "./report.tsx";
+import { describeVerdict } from "./result.tsx";
+import type { SubmissionCheck } from "./submission_check.ts";
+
+const labelOf = (verdict: string): string => `${capitalise(verdict).replaceAll("-", " ")}.`;
+export const NO_ANNOUNCEMENT = { verdict: null, cause: null };
+
+/** The result for screen readers. The cause follows when the search for it is over. */
+export function announcementOf(
+  { verified, isDiagnosing }: SubmissionCheck["ofDump"],
+  { reported, isDiagnosing: isSearching }: SubmissionCheck["ofLog"],
+): ComponentProps<typeof Announcement> {
+  if (reported !== null) {
+    const { verdict, sentence, answer } = reported;
+    const cause = isSearching ? null : describeCause(answer);
+    return { verdict: `${labelOf(verdict)} ${sentence}`, cause };
+  }
+  if (verified === null) return NO_ANNOUNCEMENT;
+  const { report } = verified;
+  const isDone = report.verdict !== "match" && !isDiagnosing;
+  return {
+    verdict: `${labelOf(report.verdict)} ${describeVerdict(report)}`,
+    cause: isDone ? describeCause(summarizeReport(report)) : null,
+  };
+}

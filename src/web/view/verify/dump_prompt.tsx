@@ -1,0 +1,51 @@
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { Subject } from "../../../report/page_url.ts";
+import type { JobError, LabSummary } from "../../engine/protocol.ts";
+import { SubjectForm } from "../parts/subject_form.tsx";
+import { HashOfRun } from "./expected_hash.tsx";
+import { Example, FileDropPanel } from "./welcome.tsx";
+
+/** Asks for a dump, below the form that chooses a run and shows its hash. */
+export function DumpPrompt({
+  labs,
+  lab,
+  subject,
+  error,
+  jobError,
+  onSubject,
+  onFiles,
+  onExample,
+}: {
+  labs: readonly LabPreview[];
+  lab: LabSummary;
+  subject: Subject;
+  error: string | null;
+  jobError: JobError | null;
+  onSubject(subject: Subject): void;
+  onFiles(files: readonly File[]): void;
+  onExample(): void;
+}) {
+  return (
+    <FileDropPanel
+      title={`Check a dump of ${lab.name}`}
+      error={error}
+      before={
+        <>
+          <SubjectForm
+            {...{ labs, lab, subject }}
+            error={jobError}
+            hasCommand={false}
+            onChange={onSubject}
+          />
+          <HashOfRun subject={subject} />
+          <p class="hint">
+            <code>{lab.program}</code> stands for your own program.
+          </p>
+        </>
+      }
+      onFiles={onFiles}
+    >
+      <Example onClick={onExample} title="A dump of this run with a bug" />
+    </FileDropPanel>
+  );
+}

@@ -1,0 +1,170 @@
+import { LIMITS } from "../../../base/limits.ts";
+import type { LinkedFinding } from "../../../report/page_url.ts";
+import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import type { LabSummary, VerifyResult } from "../../engine/protocol.ts";
+import type { ViewProps } from "../parts/props.ts";
+import { withLink } from "../parts/share.tsx";
+import { announcementOf, NO_ANNOUNCEMENT } from "./announcement.ts";
+import { type DumpInSet, hasRun } from "./dropped_set.ts";
+import { UnknownRunFindings } from "./intake.tsx";
+import { Announcement, Verdict } from "./report.tsx";
+import { DumpDetails, DumpResult } from "./result.tsx";
+import { LikelyScenarios } from "./run_choice.tsx";
+import type { RunForm } from "./run_form.ts";
+import type { RunLogResult } from "./run_log_result.tsx";
+import { DumpSet } from "./several_dumps.tsx";
+import { linkToVerdict, ShareDump, ShareRunLog } from "./share_submission.tsx";
+import type { ShownBytes } from "./shown_bytes.ts";
+import type { SubmissionProps } from "./submission.ts";
+import { asksAboutGuess, type SubmissionCheck, withGuess } from "./submission_check.ts";
+
+type FormStatus = Pick<RunForm, "isAsking" | "isTyping" | "isChecking">;
+
+/** Everything below the line that names the run. It decides whether a verdict is shown, and which. */
+export function Outcome({
+  lab,
+  subject,
+  state,
+  change,
+  submission,
+  check,
+  form,
+  bytes,
+  LogResult,
+}: Pick<ViewProps, "lab" | "subject" | "state" | "change"> &
+  SubmissionProps & {
+    check: SubmissionCheck;
+    form: FormStatus;
+    bytes: ShownBytes;
+    /** Null until its module has loaded. */
+    LogResult: typeof RunLogResult | null;
+  }) {
+  const { held, runLog, recognised, choose, isTooLarge } = submission;
+  const { claim, guess, ofDump, ofLog } = check;
+  const { verified, otherMatches, isDiagnosing, dumpSetNote } = ofDump;
+  const { reported } = ofLog;
+  // While the scenario is a guess, show no verdict: the dump may be correct for other parameters.
+  const isShown = !form.isTyping && check.run === "known";
+  const isReported = reported !== null && LogResult !== null;
+  // Match by scenario where possible, because a dump restored from the browser's history is a copy.
+  const inSet = submission.set.find((one) =>
+    one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
+  );
+  const shared = { subject: form.isAsking ? null : subject, state, isTooLarge };
+  const link = verified === null ? "" : linkToVerdict(shared, held, verified.report);
+  const complete = async () => withGuess(withLink((await ofDump.complete).report, link), guess);
+  const question =
+    guess !== null && asksAboutGuess(check) ? (
+      <>
+        <p>{describeGuess(guess)}</p>
+        <LikelyScenarios {...{ lab, guess, recognised, choose }} />
+      </>
+    ) : null;
+  return (
+    <>
+      <DumpSet {...submission} shown={inSet} />
+      <Announcement {...(isShown ? announcementOf(ofDump, ofLog) : NO_ANNOUNCEMENT)} />
+      <div class="result">
+        {check.error === null && (
+          <Progress form={form} hasResult={verified !== null || isReported} />
+        )}
+        {claim !== null && isShown && verified?.report.verdict !== "match" && (
+          <LinkedVerdict finding={claim} />
+        )}
+        {(check.run === "sought" ? !form.isTyping : form.isAsking && !form.isChecking) && (
+          <UnknownRunFindings run={check.run} what={check.what} report={verified?.report ?? null} />
+        )}
+        {verified !== null && isShown && (
+          <DumpResult
+            {...{ verified, otherMatches, subject, lab, isDiagnosing, question, dumpSetNote }}
+            hidesBytes={bytes.areHidden}
+            at={state.at}
+            onSelect={(at) => change({ at })}
+            onEvents={inSet?.events ? () => submission.openEvents(inSet) : null}
+            finding={claim}
+            onSubject={choose}
+          >
+            <ShareDump {...{ ...shared, held, verified, link }} explained={ofDump.complete}>
+              {bytes.areHidden && <ShowBytesButton verified={verified} onClick={bytes.show} />}
+            </ShareDump>
+          </DumpResult>
+        )}
+        {isReported && isShown && runLog !== null && (
+          <LogResult
+            {...{ lab, subject, question, reported }}
+            isDiagnosing={ofLog.isDiagnosing}
+            isDumpWrong={inSet?.isCorrect === false}
+            of={runLog.of}
+          >
+            <ShareRunLog {...{ ...shared, runLog, reported }} />
+          </LogResult>
+        )}
+      </div>
+      {verified !== null && isShown && (
+        <DumpDetails
+          {...{ verified, lab, complete }}
+          isAllCorrect={passesEveryScenario(submission.set, lab)}
+          lacksFlags={!submission.set.every(hasRun)}
+          onForget={
+            held !== null && held.dump.length > LIMITS.linked_dump_bytes ? submission.forget : null
+          }
+        />
+      )}
+    </>
+  );
+}
+
+/** Says what the result is waiting for: the user or the engine. */
+function Progress({
+  form: { isTyping, isAsking, isChecking },
+  hasResult,
+}: {
+  form: FormStatus;
+  hasResult: boolean;
+}) {
+  return (
+    <>
+      {isTyping && !isAsking && !isChecking && (
+        <p class="hint">Enter the parameters of your run, then press "Check".</p>
+      )}
+      {(isTyping ? isChecking : !hasResult) && (
+        <p class="hint working">Simulating and comparing…</p>
+      )}
+    </>
+  );
+}
+
+function ShowBytesButton({
+  verified: { sides, report },
+  onClick,
+}: {
+  verified: VerifyResult;
+  onClick(): void;
+}) {
+  if (sides === null) return null;
+  return (
+    <button type="button" onClick={onClick}>
+      {report.verdict === "match" ? "Show the bytes" : "Show the expected bytes"}
+    </button>
+  );
+}
+
+function passesEveryScenario(set: readonly DumpInSet[], { scenarios }: LabSummary): boolean {
+  return scenarios.every(({ id }) =>
+    set.some((one) => one.scenario === id && one.isCorrect && !one.hasWrongEvents),
+  );
+}
+
+/** Quotes the first difference from a link that doesn't hold the dump. */
+function LinkedVerdict({
+  finding: { offset, field, expected, actual },
+}: {
+  finding: LinkedFinding;
+}) {
+  return (
+    <Verdict verdict="mismatch">
+      According to the link, the dump first differs at byte {offset} (0x{offset.toString(16)}):{" "}
+      {field} is {actual}, expected {expected}.
+    </Verdict>
+  );
+}

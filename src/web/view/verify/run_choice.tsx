@@ -1,0 +1,81 @@
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { GuessedScenario, Subject } from "../../../report/page_url.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
+import { isGuess, parameterHints } from "../../model/unknown_run.ts";
+import { SubjectForm } from "../parts/subject_form.tsx";
+import { CommandField } from "./command_field.tsx";
+import { QUESTION_ID, RunQuestion, ScenarioList, SubjectLine } from "./intake.tsx";
+import type { RunForm } from "./run_form.ts";
+import type { SubmissionState } from "./submission.ts";
+import { asksAboutGuess, type SubmissionCheck } from "./submission_check.ts";
+
+/** Names the run that the submission is checked against, and lets the user name another. */
+export function RunChoice({
+  labs,
+  lab,
+  subject,
+  recognised,
+  choose,
+  check,
+  form,
+}: Pick<SubmissionState, "recognised" | "choose"> & {
+  labs: readonly LabPreview[];
+  lab: LabSummary;
+  subject: Subject;
+  check: SubmissionCheck;
+  form: RunForm;
+}) {
+  const { what, guess, result, error, run } = check;
+  const { isAsking, isTyping } = form;
+  const found = recognised === "unknown" ? null : recognised;
+  return (
+    <SubjectLine
+      {...{ lab, subject, recognised }}
+      run={result?.run ?? null}
+      isSought={run === "sought" || (isGuess(recognised) && result === null)}
+      isAsking={isTyping}
+      isGuess={asksAboutGuess(check) && !found?.is_right}
+      isOpen={error !== null || isTyping}
+    >
+      {isAsking && <RunQuestion {...{ what, recognised }} />}
+      {isAsking && found !== null && <LikelyScenarios {...{ lab, guess, recognised, choose }} />}
+      <SubjectForm
+        {...{ labs, lab, error }}
+        subject={form.subject}
+        isBehindButton={isAsking}
+        hints={parameterHints(recognised)}
+        onCheck={form.check}
+        onChange={form.edit}
+      >
+        <CommandField
+          {...{ labs, lab }}
+          question={isAsking ? QUESTION_ID : null}
+          onSubject={form.takeCommand}
+          onInvalid={form.setCommandInvalid}
+        />
+      </SubjectForm>
+    </SubjectLine>
+  );
+}
+
+/** Offers the scenarios that the submission may be from, the guessed ones first. */
+export function LikelyScenarios({
+  lab,
+  guess,
+  recognised,
+  choose,
+}: Pick<SubmissionState, "recognised" | "choose"> & {
+  lab: LabSummary;
+  guess: GuessedScenario | null;
+}) {
+  const found = recognised === "unknown" ? null : recognised;
+  const likely = guess === null ? [] : [guess.id, ...guess.others];
+  return (
+    <ScenarioList
+      key={String(likely)}
+      {...{ lab, likely }}
+      possible={found?.possible ?? null}
+      onSubject={choose}
+    />
+  );
+}

@@ -1,0 +1,53 @@
+import { useState } from "preact/hooks";
+import type { Subject } from "../../../report/page_url.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
+import { prefilledSubject } from "../../model/unknown_run.ts";
+import { type ParameterForm, useParameterForm } from "./parameter_form.ts";
+import type { SubmissionState } from "./submission.ts";
+import type { SubmissionCheck } from "./submission_check.ts";
+
+/** The form that names the run: its parameters, and the field for a command. */
+export interface RunForm extends Omit<ParameterForm, "take"> {
+  /** Whether only the user can say which run wrote the submission. */
+  readonly isAsking: boolean;
+  /** Takes the run of a command. A listed scenario is checked at once. */
+  takeCommand(next: Subject): void;
+  setCommandInvalid(isInvalid: boolean): void;
+}
+
+export function useRunForm(
+  lab: LabSummary,
+  subject: Subject,
+  {
+    hasSubmission,
+    recognised,
+    choose,
+  }: Pick<SubmissionState, "hasSubmission" | "recognised" | "choose">,
+  { given, run, result, error }: Pick<SubmissionCheck, "given" | "run" | "result" | "error">,
+): RunForm {
+  const isAsking = hasSubmission && run === "asked";
+  const { edit, take, check, ...parameters } = useParameterForm({
+    given,
+    subject,
+    asked: isAsking ? prefilledSubject(lab.id, recognised) : null,
+    answer: result ?? error,
+    scenarios: lab.scenarios,
+    choose,
+  });
+  const [isCommandInvalid, setCommandInvalid] = useState(false);
+  return {
+    ...parameters,
+    isAsking,
+    setCommandInvalid,
+    takeCommand: (next) => (next.scenario === null ? edit : take)(next),
+    edit(next) {
+      setCommandInvalid(false);
+      (hasSubmission ? edit : choose)(next);
+    },
+    check() {
+      // A command that can't be read must not be checked as the default scenario.
+      if (isCommandInvalid) document.querySelector<HTMLElement>(".pasted textarea")?.focus();
+      else check();
+    },
+  };
+}

@@ -1,0 +1,31 @@
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { SubmissionCheck } from "./submission_check.ts";
+
+export interface ShownBytes {
+  readonly areHidden: boolean;
+  /** Shows the bytes of this submission, and moves the focus to them. */
+  show(): void;
+}
+
+/** Hides the bytes until the user asks for them, unless one is wrong or selected. `at` is the selected byte. */
+export function useShownBytes(
+  { given, claim, ofDump }: Pick<SubmissionCheck, "given" | "claim" | "ofDump">,
+  hasDump: boolean,
+  at: string | null,
+): ShownBytes {
+  const [bytesShownOf, showBytesOf] = useState<unknown>(null);
+  useLayoutEffect(() => {
+    if (bytesShownOf !== null) goToBytes();
+  }, [bytesShownOf]);
+  // A correct dump has no wrong byte to show, and neither has a hash.
+  const hasWrongByte = ofDump.verified?.report.verdict !== "match" && (hasDump || claim !== null);
+  return {
+    areHidden: !hasWrongByte && at === null && bytesShownOf !== given,
+    show: () => showBytesOf(given),
+  };
+}
+
+function goToBytes(): void {
+  document.querySelector(".browser")?.scrollIntoView({ block: "center" });
+  document.querySelector<HTMLElement>(".panes")?.focus({ preventScroll: true });
+}

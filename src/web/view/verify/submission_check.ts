@@ -1,0 +1,83 @@
+import { useEffect } from "preact/hooks";
+import {
+  type GuessedScenario,
+  guessIn,
+  type LinkedFinding,
+  type PageState,
+  type Subject,
+} from "../../../report/page_url.ts";
+import type { Report } from "../../../report/schema.ts";
+import type { JobError, RunLogReport, VerifyResult } from "../../engine/protocol.ts";
+import { type RunStatus, runStatusOfDump, runStatusOfLog } from "../../model/unknown_run.ts";
+import type { SubmissionState } from "./submission.ts";
+import { useRunLogCheck, useVerification } from "./verification.ts";
+
+/** What the engine has found about the submission so far, whatever its kind. */
+export interface SubmissionCheck {
+  /** The word for the submission in a sentence. */
+  readonly what: "file" | "dump" | "hash";
+  /** The submitted bytes or hash. */
+  readonly given: Uint8Array | string | null;
+  /** The first difference from a link that doesn't hold the dump. */
+  readonly claim: LinkedFinding | null;
+  readonly guess: GuessedScenario | null;
+  /** The check of a dump or a hash. Its report has the guess. */
+  readonly ofDump: ReturnType<typeof useVerification>;
+  /** The check of digests or an event log. */
+  readonly ofLog: ReturnType<typeof useRunLogCheck>;
+  /** The result of either check; null while pending. */
+  readonly result: VerifyResult | RunLogReport | null;
+  readonly error: JobError | null;
+  readonly run: RunStatus;
+}
+
+/** Checks the submission against the subject, and records the hash of a dump. */
+export function useSubmissionCheck(
+  subject: Subject,
+  state: PageState,
+  {
+    held,
+    runLog,
+    recognised,
+    noteHash,
+  }: Pick<SubmissionState, "held" | "runLog" | "recognised" | "noteHash">,
+): SubmissionCheck {
+  const sha256 = held === null && runLog === null ? state.sha256 : null;
+  const verification = useVerification(subject, held, sha256, state.beside);
+  const ofLog = useRunLogCheck(subject, runLog);
+  const guess = guessIn(state);
+  const verified = verification.verified && {
+    ...verification.verified,
+    report: withGuess(verification.verified.report, guess),
+  };
+  const hashed = verified?.report.actual.sha256 ?? null;
+  useEffect(() => {
+    if (hashed !== null) noteHash(hashed);
+  }, [held, hashed]);
+  return {
+    what: runLog !== null ? "file" : held !== null ? "dump" : "hash",
+    given: held?.dump ?? runLog?.runLog ?? sha256,
+    claim: sha256 === null ? null : state.finding,
+    guess,
+    ofDump: { ...verification, verified },
+    ofLog,
+    result: verified ?? ofLog.reported,
+    error: verification.error ?? ofLog.error,
+    run:
+      runLog === null
+        ? runStatusOfDump(recognised, verified?.report ?? null)
+        : runStatusOfLog(recognised, ofLog.reported, ofLog.isDiagnosing),
+  };
+}
+
+export function withGuess(report: Report, guess: GuessedScenario | null): Report {
+  return guess === null ? report : { ...report, guess: { others: [...guess.others] } };
+}
+
+/** Whether the result asks the user to confirm the scenario. The heading of a match already says that it was recognised. */
+export function asksAboutGuess({
+  guess,
+  ofDump,
+}: Pick<SubmissionCheck, "guess" | "ofDump">): boolean {
+  return guess !== null && ofDump.verified?.report.verdict !== "match";
+}
