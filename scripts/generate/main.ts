@@ -5,6 +5,7 @@
  *   --force: skips nothing. No fingerprint notices an edit of a misreading, or of a known bug that the same scenarios still catch.
  */
 
+import "../suites/without_kills.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
@@ -16,8 +17,8 @@ import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { LabEntry } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { importSuitesWithoutKills } from "../suites/without_kills.ts";
 import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_words.ts";
+import { describeStaleness, findChangedHashes } from "./lab_state.ts";
 import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./steps.ts";
 
 const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
@@ -89,10 +90,7 @@ async function runIfStale(step: Step, product: string, sources: readonly string[
 }
 
 const { labs, accepts, isForced } = readArguments();
-importSuitesWithoutKills();
 await buildMutants();
-// Only now, because this module loads the labs.
-const { describeStaleness, findChangedHashes } = await import("./lab_state.ts");
 
 const refusals: string[] = [];
 const stale: StaleLab[] = [];

@@ -12,6 +12,7 @@
  * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
  * same files. Run `node scripts/mutants/main.ts classify` afterwards to measure the suites.
  */
+import "./without_kills.ts";
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -41,7 +42,6 @@ import {
 } from "./suite_files.ts";
 import { searchSuite } from "./suite_search.ts";
 import { type Counts, searchThorough } from "./thorough_search.ts";
-import { importSuitesWithoutKills } from "./without_kills.ts";
 
 const SEED = 1;
 
@@ -159,7 +159,6 @@ async function writeAuto(lab: Lab, folder: string): Promise<void> {
 const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
 // Loading one lab may load others.
 for (const folder of folders) createIfMissing(suiteFileOf(folder));
-if (task !== "auto") importSuitesWithoutKills();
 await buildMutants();
 for (const folder of folders) {
   const lab = await importLab(folder);
