@@ -70,7 +70,8 @@ TOO_LARGE=153
 TOOLS='curl sh cat cut grep head mkdir mktemp mv rm sed sleep tail wc'
 DISK_FULL="can't write the job's temporary files; free some disk space, or set TMPDIR"
 CPU_LIMIT='Cloudflare ended the request at a limit of CPU or memory (error 1102)'
-CPU_LIMIT+='; deploy the oracle with its Durable Object or on the paid plan (see its /docs/deploy.html)'
+CPU_LIMIT+='; deploy the oracle with its Durable Object or on the paid plan'
+CPU_LIMIT+=' (see its /docs/deploy.html)'
 
 # Every instruction must have one of these forms. A name becomes part of a path and of curl's -F.
 NAME_FORM='[A-Za-z0-9][A-Za-z0-9._-]*'

@@ -42,10 +42,12 @@ export function manualSections(): Section[] {
   ];
 }
 
-/** The pictures and example files that pages may link to: the address of each, by its path in the repository. */
+/** The pictures and example files that pages link to: the address of each, by its path in the repository. */
 export function attachments(): ReadonlyMap<string, string> {
-  const images = filesMatching("docs/images/*");
-  const examples = filesMatching("action.yml", "conformance/examples/*.*");
+  const text = pageFiles().map(readSource).join();
+  const isLinked = (file: string) => text.includes(`/${basename(file)})`);
+  const images = filesMatching("docs/images/*").filter(isLinked);
+  const examples = filesMatching("action.yml", "conformance/examples/*.*").filter(isLinked);
   return new Map([
     ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),
     // Browsers save a file of most other types instead of showing it.
@@ -55,8 +57,11 @@ export function attachments(): ReadonlyMap<string, string> {
 
 /** The paths of all files that the served manual is built from. */
 export function manualSources(): string[] {
-  const pages = manualSections().flatMap((section) => section.pages.map(({ file }) => file));
-  return [...pages, ...attachments().keys()];
+  return [...pageFiles(), ...attachments().keys()];
+}
+
+function pageFiles(): string[] {
+  return manualSections().flatMap((section) => section.pages.map(({ file }) => file));
 }
 
 export function readSource(file: string): Buffer {
