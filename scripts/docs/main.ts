@@ -18,6 +18,8 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 
+// Some examples start `assay` hundreds of times, and the bundle starts much faster than the sources.
+execFileSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
 // On its first run, bin/assay prints what it installs. That must not appear in an example.
 execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 

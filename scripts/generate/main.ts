@@ -117,6 +117,6 @@ await runIfStale(DOCS_STEP, "docs/README.md", [
   "conformance/examples",
 ]);
 
-for (const { id } of stale) rmSync(unfinishedFile(id));
+for (const { id } of stale) rmSync(unfinishedFile(id), { force: true });
 progress("done");
 for (const id of forked) console.log(`\n${describeRemainingWork(id)}`);
