@@ -1,0 +1,24 @@
+import { lacks, withAnswer } from "../../engine/verdict/offers.ts";
+import type { ExplainReport } from "../../report/explain/explain_schema.ts";
+import { examineAndDiagnose } from "../exam/examine_scenario.ts";
+import type { ProgramObserver } from "../program/program_observer.ts";
+import type { ExplainInput } from "./explain_input.ts";
+import { wrongObservations } from "./observed_runs.ts";
+
+/** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
+export async function diagnoseDump(
+  input: ExplainInput,
+  observer: ProgramObserver,
+  // A short dump may look like that of another bug by chance.
+  scenario = wrongObservations(observer).at(-1)?.scenario,
+): Promise<Partial<Pick<ExplainReport, "dump">>> {
+  const { lab, examination, interruption } = input;
+  if (scenario === undefined || interruption.isOver || lacks(observer.offers, "dump")) return {};
+  const { report, dump_fault } = await examineAndDiagnose(examination, {
+    name: lab.id,
+    scenario,
+  });
+  // The contract's checks don't try --dump on a nondeterministic program.
+  observer.offers = withAnswer(observer.offers, "dump", dump_fault === "unsupported");
+  return report?.first_divergence ? { dump: report } : {};
+}

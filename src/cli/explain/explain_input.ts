@@ -1,0 +1,15 @@
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Examination } from "../exam/examine_scenario.ts";
+import type { Interruption } from "../interruption.ts";
+import type { ExplainOracle } from "../oracles/explain_oracle.ts";
+
+export interface ExplainInput {
+  readonly lab: Lab;
+  /** A scenario to look at beside the suites, because the user says that the program fails it. */
+  readonly own: Scenario | null;
+  readonly examination: Examination;
+  readonly oracle: ExplainOracle;
+  readonly jobs: number;
+  readonly seconds: number;
+  readonly interruption: Interruption;
+}
