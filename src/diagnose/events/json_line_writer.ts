@@ -6,17 +6,40 @@ const SPACE = 0x20;
 const QUOTE = 0x22;
 const COMMA = 0x2c;
 const ZERO = 0x30;
-const COLON = 0x3a;
 const BACKSLASH = 0x5c;
 const OPEN = 0x7b;
 const CLOSE = 0x7d;
 const TILDE = 0x7e;
 
+const WORD = 4;
+/** The digits of the largest 32-bit integer. */
+const MAX_DIGITS = 10;
+
+/** The text `,"name":` in little-endian words, which are written faster than characters. */
+interface Label {
+  readonly name: string;
+  readonly words: readonly number[];
+  readonly size: number;
+  /** The label that followed this one the last time. Most lines have the members of an earlier one, so this saves a look-up. */
+  next: Label | null;
+}
+
+function labelOf(name: string): Label {
+  const bytes = utf8Bytes(`,${JSON.stringify(name)}:`);
+  const words = Array.from({ length: Math.ceil(bytes.length / WORD) }, (_, i) =>
+    bytes.subarray(WORD * i, WORD * (i + 1)).reduceRight((word, byte) => (word << 8) | byte, 0),
+  );
+  return { name, words, size: bytes.length, next: null };
+}
+
 /** Writes plain data as `JSON.stringify` does, a line for each value, directly in UTF-8. A proof hashes millions of events. */
 export class JsonLineWriter {
   lines = 0;
   private buffer = new Uint8Array(32 * 1024);
+  private view = new DataView(this.buffer.buffer);
   private end = 0;
+  private readonly labels = new Map<string, Label>();
+  private latest = labelOf("");
 
   get bytes(): Uint8Array {
     return this.buffer.subarray(0, this.end);
@@ -45,17 +68,37 @@ export class JsonLineWriter {
   }
 
   private members(record: Record<string, unknown>): void {
-    this.byte(OPEN);
     const start = this.end;
     for (const name in record) {
       const value = record[name];
       if (value === undefined) continue;
-      if (this.end > start) this.byte(COMMA);
-      this.text(name);
-      this.byte(COLON);
+      this.label(name);
       this.value(value);
     }
+    // The brace replaces the comma of the first label.
+    if (this.end === start) this.byte(COMMA);
+    this.buffer[start] = OPEN;
     this.byte(CLOSE);
+  }
+
+  private label(name: string): void {
+    const { next } = this.latest;
+    this.latest = next !== null && next.name === name ? next : this.lookUp(name);
+    const { words, size } = this.latest;
+    this.reserve(size + WORD);
+    const { view, end } = this;
+    for (let i = 0; i < words.length; i++) view.setInt32(end + WORD * i, words[i] as number, true);
+    this.end = end + size;
+  }
+
+  private lookUp(name: string): Label {
+    let label = this.labels.get(name);
+    if (label === undefined) {
+      label = labelOf(name);
+      this.labels.set(name, label);
+    }
+    this.latest.next = label;
+    return label;
   }
 
   private text(text: string): void {
@@ -75,8 +118,15 @@ export class JsonLineWriter {
   }
 
   private digits(number: number): void {
-    if (number >= 10) this.digits((number / 10) | 0);
-    this.byte(ZERO + (number % 10));
+    const buffer = this.reserve(MAX_DIGITS);
+    let at = this.end;
+    for (let power = 10; power <= number; power *= 10) at++;
+    this.end = at + 1;
+    let rest = number;
+    do {
+      buffer[at--] = ZERO + (rest % 10);
+      rest = (rest / 10) | 0;
+    } while (rest > 0);
   }
 
   private other(value: unknown): void {
@@ -92,7 +142,12 @@ export class JsonLineWriter {
 
   private reserve(size: number): Uint8Array {
     const needed = this.end + size;
-    if (needed > this.buffer.length) this.buffer = enlarged(this.buffer, 2 * needed);
+    if (needed > this.buffer.length) this.grow(2 * needed);
     return this.buffer;
+  }
+
+  private grow(capacity: number): void {
+    this.buffer = enlarged(this.buffer, capacity);
+    this.view = new DataView(this.buffer.buffer);
   }
 }

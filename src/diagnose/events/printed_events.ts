@@ -40,7 +40,8 @@ const patternByLab = new WeakMap<Lab, RegExp>();
 /** Matches lines that are valid and in the contract's format. It leaves out rare ones, with very large numbers or escapes. */
 function conformingLine(lab: Lab): RegExp {
   const pattern =
-    patternByLab.get(lab) ?? new RegExp(`(?:${eventForms(lab).map(patternOf).join("|")})\n`, "y");
+    patternByLab.get(lab) ??
+    new RegExp(String.raw`\{${anyOf(eventForms(lab).map(memberPatterns))}\n`, "y");
   patternByLab.set(lab, pattern);
   return pattern;
 }
@@ -57,8 +58,23 @@ const VALUE_PATTERNS: Readonly<Record<Extract<Members[string], string>, string>>
 function patternOf(form: Members | Members[string]): string {
   if (typeof form === "string") return `(?:${VALUE_PATTERNS[form]})`;
   if (Array.isArray(form)) return `(?:${form.map(literal).join("|")})`;
-  const members = Object.entries(form).map(([name, one]) => `${literal(name)}:${patternOf(one)}`);
-  return String.raw`\{${members.join(",")}\}`;
+  return String.raw`\{${memberPatterns(form as Members).join(",")}\}`;
+}
+
+function memberPatterns(members: Members): string[] {
+  return Object.entries(members).map(([name, one]) => `${literal(name)}:${patternOf(one)}`);
+}
+
+/**
+ * Matches any of these lists of members, and the closing brace. Lists that begin alike share that part, or else a message's first five
+ * members would be read again for each type.
+ */
+function anyOf(lists: readonly (readonly string[])[], separator = ""): string {
+  const branches = [...Map.groupBy(lists, ([first]) => first)].map(([first, group]) => {
+    const rests = group.map((list) => list.slice(1));
+    return first === undefined ? String.raw`\}` : `${separator}${first}${anyOf(rests, ",")}`;
+  });
+  return `(?:${branches.join("|")})`;
 }
 
 function literal(text: string): string {

@@ -80,10 +80,13 @@ export abstract class ClusterLoop<N extends Ticking> implements Receiver, Arriva
   arrived(src: number, words: Int32Array, start: number, isLost: boolean): void {
     const sent = this.network.sentAt(words[start + SEQUENCE] as number);
     const kind = isLost ? "lost" : "delivered";
-    this.observer?.({ kind, tick: this.tick, sent, ...this.described(src, words, start) });
+    // Spreading the message into the event takes several times as long, and a proof makes millions of events.
+    const { from, to, seq, type, contents } = this.described(src, words, start);
+    this.observer?.({ kind, tick: this.tick, sent, from, to, seq, type, contents });
   }
 
   protected messageSent(src: number, words: Int32Array, start: number): void {
-    this.sendObserver?.({ kind: "sent", tick: this.tick, ...this.described(src, words, start) });
+    const { from, to, seq, type, contents } = this.described(src, words, start);
+    this.sendObserver?.({ kind: "sent", tick: this.tick, from, to, seq, type, contents });
   }
 }
