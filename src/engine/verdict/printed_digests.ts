@@ -17,6 +17,8 @@ export class PrintedDigests {
   parseError: string | null = null;
   private readonly splitter = new LineSplitter((line, index) => this.take(line, index));
   private read: string[] = [];
+  /** The end of the latest line in the contract's format: a space and the digest. */
+  private ending: string | null = null;
 
   /** Returns the lines that this chunk completes, in the contract's format. */
   push(chunk: Uint8Array): string {
@@ -34,11 +36,19 @@ export class PrintedDigests {
   }
 
   private take(whole: string, index: number): void {
+    if (this.parseError !== null) return;
+    // Most steps don't change the state, and such a line needn't be parsed.
+    if (this.ending !== null && whole === `${this.lines}${this.ending}`) {
+      this.lines++;
+      this.read.push(`${whole}\n`);
+      return;
+    }
     const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
-    if (this.parseError !== null || text.trim() === "") return;
+    if (text.trim() === "") return;
     const line = parseHashLine(text);
     if (line?.step === this.lines) {
-      this.read.push(`${this.lines++} ${line.sha256}\n`);
+      this.ending = ` ${line.sha256}`;
+      this.read.push(`${this.lines++}${this.ending}\n`);
     } else {
       const shown = JSON.stringify(text.trim().slice(0, 80));
       this.parseError = `line ${index + 1} is ${shown}; expected "${this.lines} <64 hex digits>"`;
