@@ -40,8 +40,8 @@ const ITEMS_PER_SLICE = 32_768;
  * The canonical dump of `value`. The value must fit the layout: nothing is checked here, and a number that is too large
  * loses its upper bits. Throws a {@link WorkLimitError} beyond LIMITS.dump_bytes.
  */
-export function encode<T>(layout: Layout<T>, value: T): Uint8Array {
-  const writer = new Writer();
+export function encode<T>(layout: Layout<T>, value: T, likelySize?: number): Uint8Array {
+  const writer = new Writer(likelySize);
   try {
     return writer.finish(encoderOf(layout)(writer, 0, value));
   } catch (error) {

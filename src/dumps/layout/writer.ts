@@ -16,13 +16,21 @@ const GUESSED_BYTES = 64 * 1024;
 const GUESSED_TIMES = 8;
 /** A minimum growth, so that several guesses that are slightly too low don't copy all bytes each time. */
 const MIN_GROWTH = 5 / 4;
+const MIN_CAPACITY = 1024;
 
 /** A buffer that grows as it is written. The caller keeps the offset; all bytes after it are zero. */
 export class Writer {
-  bytes = new Uint8Array(1024);
-  view = new DataView(this.bytes.buffer);
+  bytes: Uint8Array<ArrayBuffer>;
+  view: DataView<ArrayBuffer>;
   /** For each repeat field, the last written sequence whose elements have ids. */
   readonly written = new Map<object, WrittenSequence>();
+
+  /** `likelySize` is the size of a similar dump, if one is known. */
+  constructor(likelySize = 0) {
+    const guess = Math.min(Math.ceil(likelySize * MIN_GROWTH), GUESSED_BYTES);
+    this.bytes = new Uint8Array(Math.max(guess, MIN_CAPACITY));
+    this.view = new DataView(this.bytes.buffer);
+  }
 
   /** Ensures capacity for `size` bytes from `offset`, the end of the written data. */
   ensureCapacity(offset: number, size: number): void {
