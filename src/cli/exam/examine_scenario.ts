@@ -16,7 +16,7 @@ import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
 import { DigestChecker } from "../program/digest_checker.ts";
-import type { TimedProgram } from "../program/program.ts";
+import { programEnvironment, type TimedProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
 import type { SuiteCase } from "./cases.ts";
 import { caseOfRun, type Examiner, withDiagnosis } from "./examine.ts";
@@ -32,9 +32,10 @@ export interface Examination extends TimedProgram, FlagSettings {
 /** Applies --endpoint. */
 export function examinationOf(
   line: CommandLine,
-  timed: TimedProgram & FlagSettings,
+  settings: TimedProgram & FlagSettings,
   checker: Checker,
 ): Examination {
+  const timed = { environment: { ...programEnvironment() }, ...settings };
   return {
     ...timed,
     checker,
