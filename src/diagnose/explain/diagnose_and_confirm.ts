@@ -13,7 +13,11 @@ import {
 } from "../program/evidence.ts";
 import { freshScenarios } from "../program/fresh_scenarios.ts";
 import { candidateKey } from "../program/outcome.ts";
-import type { ReproductionOptions } from "../program/reproduction.ts";
+import {
+  cacheWorkOfCorrectRun,
+  inheritMatches,
+  type ReproductionOptions,
+} from "../program/reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
 import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";
 
@@ -122,7 +126,12 @@ class Confirmation {
   private async observe(scenarios: readonly Scenario[]): Promise<boolean> {
     const observations = await this.program.observe(scenarios);
     for (const one of observations) {
-      this.cases.set(one.scenario.flags, (await this.checker.of(one)).seen);
+      const { flags } = one.scenario;
+      const { seen, work } = await this.checker.of(one);
+      const earlier = this.cases.get(flags);
+      if (earlier !== undefined) inheritMatches(this.options.memory, earlier, seen);
+      if (work > 0) cacheWorkOfCorrectRun(seen.scenario, work);
+      this.cases.set(flags, seen);
     }
     return observations.length > 0;
   }

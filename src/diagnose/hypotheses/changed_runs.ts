@@ -50,12 +50,23 @@ export interface ChangedRunOptions extends RunOptions {
   readonly patience?: number;
   /** Overrides the limit on loop iterations. */
   readonly fuel?: number;
+  /** Whether to start the run without checking that the correct run executes the changed code. */
+  readonly assumesReach?: boolean;
 }
 
 /** The limits of a changed run, scaled from the `work` of the correct run. */
 export function scaledLimits(work: number, patience: number): ChangedRunOptions {
   const messages = patience * (MESSAGE_LIMIT.factor * work + MESSAGE_LIMIT.extra);
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
+}
+
+/**
+ * Options with which a mutation starts without measuring the correct run, which takes several times as long as the run itself. They
+ * give the lowest fuel that any measurement could give.
+ */
+export function unmeasuredLimits(work: number): ChangedRunOptions {
+  const fuel = HIGH_PATIENCE * FUEL_LIMIT.extra;
+  return { ...scaledLimits(work, HIGH_PATIENCE), fuel, assumesReach: true };
 }
 
 const runsByLab = new WeakMap<Lab, ChangedRuns>();
@@ -94,7 +105,7 @@ export class ChangedRuns {
 
   /** Starts a run with all the changes applied. The run throws a MutantAborted if it can't continue. */
   start(parts: readonly ProgramChange[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
-    const { patience = HIGH_PATIENCE, fuel, ...others } = options;
+    const { patience = HIGH_PATIENCE, fuel, assumesReach: _, ...others } = options;
     const effective = this.scenarioOf(parts, scenario);
     const numbers = mutationNumbers(parts);
     const changed = { ...others, ...changedRules(parts) };

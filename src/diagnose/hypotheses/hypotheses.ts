@@ -155,7 +155,7 @@ function startAlone(
   scenario: Scenario,
   options: ChangedRunOptions = {},
 ): Run | null {
-  if (!runs.isReached(part, scenario)) return null;
+  if (!options.assumesReach && !runs.isReached(part, scenario)) return null;
   return runs.start([part], scenario, { patience: 1, ...options });
 }
 

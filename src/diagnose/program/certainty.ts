@@ -12,7 +12,7 @@ import { type Evidence, isDecisive } from "./evidence.ts";
 export type EventsMatch = "same" | "other" | "unseen";
 
 /** Starts a run with the cause applied; null if the cause has no effect in the scenario. */
-export type RunStarter = (scenario: Scenario) => Run | null;
+type RunStarter = (scenario: Scenario) => Run | null;
 
 /** Whether a run with the cause gives the events of a case. True if none are known. */
 export async function reproducesEvents(

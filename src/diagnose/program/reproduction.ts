@@ -13,9 +13,10 @@ import {
   HIGH_PATIENCE,
   MIN_RUNS,
   scaledLimits,
+  unmeasuredLimits,
 } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
-import { type EventsMatch, type RunStarter, reproducesEvents } from "./certainty.ts";
+import { type EventsMatch, reproducesEvents } from "./certainty.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
@@ -34,6 +35,11 @@ export interface Reproduction {
 
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
 const workByScenario = new WeakMap<Scenario, number>();
+
+/** Saves a simulation if the caller has already made the correct run to its end. */
+export function cacheWorkOfCorrectRun(scenario: Scenario, work: number): void {
+  if (scenario.after === null) workByScenario.set(scenario, work);
+}
 
 /** The work of the correct run of a scenario. */
 export async function workOfCorrectRun(
@@ -75,7 +81,32 @@ export interface ReproductionOptions {
 }
 
 /** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
-export type ReproductionCache = WeakMap<CaseEvidence, Map<string, boolean>>;
+export type ReproductionCache = WeakMap<CaseEvidence, Map<string, CachedMatch>>;
+
+/** The result of a comparison, and what it has cost. */
+interface CachedMatch {
+  readonly matches: boolean;
+  readonly work: number;
+  readonly bytes: number;
+  /** False for an inherited result, which is charged once like a new run. So the cache never changes how far a budget reaches. */
+  readonly isCharged: boolean;
+}
+
+/** Keeps the results for a case that was run again, if that run has only added its events. */
+export function inheritMatches(
+  memory: ReproductionCache | undefined,
+  earlier: CaseEvidence,
+  later: CaseEvidence,
+): void {
+  const known = memory?.get(earlier);
+  const isSame =
+    (earlier.events ?? null) === null &&
+    earlier.states.length + later.states.length === 0 &&
+    earlier.final?.sha256 === later.final?.sha256 &&
+    earlier.digestsHash?.sha256 === later.digestsHash?.sha256;
+  if (known === undefined || !isSame) return;
+  memory?.set(later, new Map([...known].map(([key, one]) => [key, { ...one, isCharged: false }])));
+}
 
 /** A case of the evidence, and the work of its correct run. */
 interface CostedCase {
@@ -291,16 +322,17 @@ class Reproducer {
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
   ): Promise<boolean | null> {
-    for (const { seen, work } of cases) {
+    for (const one of cases) {
+      const { seen, work } = one;
       if (this.isSkimmed(hypothesis, seen)) continue;
-      const start: RunStarter = (scenario) =>
-        hypothesis.start(scenario, scaledLimits(work, HIGH_PATIENCE));
+      const matches = (options: ChangedRunOptions): Promise<boolean> =>
+        reproducesEvents((scenario) => hypothesis.start(scenario, options), seen, this.runContext);
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
       if (!isKnown && this.work < EVENTS_COST_FACTOR * work) return null;
       const isReproduced = await this.memoise(seen, key, async () => {
         this.work -= EVENTS_COST_FACTOR * work;
-        return reproducesEvents(start, seen, this.runContext);
+        return this.matchesLikely(hypothesis, one, matches);
       });
       if (!isReproduced) return false;
     }
@@ -312,11 +344,16 @@ class Reproducer {
     key: string,
     find: () => Promise<boolean>,
   ): Promise<boolean> {
-    const known = this.memory.get(seen) ?? new Map<string, boolean>();
+    const known = this.memory.get(seen) ?? new Map<string, CachedMatch>();
     this.memory.set(seen, known);
-    const found = known.get(key) ?? (await find());
-    known.set(key, found);
-    return found;
+    const cached = known.get(key);
+    if (cached?.isCharged) return cached.matches;
+    const { work, bytes } = this;
+    this.work -= cached?.work ?? 0;
+    this.bytes -= cached?.bytes ?? 0;
+    const matches = cached?.matches ?? (await find());
+    known.set(key, { matches, work: work - this.work, bytes: bytes - this.bytes, isCharged: true });
+    return matches;
   }
 
   /**
@@ -382,7 +419,11 @@ class Reproducer {
   ): Promise<boolean> {
     // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
     const isLikely = patience === HIGH_PATIENCE && seen.scenario.listed === null;
-    const first = isLikely ? null : firstWrong(seen);
+    if (isLikely) {
+      const matches = (options: ChangedRunOptions) => this.matchesPart(hypothesis, seen, options);
+      return this.matchesLikely(hypothesis, { seen, work }, matches);
+    }
+    const first = firstWrong(seen);
     const options = scaledLimits(work, patience);
     for (const part of first === null ? [seen] : [first, seen]) {
       if (!(await this.matchesPart(hypothesis, part, options))) return false;
@@ -390,12 +431,29 @@ class Reproducer {
     return true;
   }
 
+  /**
+   * Makes a comparison that will probably succeed, with high patience. A mutation that gives a wrong run was reached and had enough
+   * fuel, so it first runs without a measurement. If that fails, only the second run counts and is charged.
+   */
+  private async matchesLikely(
+    hypothesis: Hypothesis,
+    { seen, work }: CostedCase,
+    matches: (options: ChangedRunOptions) => Promise<boolean>,
+  ): Promise<boolean> {
+    if (hypothesis.part.of === "simulation" && seen.scenario.listed === null && isWrong(seen)) {
+      const before = [this.work, this.bytes] as const;
+      if (await matches(unmeasuredLimits(work))) return true;
+      [this.work, this.bytes] = before;
+    }
+    return matches(scaledLimits(work, HIGH_PATIENCE));
+  }
+
   private async matchesPart(
     hypothesis: Hypothesis,
     part: CaseEvidence,
     options: ChangedRunOptions,
   ): Promise<boolean> {
-    await hypothesis.prepare?.(part.scenario, this.runContext);
+    if (!options.assumesReach) await hypothesis.prepare?.(part.scenario, this.runContext);
     let run: Run | null = null;
     try {
       run = hypothesis.start(part.scenario, options);
