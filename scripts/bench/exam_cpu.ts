@@ -86,6 +86,7 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
     recommended: measureExam(folder, [...optionsFor(RECOMMENDED), correct]).seconds,
     cross: measureExam(folder, crossing).seconds,
     failing: measureExam(folder, [...options, wrong], 1),
+    failingRecommended: measureExam(folder, [...optionsFor(RECOMMENDED), wrong], 1).seconds,
   }));
   const [bare, hashing, passing] = [
     median(rounds, (one) => one.bare).bare,
@@ -111,11 +112,17 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
     cross,
     `${times(cross, recommended)} that (goal: at most 3.5)`,
   );
-  const goal = `${times(seconds, passing)} the passing exam (goal: 8)`;
+  const goal = `${times(seconds, passing)} the passing exam (goal: 5)`;
   printRow(`failing, ${failing.starts.length} starts`, seconds, goal);
   if (causeSeconds !== null)
     printRow("until it shows the cause", causeSeconds, times(causeSeconds, passing));
   console.log(`  ${/^cause .*/m.exec(output)?.[0] ?? "it names no cause"}`);
+  const { failingRecommended } = median(rounds, (one) => one.failingRecommended);
+  printRow(
+    `failing ${RECOMMENDED}`,
+    failingRecommended,
+    `${times(failingRecommended, recommended)} the passing one`,
+  );
 }
 
 function median<T>(items: readonly T[], by: (item: T) => number): T {
