@@ -39,7 +39,7 @@ subscribe("child_process", ({ process: child }) => {
 const write = process.stderr.write.bind(process.stderr);
 process.stderr.write = (text) => {
   const { user, system } = process.cpuUsage();
-  if (/^ +cause /m.test(text)) causeSeconds ??= (user + system) / 1e6 + launcherSeconds();
+  if (/^#? +cause /m.test(text)) causeSeconds ??= (user + system) / 1e6 + launcherSeconds();
   return write(text);
 };
 
