@@ -8,12 +8,16 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 export const ACCEPT = "accept-new-hashes";
 const NAMED_SCENARIOS = 5;
 
-export function describeRefusal(lab: string, ids: readonly string[]): string {
-  const others = ids.length - NAMED_SCENARIOS;
-  const named = others > 0 ? [...ids.slice(0, NAMED_SCENARIOS), `${others} more`] : ids;
-  return `${lab}: the released hashes of ${plural(ids.length, "scenario")} would change: ${joinList(named)}.
-If you didn't mean to change the specification, the simulation or the layout has a bug.
-A fork accepts the new hashes with: npm run generate -- ${lab} --${ACCEPT}`;
+/** `changed` has the ids of the scenarios with other hashes, by lab. */
+export function describeRefusal(changed: ReadonlyMap<string, readonly string[]>): string {
+  const lines = [...changed].map(([lab, ids]) => {
+    const others = ids.length - NAMED_SCENARIOS;
+    const named = others > 0 ? [...ids.slice(0, NAMED_SCENARIOS), `${others} more`] : ids;
+    return `${lab}: the released hashes of ${plural(ids.length, "scenario")} would change: ${joinList(named)}.`;
+  });
+  return `${lines.join("\n")}
+Nothing was written. If you didn't mean to change the specification, the simulation or the layout has a bug.
+A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].join(" ")} --${ACCEPT}`;
 }
 
 /** What no generator can write for a lab with new hashes. */

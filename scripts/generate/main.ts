@@ -2,24 +2,23 @@
  * `npm run generate -- [LAB]` brings the generated files up to date: the data of all labs or of one, the golden reports and the
  * manual. It skips what is current, and writes nothing if a released hash would change.
  *   --accept-new-hashes: writes the new hashes of a changed specification.
- *   --force: skips nothing. No fingerprint notices an edit of a misreading, or of a known bug that the same scenarios still catch.
+ *   --force: skips nothing. The fingerprints may miss an edit of a misreading or of a known bug's code.
  */
 
 import "../suites/without_kills.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
-import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { LabEntry } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_words.ts";
 import { describeStaleness, findChangedHashes } from "./lab_state.ts";
 import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./steps.ts";
+import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
 const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
 /** What the golden reports and the manual are made from. */
@@ -45,27 +44,27 @@ function progress(text: string): void {
   console.log(`[${(performance.now() / 1000).toFixed(0).padStart(4)} s] ${text}`);
 }
 
-/** Notes a lab's work until it is done. After an interruption, its first files are current and would hide that the others aren't. */
-function unfinishedFile(id: string): string {
-  return join(ROOT, "build/generate", `${id}.json`);
+/** The ids of the scenarios with other hashes, by lab. It checks every lab, because the golden reports and the manual use them all. */
+async function findChangedLabs(): Promise<Map<string, string[]>> {
+  const changed = new Map<string, string[]>();
+  for (const { id, load } of REGISTRY) {
+    const ids = (await findChangedHashes(await load())).map((scenario) => scenario.id);
+    if (ids.length > 0) changed.set(id, ids);
+  }
+  return changed;
 }
 
-/** Null if the lab's data is current. Adds a refusal if its hashes would change without consent. */
-async function examine({ id, load }: LabEntry, refusals: string[]): Promise<StaleLab | null> {
-  const lab = await load();
-  const changed = (await findChangedHashes(lab)).map((scenario) => scenario.id);
-  if (changed.length > 0) {
-    if (!accepts) refusals.push(describeRefusal(id, changed));
-    progress(`${id}: its hashes have changed`);
-    return { id, hasNewHashes: true };
-  }
-  if (existsSync(unfinishedFile(id))) {
+/** Null if the lab's data is current. */
+async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<StaleLab | null> {
+  if (hasNewHashes) return { id, hasNewHashes };
+  const unfinished = readUnfinished(id);
+  if (unfinished !== null) {
     progress(`${id}: the last run didn't finish`);
-    return JSON.parse(readFileSync(unfinishedFile(id), "utf8"));
+    return unfinished;
   }
-  const reason = isForced ? "--force" : await describeStaleness(lab);
+  const reason = isForced ? "--force" : await describeStaleness(await load());
   progress(`${id}: ${reason ?? "its data is current"}`);
-  return reason === null ? null : { id, hasNewHashes: false };
+  return reason === null ? null : { id, hasNewHashes };
 }
 
 /** Runs a generator in a new process, which loads the files that the last one wrote. Exits if it fails. */
@@ -90,20 +89,21 @@ async function runIfStale(step: Step, product: string, sources: readonly string[
 }
 
 const { labs, accepts, isForced } = readArguments();
+progress("comparing the released hashes ...");
 await buildMutants();
-
-const refusals: string[] = [];
-const stale: StaleLab[] = [];
-for (const entry of labs) {
-  const lab = await examine(entry, refusals);
-  if (lab !== null) stale.push(lab);
-}
-if (refusals.length > 0) {
-  console.error(`\n${refusals.join("\n\n")}\n\nNothing was written.`);
+const changed = await findChangedLabs();
+const isAccepted = (lab: string) => accepts && labs.some(({ id }) => id === lab);
+if (![...changed.keys()].every(isAccepted)) {
+  console.error(describeRefusal(changed));
   process.exit(1);
 }
 
-for (const lab of stale) writeWhole(unfinishedFile(lab.id), JSON.stringify(lab));
+const stale: StaleLab[] = [];
+for (const entry of labs) {
+  const lab = await examine(entry, changed.has(entry.id));
+  if (lab !== null) stale.push(lab);
+}
+for (const lab of stale) markUnfinished(lab);
 for (const step of dataSteps(stale)) await run(step);
 
 const forked = stale.filter(({ hasNewHashes }) => hasNewHashes).map(({ id }) => id);
@@ -117,6 +117,6 @@ await runIfStale(DOCS_STEP, "docs/README.md", [
   "conformance/examples",
 ]);
 
-for (const { id } of stale) rmSync(unfinishedFile(id), { force: true });
+for (const lab of stale) markFinished(lab);
 progress("done");
 for (const id of forked) console.log(`\n${describeRemainingWork(id)}`);

@@ -1,0 +1,43 @@
+/**
+ * Remembers a lab's work until it is done. After an interruption, its suites already have the new hashes and results, which would
+ * hide that its other files don't.
+ */
+
+import { hash } from "node:crypto";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { DATA } from "../../src/build/build_cause_index.ts";
+import { writeWhole } from "../../src/build/write_whole.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import type { StaleLab } from "./steps.ts";
+
+interface UnfinishedWork {
+  readonly lab: StaleLab;
+  /** The hash of the lab's suites.json before the work. */
+  readonly before: string;
+}
+
+/** Null if there is no such work, or if its suites are as before: then it has written nothing, or was undone. */
+export function readUnfinished(id: string): StaleLab | null {
+  if (!existsSync(fileOf(id))) return null;
+  const { lab, before }: UnfinishedWork = JSON.parse(readFileSync(fileOf(id), "utf8"));
+  return before === suitesHash(id) ? null : lab;
+}
+
+export function markUnfinished(lab: StaleLab): void {
+  if (readUnfinished(lab.id)?.hasNewHashes === lab.hasNewHashes) return;
+  const work: UnfinishedWork = { lab, before: suitesHash(lab.id) };
+  writeWhole(fileOf(lab.id), JSON.stringify(work));
+}
+
+export function markFinished({ id }: StaleLab): void {
+  rmSync(fileOf(id), { force: true });
+}
+
+function fileOf(id: string): string {
+  return join(ROOT, "build/generate", `${id}.json`);
+}
+
+function suitesHash(id: string): string {
+  return hash("sha256", readFileSync(join(DATA, id, "suites.json")));
+}
