@@ -31,7 +31,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/docs/screenshots.ts docs/images verify", isWriting: true },
   { command: "node scripts/support/build_commands.js", isWriting: true },
   { command: "npm run format -- --linter-enabled=false", prints: /Checked [1-9]/, isWriting: true },
-  { command: "node scripts/causes/main.ts kv --check", prints: /^kv: 0 of/ },
+  { command: "node scripts/causes/main.ts kv --check", prints: /^kv: 0 of/m },
   // These change data/, which would make later commands rebuild everything.
   {
     command: "npm run generate -- --accept-new-hashes --force kv",

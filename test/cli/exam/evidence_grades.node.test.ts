@@ -101,7 +101,9 @@ testRows(0, ["a late Vote restarts the timer", "a leader commits too much, even 
     const answers = [];
     for (const route of Object.keys(ROUTES)) {
       const log = await logOf(route, name, "everything");
-      answers.push(["wrong", "rule", "shows in"].map((label) => linesAt(label, log)));
+      // Only an oracle's log links to the rule.
+      const quoted = log.replace(/^ +http:.*\/specification\/.*\n/m, "");
+      answers.push(["wrong", "rule", "shows in"].map((label) => linesAt(label, quoted)));
     }
     const [byExam, byJob] = answers;
     expect(byJob).toEqual(byExam);
