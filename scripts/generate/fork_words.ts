@@ -1,4 +1,4 @@
-/** What `npm run generate` says about hashes that change. */
+/** The messages of `npm run generate` about changed hashes. */
 
 import { globSync } from "node:fs";
 import { joinList } from "../../src/base/text/lists.ts";
@@ -20,7 +20,7 @@ Nothing was written. If you didn't mean to change the specification, the simulat
 A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].join(" ")} --${ACCEPT}`;
 }
 
-/** What no generator can write for a lab with new hashes. */
+/** Lists the files that a maintainer must supply for a lab with new hashes. */
 export function describeRemainingWork(lab: string): string {
   // The scenarios of rare.tsv have no hashes.
   const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: ROOT }).filter(

@@ -21,7 +21,7 @@ import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./st
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
 const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
-/** What the golden reports and the manual are made from. */
+/** The golden reports and the manual both depend on these paths. */
 const SOURCES = ["package.json", "package-lock.json", "src", "scripts", "data"];
 
 function readArguments() {

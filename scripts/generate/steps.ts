@@ -17,7 +17,7 @@ export interface Step {
   readonly command: readonly string[];
 }
 
-/** A classification tries this many random scenarios. Its default takes many times as long, and finds few more mutations. */
+/** A classification tries this many random scenarios. The default of 5000 is slower, but may show mutations that these miss. */
 const RANDOM_SCENARIOS = "200";
 
 const DATA_STEPS: readonly ((lab: StaleLab) => Step | null)[] = [

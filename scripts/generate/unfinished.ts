@@ -1,6 +1,6 @@
 /**
- * Remembers a lab's work until it is done. After an interruption, its suites already have the new hashes and results, which would
- * hide that its other files don't.
+ * Remembers that a lab's data is being generated. After an interruption, the suites may already be current while the other files
+ * are stale, and the next run must not skip that lab.
  */
 
 import { hash } from "node:crypto";

@@ -157,7 +157,6 @@ async function writeAuto(lab: Lab, folder: string): Promise<void> {
 }
 
 const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
-// Loading one lab may load others.
 for (const folder of folders) createIfMissing(suiteFileOf(folder));
 await buildMutants();
 for (const folder of folders) {

@@ -36,7 +36,7 @@ export interface RenderedPage {
   readonly markup: string;
 }
 
-/** What links can lead to. */
+/** The known bugs and the served files that a link may name. */
 export interface LinkTargets {
   readonly labs: Labs;
   /** The address of each served file, by its path in the repository. */

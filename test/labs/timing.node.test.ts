@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { EXPECTED_TIMING } from "../../src/labs/cluster/timing.ts";
 import { LABS } from "../../src/labs/index.ts";
 
-// A node can't import or export its constants: users store the ids of their mutations, which depend on this code.
+// Each node declares its own constants, so that mutations can change them. Users store the ids of those mutations.
 test.each(LABS.filter((lab) => lab.timer_constants))(
   "$id/node.ts has the same timers as cluster/timing.ts",
   ({ id }) => {

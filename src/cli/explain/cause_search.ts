@@ -55,8 +55,8 @@ export class CauseSearch {
   }
 
   async run(): Promise<ExplainResponse> {
-    // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
-    // long list of outages.
+    // The report shows the smallest scenario's first mismatch. The oracle would pick the scenario that is quickest to simulate, and
+    // that one may have a long list of outages.
     const answer = { ...(await this.findCause()), ...this.smallestMismatch };
     if (answer.status === "right") await this.lookForWrongEvents();
     return answer;

@@ -36,7 +36,7 @@ export interface Reproduction {
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
 const workByScenario = new WeakMap<Scenario, number>();
 
-/** Saves a simulation if the caller has already made the correct run to its end. */
+/** Caches the work of a correct run that the caller has finished, so that it needn't be simulated again. */
 export function cacheWorkOfCorrectRun(scenario: Scenario, work: number): void {
   if (scenario.after === null) workByScenario.set(scenario, work);
 }

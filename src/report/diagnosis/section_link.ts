@@ -3,7 +3,7 @@ import { anchorOfHeading, specificationOf } from "./specification_address.ts";
 
 /** How a log names a section of the specification: `LAB.md, "Node state"`. */
 const CITATION = /\b([a-z]+)\.md, "([^"]+)"/;
-/** What stands before the text of a line: its label, or spaces. */
+/** Matches a line's label or indentation. */
 const MARGIN = new RegExp(`^(?: {0,2}[a-z][a-z ]{${LABEL_WIDTH - 2}} | *)`);
 
 /**
