@@ -168,7 +168,7 @@ impl Flags {
         self.value(flag)
             .map(|value| {
                 let numbers: Option<_> = value.split(',').map(number).collect();
-                let expected = format_args!("decimal numbers up to {} and commas", u32::MAX);
+                let expected = format!("decimal numbers up to {} and commas", u32::MAX);
                 numbers.ok_or_else(|| self.refusal(flag, expected))
             })
             .transpose()

@@ -14,8 +14,8 @@ impl fmt::Display for Digest {
 
 pub fn sha256(data: &[u8]) -> Digest {
     let mut state = INITIAL_STATE;
-    let (blocks, rest) = data.as_chunks();
-    for block in blocks {
+    let (blocks, rest) = data.split_at(data.len() / 64 * 64);
+    for block in blocks.chunks(64) {
         compress(&mut state, block);
     }
 
@@ -26,22 +26,21 @@ pub fn sha256(data: &[u8]) -> Digest {
     let tail_len = if rest.len() < 56 { 64 } else { 128 };
     let bit_len = data.len() as u64 * 8;
     tail[tail_len - 8..tail_len].copy_from_slice(&bit_len.to_be_bytes());
-    let (blocks, _) = tail[..tail_len].as_chunks();
-    for block in blocks {
+    for block in tail[..tail_len].chunks(64) {
         compress(&mut state, block);
     }
 
     let mut digest = [0; 32];
-    for (bytes, word) in digest.as_chunks_mut().0.iter_mut().zip(state) {
-        *bytes = word.to_be_bytes();
+    for (bytes, word) in digest.chunks_mut(4).zip(state) {
+        bytes.copy_from_slice(&word.to_be_bytes());
     }
     Digest(digest)
 }
 
-fn compress(state: &mut [u32; 8], block: &[u8; 64]) {
+fn compress(state: &mut [u32; 8], block: &[u8]) {
     let mut w = [0; 64];
-    for (word, bytes) in w.iter_mut().zip(block.as_chunks().0) {
-        *word = u32::from_be_bytes(*bytes);
+    for (word, bytes) in w.iter_mut().zip(block.chunks_exact(4)) {
+        *word = u32::from_be_bytes(bytes.try_into().expect("a chunk has four bytes"));
     }
     for i in 16..64 {
         let (x, y) = (w[i - 15], w[i - 2]);

@@ -22,9 +22,9 @@ pub trait Member {
     type Rank: Ord;
 
     const LINKS: Links;
-    const MAGIC: &[u8; 8];
+    const MAGIC: &'static [u8; 8];
     /// The client's command i is this text and i in decimal.
-    const COMMAND: &str;
+    const COMMAND: &'static str;
 
     fn new(id: NodeId, parameters: &Parameters) -> Self;
 
@@ -75,7 +75,7 @@ impl<M: Clone + Listed, O: Observer> Outbox<'_, M, O> {
     }
 
     /// In ascending order, which decides seq and so the delays.
-    pub fn peers(&self) -> impl Iterator<Item = NodeId> + use<M, O> {
+    pub fn peers(&self) -> impl Iterator<Item = NodeId> {
         let src = self.src;
         (0..self.nodes).filter(move |&peer| peer != src)
     }
@@ -226,7 +226,7 @@ impl Schedule {
         }
     }
 
-    fn due(&mut self, now: Tick, command: &str) -> impl Iterator<Item = Rc<str>> {
+    fn due(&mut self, now: Tick, command: &'static str) -> impl Iterator<Item = Rc<str>> {
         let first = self.next;
         while self.next < self.proposals
             && (self.next + 1) * self.rounds / (self.proposals + 1) == now

@@ -62,26 +62,31 @@ impl Parameters {
 
 fn partition(flags: &Flags, nodes: u32) -> Result<Vec<Link>, Refusal> {
     let numbers = flags.list("--partition")?.unwrap_or_default();
-    let (pairs, rest) = numbers.as_chunks();
-    let links: Option<_> = pairs.iter().map(|&[s, d]| link(s, d, nodes)).collect();
-    links.filter(|_| rest.is_empty()).ok_or_else(|| {
-        let expected = format_args!("pairs s,d of different ids below {nodes}");
+    let links: Option<_> = numbers
+        .chunks(2)
+        .map(|pair| match *pair {
+            [s, d] => link(s, d, nodes),
+            _ => None,
+        })
+        .collect();
+    links.ok_or_else(|| {
+        let expected = format!("pairs s,d of different ids below {nodes}");
         flags.refusal("--partition", expected)
     })
 }
 
 fn outages(flags: &Flags, nodes: u32) -> Result<Vec<Outage>, Refusal> {
     let numbers = flags.list("--outage")?.unwrap_or_default();
-    let (quadruples, rest) = numbers.as_chunks();
-    let outages: Option<_> = quadruples
-        .iter()
-        .map(|&[from, until, s, d]| {
+    let outages: Option<_> = numbers
+        .chunks(4)
+        .map(|quadruple| {
+            let [from, until, s, d]: [u32; 4] = quadruple.try_into().ok()?;
             let link = link(s, d, nodes).filter(|_| from <= until)?;
             Some(Outage { from, until, link })
         })
         .collect();
-    outages.filter(|_| rest.is_empty()).ok_or_else(|| {
-        let expected = format_args!(
+    outages.ok_or_else(|| {
+        let expected = format!(
             "quadruples from,until,s,d with from <= until and different ids s, d below {nodes}"
         );
         flags.refusal("--outage", expected)

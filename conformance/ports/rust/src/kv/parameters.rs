@@ -98,12 +98,13 @@ fn cut(flags: &Flags, ops: u32) -> Result<Option<Cut>, Refusal> {
 }
 
 fn cut_replicas(flags: &Flags) -> Result<BTreeSet<ReplicaId>, Refusal> {
-    let Some(ids) = flags.list("--cut")? else {
-        return Ok(BTreeSet::from([3, 4]));
+    let ids = match flags.list("--cut")? {
+        Some(ids) => ids,
+        None => return Ok(BTreeSet::from([3, 4])),
     };
     let replicas: BTreeSet<_> = ids.iter().copied().collect();
     if replicas.len() < ids.len() || replicas.iter().any(|&id| id >= REPLICAS) {
-        let expected = format_args!("different ids below {REPLICAS}");
+        let expected = format!("different ids below {REPLICAS}");
         return Err(flags.refusal("--cut", expected));
     }
     Ok(replicas)

@@ -71,8 +71,8 @@ impl Member for Node {
         delay_key: DelayKey::Seq,
         are_fifo: false,
     };
-    const MAGIC: &[u8; 8] = b"DSEPAX01";
-    const COMMAND: &str = "val-";
+    const MAGIC: &'static [u8; 8] = b"DSEPAX01";
+    const COMMAND: &'static str = "val-";
 
     fn new(id: NodeId, parameters: &Parameters) -> Self {
         let mut node = Self {
@@ -284,8 +284,9 @@ impl Node {
     /// Whether a quorum has promised: then the candidate leads, and proposes again what it was told
     /// of; what nobody has told of is filled with no-ops.
     fn wins(&mut self, out: &mut Outbox<impl Observer>) -> bool {
-        let Role::Candidate(candidacy) = &mut self.role else {
-            return false;
+        let candidacy = match &mut self.role {
+            Role::Candidate(candidacy) => candidacy,
+            _ => return false,
         };
         if candidacy.promises.len() < self.quorum {
             return false;
@@ -319,7 +320,7 @@ impl Candidacy {
     fn merge(&mut self, accepts: &Accepts) {
         for (slot, accept) in accepts.iter() {
             let known = self.merged.get(slot);
-            if known.is_none_or(|known| accept.ballot > known.ballot) {
+            if known.map_or(true, |known| accept.ballot > known.ballot) {
                 Rc::make_mut(&mut self.merged).insert(slot, accept.clone());
             }
         }
@@ -330,8 +331,9 @@ impl Candidacy {
 impl Node {
     fn propose_next(&mut self, value: Value, out: &mut Outbox<impl Observer>) {
         let (id, ballot) = (self.id, self.my_ballot);
-        let Role::Leader(leadership) = &mut self.role else {
-            return;
+        let leadership = match &mut self.role {
+            Role::Leader(leadership) => leadership,
+            _ => return,
         };
         let slot = leadership.proposals.len();
         leadership.proposals.push(Proposal {
@@ -348,8 +350,9 @@ impl Node {
     }
 
     fn try_decide(&mut self, slot: usize, out: &mut Outbox<impl Observer>) {
-        let Role::Leader(Leadership { proposals, .. }) = &self.role else {
-            return;
+        let proposals = match &self.role {
+            Role::Leader(Leadership { proposals, .. }) => proposals,
+            _ => return,
         };
         let Proposal { value, acceptors } = &proposals[slot];
         if acceptors.len() >= self.quorum && !self.learned.contains(slot) {
@@ -390,8 +393,9 @@ impl Node {
     }
 
     fn repeat_undecided(&self, out: &mut Outbox<impl Observer>) {
-        let Role::Leader(Leadership { proposals, .. }) = &self.role else {
-            return;
+        let proposals = match &self.role {
+            Role::Leader(Leadership { proposals, .. }) => proposals,
+            _ => return,
         };
         let ballot = self.my_ballot;
         let undecided = proposals.iter().enumerate().skip(self.learned.first_gap());

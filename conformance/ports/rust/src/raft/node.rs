@@ -60,8 +60,8 @@ impl Member for Node {
         delay_key: DelayKey::Tick,
         are_fifo: false,
     };
-    const MAGIC: &[u8; 8] = b"DSERAFT1";
-    const COMMAND: &str = "cmd-";
+    const MAGIC: &'static [u8; 8] = b"DSERAFT1";
+    const COMMAND: &'static str = "cmd-";
 
     fn new(id: NodeId, parameters: &Parameters) -> Self {
         let mut node = Self {
@@ -192,7 +192,7 @@ impl Node {
         out: &mut Outbox<impl Observer>,
     ) {
         let granted = is_current
-            && self.voted_for.is_none_or(|other| other == from)
+            && self.voted_for.map_or(true, |other| other == from)
             && last >= (self.log.last_term(), self.log.len());
         if granted {
             self.voted_for = Some(from);
@@ -326,8 +326,9 @@ impl Node {
         len: usize,
         out: &mut Outbox<impl Observer>,
     ) {
-        let Role::Leader(leadership) = &mut self.role else {
-            return;
+        let leadership = match &mut self.role {
+            Role::Leader(leadership) => leadership,
+            _ => return,
         };
         let peer = from as usize;
         if ok {
@@ -345,8 +346,9 @@ impl Node {
 
     fn advance_commit(&mut self) {
         let len = self.log.len();
-        let Role::Leader(leadership) = &mut self.role else {
-            return;
+        let leadership = match &mut self.role {
+            Role::Leader(leadership) => leadership,
+            _ => return,
         };
         if len == self.commit_index {
             return; // Most replies: spares them the count.

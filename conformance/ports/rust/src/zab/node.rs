@@ -113,8 +113,8 @@ impl Member for Node {
         delay_key: DelayKey::Seq,
         are_fifo: true,
     };
-    const MAGIC: &[u8; 8] = b"DSEZAB01";
-    const COMMAND: &str = "zab-";
+    const MAGIC: &'static [u8; 8] = b"DSEZAB01";
+    const COMMAND: &'static str = "zab-";
 
     fn new(id: NodeId, parameters: &Parameters) -> Self {
         let vote = Vote {
@@ -195,8 +195,9 @@ impl Member for Node {
 
     fn propose(&mut self, payload: Rc<str>, out: &mut Outbox<impl Observer>) {
         out.tell(Injected { payload: &payload });
-        let Some(leadership) = self.role.leading() else {
-            return;
+        let leadership = match self.role.leading() {
+            Some(leadership) => leadership,
+            None => return,
         };
         leadership.next_counter += 1;
         let zxid = Zxid {
@@ -238,8 +239,9 @@ impl Node {
     }
 
     fn try_elect(&mut self, out: &mut Outbox<impl Observer>) {
-        let Some(election) = self.role.looking() else {
-            return;
+        let election = match self.role.looking() {
+            Some(election) => election,
+            None => return,
         };
         let candidate = election.vote.candidate;
         let votes = election.vote_view.values();
@@ -325,8 +327,9 @@ impl Node {
     }
 
     fn check_discovery(&mut self, out: &mut Outbox<impl Observer>) {
-        let Some(leadership) = self.role.leading() else {
-            return;
+        let leadership = match self.role.leading() {
+            Some(leadership) => leadership,
+            None => return,
         };
         if leadership.discovered || leadership.epoch_acks.len() + 1 < self.quorum {
             return;
@@ -384,8 +387,9 @@ impl Node {
         out: &mut Outbox<impl Observer>,
     ) {
         let own_freshness = self.freshness();
-        let Some(leadership) = self.role.leading_in(epoch) else {
-            return;
+        let leadership = match self.role.leading_in(epoch) {
+            Some(leadership) => leadership,
+            None => return,
         };
         leadership.heard.insert(from);
         if !leadership.discovered && freshness > own_freshness {
@@ -411,8 +415,9 @@ impl Node {
         out: &mut Outbox<impl Observer>,
     ) {
         let leading = self.role.leading();
-        let Some(leadership) = leading.filter(|own| accepted_epoch >= own.new_epoch) else {
-            return;
+        let leadership = match leading.filter(|own| accepted_epoch >= own.new_epoch) {
+            Some(leadership) => leadership,
+            None => return,
         };
         if accepted_epoch == leadership.new_epoch && leadership.discovered {
             leadership.epoch_acks.insert(from);
@@ -432,8 +437,9 @@ impl Node {
 impl Node {
     fn check_sync(&mut self, out: &mut Outbox<impl Observer>) {
         let last_zxid = self.history.last_zxid();
-        let Some(leadership) = self.role.leading() else {
-            return;
+        let leadership = match self.role.leading() {
+            Some(leadership) => leadership,
+            None => return,
         };
         if !leadership.discovered
             || leadership.established
@@ -481,8 +487,9 @@ impl Node {
         out: &mut Outbox<impl Observer>,
     ) {
         let leading = self.role.leading_in(epoch);
-        let Some(leadership) = leading.filter(|own| own.discovered) else {
-            return;
+        let leadership = match leading.filter(|own| own.discovered) {
+            Some(leadership) => leadership,
+            None => return,
         };
         leadership.heard.insert(from);
         leadership.leader_acks.insert(from);
@@ -518,8 +525,9 @@ impl Node {
 
     fn try_commit(&mut self, out: &mut Outbox<impl Observer>) {
         let last_zxid = self.history.last_zxid();
-        let Some(leadership) = self.role.leading() else {
-            return;
+        let leadership = match self.role.leading() {
+            Some(leadership) => leadership,
+            None => return,
         };
         let mut held: Vec<Zxid> = leadership.acked.values().copied().collect();
         held.push(last_zxid);
@@ -587,8 +595,9 @@ impl Node {
     /// discovery or synchronization gets it again.
     fn send_heartbeats(&mut self, out: &mut Outbox<impl Observer>) {
         let leading = self.role.leading();
-        let Some(leadership) = leading.filter(|own| out.now >= own.heartbeat_due) else {
-            return;
+        let leadership = match leading.filter(|own| out.now >= own.heartbeat_due) {
+            Some(leadership) => leadership,
+            None => return,
         };
         out.tell(Timer::Heartbeat);
         leadership.heartbeat_due = out.now + HEARTBEAT_INTERVAL;
