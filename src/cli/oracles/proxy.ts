@@ -1,4 +1,5 @@
 import type { Agent, IncomingMessage } from "node:http";
+import { createRequire } from "node:module";
 import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
 import { warn } from "../usage.ts";
@@ -26,8 +27,8 @@ export function isInRange(hostname: string, range: string): boolean {
 }
 
 /** Loaded on demand: importing it also loads Node's whole `fetch`, which commands without an endpoint don't need. */
-const loadClient = (protocol: string) =>
-  process.getBuiltinModule(protocol === "https:" ? "node:https" : "node:http");
+const loadClient = (protocol: string): typeof import("node:http") =>
+  createRequire(import.meta.url)(protocol === "https:" ? "node:https" : "node:http");
 
 /** By origin; null if it needs no proxy. */
 const agents = new Map<string, Agent | null>();

@@ -1,10 +1,12 @@
-import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/ending.ts";
+import { ErrorExcerpt } from "./error_excerpt.ts";
+import { type LauncherEvent, runLauncher, type StartRequest } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
 
@@ -12,26 +14,6 @@ import { plainWords } from "./program_command.ts";
  * Starts programs from a small process, the launcher. Node copies the page tables of its whole process for each program that it
  * starts. An exam is a large process, where that takes ten times as long.
  */
-
-interface StartRequest {
-  readonly id: number;
-  readonly line: string;
-  /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
-  readonly words: readonly string[] | null;
-  readonly cwd: string;
-  readonly env: NodeJS.ProcessEnv;
-  /** The file for standard input, if any. */
-  readonly stdin: string | undefined;
-  /** The paths of the pipes for standard output and standard error. A stream without one gets a connection. */
-  readonly pipes: readonly (string | null)[];
-}
-
-/** The launcher's message that a program has started, failed to start, or exited. */
-type LauncherEvent = { readonly id: number } & (
-  | { readonly pid: number }
-  | { readonly error: string }
-  | { readonly code: number | null; readonly signal: NodeJS.Signals | null }
-);
 
 /** A connection begins with the program's id and the number of the stream, in this many characters. */
 const HEADER_BYTES = 16;
@@ -47,91 +29,16 @@ const MINIMAL_NODE_FLAGS = [
   "--v8-pool-size=1",
 ];
 
-/**
- * Runs in the launcher process, which gets this function as text, so it can't use anything else in this module. A program writes
- * directly into two pipes or connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
- */
-function launcher(folder: string, address: string, headerBytes: number): void {
-  const { spawn } = process.getBuiltinModule("node:child_process");
-  const { connect } = process.getBuiltinModule("node:net");
-  const { closeSync, constants, openSync, rmSync } = process.getBuiltinModule("node:fs");
-  const groups = new Map<number, number>();
-  const send = (event: LauncherEvent): void => {
-    if (process.connected) process.send?.(event);
-  };
-  const connection = (header: string): Promise<Socket> =>
-    new Promise((resolve, reject) => {
-      const socket = connect(address).on("error", reject);
-      socket.write(header.padStart(headerBytes), () => resolve(socket));
-    });
-  const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) => {
-    try {
-      // Set PWD, as a shell would.
-      const env = { ...options.env, PWD: `${options.cwd}` };
-      const child = spawn(file, args, { ...options, env }).on("error", () => {});
-      return child.pid === undefined ? null : child;
-    } catch {
-      return null;
-    }
-  };
-  const start = async ({
-    id,
-    line,
-    words,
-    cwd,
-    env,
-    stdin,
-    pipes,
-  }: StartRequest): Promise<void> => {
-    const outputs: (number | Socket)[] = [];
-    let input: number | undefined;
-    // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
-    const mode = constants.O_WRONLY | constants.O_NONBLOCK;
-    try {
-      for (const [i, path] of pipes.entries()) {
-        outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
-      }
-      if (stdin !== undefined) input = openSync(stdin, "r");
-      // Its own process group, so that all its children can be ended with it.
-      const options: SpawnOptions = {
-        detached: true,
-        stdio: [input ?? "ignore", ...outputs],
-        cwd,
-        env,
-      };
-      // If the direct spawn fails, fall back to the shell, which either finds the command or prints why it can't.
-      const child =
-        (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
-      child.on("error", ({ message }) => send({ id, error: message }));
-      child.on("exit", (code, signal) => send({ id, code, signal }));
-      if (child.pid !== undefined) {
-        groups.set(id, child.pid);
-        send({ id, pid: child.pid });
-      }
-    } finally {
-      if (input !== undefined) closeSync(input);
-      // If the outputs stayed open after a failed spawn, the parent process would never exit.
-      for (const output of outputs) {
-        if (typeof output === "number") closeSync(output);
-        else output.destroy();
-      }
-    }
-  };
-  process.on("message", (message: StartRequest | { readonly ended: number }) => {
-    if ("ended" in message) groups.delete(message.ended);
-    else start(message).catch((error) => send({ id: message.id, error: String(error) }));
-  });
-  process.on("disconnect", () => {
-    rmSync(folder, { recursive: true, force: true });
-    for (const group of groups.values()) {
-      try {
-        process.kill(-group, "SIGKILL");
-      } catch {
-        // The group has already exited.
-      }
-    }
-    process.exit();
-  });
+/** The launcher has died. */
+export class LauncherError extends Error {
+  readonly stderr: string;
+
+  constructor({ code, signal }: ProcessEnd, stderr: string) {
+    super(
+      `Assay's launcher ${signal === null ? `exited with ${code}` : `was killed by ${signal}`}`,
+    );
+    this.stderr = stderr;
+  }
 }
 
 /** A promise that is settled from outside. Node 20 has no Promise.withResolvers. */
@@ -161,6 +68,8 @@ class PendingProgram {
 export class StartedProgram {
   /** Null while the program runs. */
   ending: ProcessEnd | null = null;
+  /** Set if the program was killed because the launcher failed, which is not its fault. */
+  launcherError: Error | null = null;
   readonly stdout: Socket;
   readonly stderr: Socket;
   /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
@@ -228,19 +137,19 @@ class Launcher {
       .on("error", (error) => this.end(error))
       .listen(address)
       .unref();
-    const given = [folder, address, HEADER_BYTES].map((one) => JSON.stringify(one));
+    const args = [folder, address, HEADER_BYTES].map((value) => JSON.stringify(value));
+    const script = `(${runLauncher})(require, ${args})`;
     const { NODE_OPTIONS: _, ...env } = process.env;
     // In its own session, so that Ctrl-C in a terminal doesn't end it before the programs.
-    this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", `(${launcher})(${given})`], {
-      stdio: ["ignore", "ignore", "ignore", "ipc"],
+    this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", script], {
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
       detached: true,
       env,
     });
     this.child.on("message", (event: LauncherEvent) =>
       this.pending.get(event.id)?.handleEvent(event),
     );
-    this.child.on("error", (error) => this.end(error));
-    this.child.on("exit", () => this.end(new Error("the process that runs programs has ended")));
+    this.watchForExit();
     this.child.unref();
     this.child.channel?.unref();
   }
@@ -291,6 +200,26 @@ class Launcher {
     for (const program of this.programs.values()) program.kill();
   }
 
+  /** If the launcher dies, fails its programs with its stderr. */
+  private watchForExit(): void {
+    const { child } = this;
+    const stream = child.stderr as Socket | undefined;
+    const stderr = new ErrorExcerpt();
+    stream?.on("data", (chunk: Buffer) => stderr.push(chunk)).unref();
+    child.on("error", (error) => {
+      // Sending to a launcher that has died is an error too, but "close" has the cause.
+      if (child.pid === undefined) this.end(error);
+    });
+    // Keep our process running until "close".
+    child.on("disconnect", () => {
+      child.ref();
+      stream?.ref();
+    });
+    child.on("close", (code, signal) =>
+      this.end(new LauncherError({ code, signal }, stderr.toString())),
+    );
+  }
+
   private accept(socket: Socket): void {
     const read = (): void => {
       const header: Buffer | null = socket.read(HEADER_BYTES);
@@ -306,6 +235,7 @@ class Launcher {
   private end(error: Error): void {
     if (current === this) current = null;
     // Without the launcher, the programs' exits would never be reported.
+    for (const program of this.programs.values()) program.launcherError = error;
     this.killAll();
     for (const { group, ending } of this.pending.values()) {
       group.reject(error);

@@ -1,7 +1,8 @@
+import { chmodSync } from "node:fs";
 import { expect, test } from "vitest";
 import { startProgram } from "../../../src/cli/program/launcher.ts";
 import { plainWords } from "../../../src/cli/program/program_command.ts";
-import { ROOT, run, temporaryFolder } from "../support.ts";
+import { ROOT, run, temporaryFolder, write } from "../support.ts";
 
 /** program.node.test.ts tests how Assay reads and ends a program under exam. */
 
@@ -28,6 +29,40 @@ test("a line that can't be started gets an error, and leaves nothing to wait for
     await startProgram("echo \\0", process.env).catch(() => console.log("refused"));`;
   const ended = await run(process.execPath, ["--input-type=module", "-e", script]);
   expect(ended).toMatchObject({ code: 0, stdout: "refused\n" });
+});
+
+/** Runs a command, then `true`, in a process whose first launcher is `execPath`. */
+async function runWithLauncher(execPath: string, command: string) {
+  const script = `const { runProgram } = await import("${ROOT}/src/cli/program/program.ts");
+    const results = [];
+    for (const [execPath, program] of [process.argv.slice(1), [process.execPath, "true"]]) {
+      process.execPath = execPath;
+      const result = await runProgram({ program, without: [], timeoutMilliseconds: 600000 }, "");
+      results.push(result.trouble ?? result.kind);
+    }
+    console.log(JSON.stringify(results));`;
+  const args = ["--input-type=module", "-e", script, execPath, command];
+  const env = { TMPDIR: temporaryFolder() };
+  return JSON.parse((await run(process.execPath, args, { env })).stdout);
+}
+
+test("a launcher that fails to start is reported with its stderr, and replaced", async () => {
+  const broken = write(temporaryFolder(), "node", "#!/bin/sh\nprintf 'bad option' >&2; exit 9\n");
+  chmodSync(broken, 0o755);
+  const message = "the program could not be run: Assay's launcher exited with 9";
+  expect(await runWithLauncher(broken, "true")).toEqual([
+    { kind: "not-started", message, stderr: "bad option" },
+    "output",
+  ]);
+});
+
+test("a launcher that dies during a run isn't reported as the program's crash", async () => {
+  // More output than a pipe holds, so the program goes on only once Assay is reading it.
+  const command = "head -c 200000 /dev/zero; kill -KILL $PPID; sleep 600";
+  expect(await runWithLauncher(process.execPath, command)).toMatchObject([
+    { kind: "not-started", message: expect.stringContaining("launcher was killed by SIGKILL") },
+    "output",
+  ]);
 });
 
 test.each([

@@ -1,0 +1,116 @@
+import type { SpawnOptions } from "node:child_process";
+import type { Socket } from "node:net";
+
+/** The code of the launcher process, and its messages. launcher.ts starts it. */
+
+export interface StartRequest {
+  readonly id: number;
+  readonly line: string;
+  /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
+  readonly words: readonly string[] | null;
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+  /** The file for standard input, if any. */
+  readonly stdin: string | undefined;
+  /** The paths of the pipes for standard output and standard error. A stream without one gets a connection. */
+  readonly pipes: readonly (string | null)[];
+}
+
+/** The launcher's message that a program has started, failed to start, or exited. */
+export type LauncherEvent = { readonly id: number } & (
+  | { readonly pid: number }
+  | { readonly error: string }
+  | { readonly code: number | null; readonly signal: NodeJS.Signals | null }
+);
+
+/**
+ * Runs in the launcher process, which gets this function as text, so it can't use anything else in this module. A program writes
+ * directly into two pipes or connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
+ */
+export function runLauncher(
+  load: NodeJS.Require,
+  folder: string,
+  address: string,
+  headerBytes: number,
+): void {
+  const { spawn }: typeof import("node:child_process") = load("node:child_process");
+  const { connect }: typeof import("node:net") = load("node:net");
+  const { closeSync, constants, openSync, rmSync }: typeof import("node:fs") = load("node:fs");
+  const groups = new Map<number, number>();
+  const send = (event: LauncherEvent): void => {
+    if (process.connected) process.send?.(event);
+  };
+  const connection = (header: string): Promise<Socket> =>
+    new Promise((resolve, reject) => {
+      const socket = connect(address).on("error", reject);
+      socket.write(header.padStart(headerBytes), () => resolve(socket));
+    });
+  const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) => {
+    try {
+      // Set PWD, as a shell would.
+      const env = { ...options.env, PWD: `${options.cwd}` };
+      const child = spawn(file, args, { ...options, env }).on("error", () => {});
+      return child.pid === undefined ? null : child;
+    } catch {
+      return null;
+    }
+  };
+  const start = async ({
+    id,
+    line,
+    words,
+    cwd,
+    env,
+    stdin,
+    pipes,
+  }: StartRequest): Promise<void> => {
+    const outputs: (number | Socket)[] = [];
+    let input: number | undefined;
+    // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
+    const mode = constants.O_WRONLY | constants.O_NONBLOCK;
+    try {
+      for (const [i, path] of pipes.entries()) {
+        outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
+      }
+      if (stdin !== undefined) input = openSync(stdin, "r");
+      // Its own process group, so that all its children can be ended with it.
+      const options: SpawnOptions = {
+        detached: true,
+        stdio: [input ?? "ignore", ...outputs],
+        cwd,
+        env,
+      };
+      // If the direct spawn fails, fall back to the shell, which either finds the command or prints why it can't.
+      const child =
+        (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
+      child.on("error", ({ message }) => send({ id, error: message }));
+      child.on("exit", (code, signal) => send({ id, code, signal }));
+      if (child.pid !== undefined) {
+        groups.set(id, child.pid);
+        send({ id, pid: child.pid });
+      }
+    } finally {
+      if (input !== undefined) closeSync(input);
+      // If the outputs stayed open after a failed spawn, the parent process would never exit.
+      for (const output of outputs) {
+        if (typeof output === "number") closeSync(output);
+        else output.destroy();
+      }
+    }
+  };
+  process.on("message", (message: StartRequest | { readonly ended: number }) => {
+    if ("ended" in message) groups.delete(message.ended);
+    else start(message).catch((error) => send({ id: message.id, error: String(error) }));
+  });
+  process.on("disconnect", () => {
+    rmSync(folder, { recursive: true, force: true });
+    for (const group of groups.values()) {
+      try {
+        process.kill(-group, "SIGKILL");
+      } catch {
+        // The group has already exited.
+      }
+    }
+    process.exit();
+  });
+}
