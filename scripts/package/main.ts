@@ -72,7 +72,7 @@ async function buildCommands(): Promise<void> {
       rolldownOptions: {
         input: {
           assay: join(SRC, "cli/start.js"),
-          library: join(SRC, "library.ts"),
+          library: join(SRC, "cli/packaged/library.ts"),
           miniflare: join(SRC, "cli/miniflare.ts"),
         },
         output: {

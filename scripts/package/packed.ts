@@ -59,7 +59,7 @@ export function install(tarball: string, base: string, node = process.execPath):
 }
 
 /** Installs another version of Node from the registry, in a new folder in `base`. Returns its path. */
-export function installNode(version: number, base: string, env = process.env): string {
+export function installNode(version: number | string, base: string, env = process.env): string {
   const folder = mkdtempSync(join(base, "node-"));
   // The package downloads Node in a script. Since version 12, npm only runs scripts that are allowed.
   const allowed = JSON.stringify({ allowScripts: { node: true } });

@@ -2,34 +2,36 @@
  * Builds the command line into build/commands: generates the simulations with mutations, then bundles. If the full set of packages
  * isn't installed, it first installs the few that it needs. Plain JavaScript, because it must run on an older Node.
  */
-import { execFileSync } from "node:child_process";
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import "../../src/cli/old_node.js";
 import { COMMAND_CHUNKS } from "./command_chunks.js";
+import { installSubset } from "./locked_packages.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
 const isFullInstall = existsSync(join(ROOT, "node_modules/.installed"));
 /** The bundler, the Markdown parser for the specification, and the command line's dependencies. */
-const REQUIRED_PACKAGES = ["js-yaml", "marked", "pako", "protobufjs", "rolldown", "zod"];
+const REQUIRED_PACKAGES = [
+  "js-yaml",
+  "marked",
+  "pako",
+  "protobufjs",
+  "rolldown",
+  "tinyglobby",
+  "zod",
+];
 /** Packages that only the oracle needs. This bundle never starts the oracle. */
 const ORACLE_PACKAGES = ["miniflare", "vite", "wrangler"];
 
 const startTime = new Date();
-if (!isFullInstall) install();
+if (!isFullInstall) {
+  const title = "what the command line needs";
+  installSubset({ root: ROOT, folder: PACKAGES, names: REQUIRED_PACKAGES, title });
+}
 const require = createRequire(join(isFullInstall ? ROOT : PACKAGES, "package.json"));
 const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const { build } = await load("rolldown");
@@ -52,47 +54,6 @@ if (!isFullInstall) {
   rmSync(node, { force: true });
   mkdirSync(dirname(node), { recursive: true });
   symlinkSync(process.execPath, node);
-}
-
-/** Installs the required packages in the versions that package-lock.json pins. */
-function install() {
-  const { packages, ...lock } = JSON.parse(readFileSync(join(ROOT, "package-lock.json"), "utf8"));
-  const { devDependencies } = packages[""];
-  const own = {
-    dependencies: Object.fromEntries(
-      REQUIRED_PACKAGES.map((name) => [name, devDependencies[name]]),
-    ),
-  };
-  const needed = { "": own };
-  const keep = (name) => {
-    const path = `node_modules/${name}`;
-    if (path in needed || !(path in packages)) return;
-    for (const [other, { dev: _, ...found }] of Object.entries(packages)) {
-      if (other === path || other.startsWith(`${path}/`)) needed[other] = found;
-    }
-    const { dependencies, optionalDependencies } = packages[path];
-    for (const each of Object.keys({ ...dependencies, ...optionalDependencies })) keep(each);
-  };
-  REQUIRED_PACKAGES.forEach(keep);
-  const text = JSON.stringify({ ...lock, packages: needed });
-  const file = join(PACKAGES, "package-lock.json");
-  const isInstalled = existsSync(join(PACKAGES, "node_modules/.package-lock.json"));
-  if (isInstalled && readFileSync(file, "utf8") === text) return;
-  console.log("installing what the command line needs (npm ci) ...");
-  mkdirSync(PACKAGES, { recursive: true });
-  writeFileSync(
-    join(PACKAGES, "package.json"),
-    JSON.stringify({ private: true, type: "module", ...own }),
-  );
-  writeFileSync(file, text);
-  const options = [
-    "--dry-run=false",
-    "--ignore-scripts",
-    "--no-audit",
-    "--no-fund",
-    "--loglevel=error",
-  ];
-  execFileSync("npm", ["ci", ...options], { cwd: PACKAGES, stdio: "inherit" });
 }
 
 async function bundle(input, dir, external, output = {}) {

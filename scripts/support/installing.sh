@@ -1,17 +1,48 @@
-# Code shared by setup.sh and setup_commands.sh, which source this file from the repository's root.
+# Functions for the scripts that install npm packages. They source this file from the repository's root.
+. scripts/support/apt.sh
 
-if ! command -v npm >/dev/null 2>&1; then
-  if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
-    apt-get update -qq && apt-get install -y -qq npm
-  else
-    echo "npm is missing: install Node.js with npm (https://nodejs.org), then run this again" >&2
-    exit 2
+# Fails with a message unless the machine has npm, and a Node that can run the installation.
+require_npm() {
+  if ! has npm; then
+    echo "npm is missing; it comes with Node (https://nodejs.org)" >&2
+    apt_install npm || return 2
   fi
-fi
+  local version
+  version=$(node --version) || return 2
+  version=${version#v}
+  if [ "${version%%.*}" -lt 18 ]; then
+    echo "assay needs Node 18 or later; this is Node $version" >&2
+    return 2
+  fi
+}
+
+# Whether the machine's Node satisfies the `engines` of all native packages. npm silently skips those that it doesn't satisfy.
+is_node_recent() {
+  local major minor
+  IFS=v. read -r _ major minor _ < <(node --version)
+  ((major > 22 || (major == 22 && minor >= 12) || (major == 20 && minor >= 19)))
+}
+
+# fetch_node puts the pinned Node here. It can't be in node_modules, which `npm ci` deletes.
+fetched_node=$PWD/build/node/node_modules/node/bin/node
+
+is_node_fetched() { [ -x "$fetched_node" ] && cmp -s package-lock.json build/node/.installed; }
+
+fetch_node() {
+  is_node_fetched && return
+  require_npm && rm -rf build/node && node scripts/support/install_node.js && cp package-lock.json build/node/.installed
+}
+
+# npm_on_fetched_node ARGUMENT...: changing PATH isn't enough, because a version manager's `npm` selects a Node itself.
+npm_on_fetched_node() {
+  local script
+  script=$(npm exec --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
+    PATH=${fetched_node%/*}:$PATH "$fetched_node" "$script" "$@"
+}
 
 # Waits for the process that has locked descriptor 9. The lock ends with that process. macOS has no flock.
 lock() {
-  if command -v flock >/dev/null 2>&1; then
+  if has flock; then
     flock -n 9 || { echo "waiting for the installation that runs already ..." && flock 9; }
   else
     perl -e 'open my $file, ">&=", 9 and flock $file, 2'

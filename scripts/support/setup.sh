@@ -1,21 +1,31 @@
 #!/usr/bin/env bash
-# Installs all packages of the repository once. Other scripts source it from the repository's root. Needs bash and npm, and
-# installs its own Node (the npm package `node`), so an old one on the machine is fine. What only the command line needs comes from
+# Installs all packages of the repository once. Other scripts source it from the repository's root. Needs bash, Node 18 and npm,
+# and installs its own Node (the npm package `node`). What only the command line needs comes from
 # scripts/support/setup_commands.sh.
 . scripts/support/installing.sh
 
-installed() {
-  [ -x node_modules/.bin/node ] && node_modules/.bin/node scripts/support/installed.js 2>/dev/null
-}
+check_packages() { node_modules/.bin/node scripts/support/installed.js; }
+
+installed() { check_packages 2>/dev/null; }
 
 install_all() {
+  # Under `npm run`, PATH leads to the Node of the installation that is about to be deleted.
+  rm -f node_modules/.bin/node node_modules/.installed
+  hash -r
+  require_npm || return
+  local npm=npm
+  if ! is_node_recent; then
+    fetch_node || return
+    npm=npm_on_fetched_node
+  fi
   echo "installing all pinned packages, with the Workers runtime and the tests' tools (npm ci) ..."
-  # The flags override settings inherited from the npm that runs this script, such as --dry-run.
-  npm ci --include=dev --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error
+  # The flags override the user's settings, and those inherited from an npm that runs this script, such as --dry-run.
+  "$npm" ci --include=dev --include=optional --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error &&
+    check_packages
 }
 
 once installed install_all || return 2
-# bin/assay only compares this file, because checking every package would double its startup time.
+# Unless it needs native code, bin/assay only compares this file, because checking every package would double its startup time.
 if ! cmp -s package-lock.json node_modules/.installed; then
   { rm -f node_modules/.installed && cp package-lock.json node_modules/.installed; } 2>/dev/null || true
 fi

@@ -18,10 +18,13 @@ build() {
   fi && mkdir -p "$(dirname "$built")" && printf '%s' "$sum" >"$built"
 }
 
-is_recent='const [major, minor] = process.versions.node.split(".").map(Number);
-process.exit(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19) ? 0 : 1)'
-if [ -x "$own" ] || node -e "$is_recent"; then
-  once is_built build || return 2
+if [ -x "$own" ]; then
+  # The build needs native packages, so repair an installation that lacks one.
+  . scripts/support/setup.sh && once is_built build
+elif ! require_npm; then
+  return 2
+elif is_node_recent; then
+  once is_built build
 else
   . scripts/support/setup.sh
 fi

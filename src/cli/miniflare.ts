@@ -1,7 +1,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { isFolder } from "./files.ts";
-import { serveLabFolders } from "./lab_folder/open_folder.ts";
+import { NODE_PROBLEM } from "./old_node.js";
 
 /** `assay/miniflare`: starts the oracle of `assay serve` from a test. */
 
@@ -21,7 +21,10 @@ export interface RunningOracle extends AsyncDisposable {
 
 /** Starts an oracle under Miniflare, which must be installed. It ends with this process at the latest. */
 export async function serve(options: ServeOptions = {}): Promise<RunningOracle> {
+  // Assay's other modules are imported after this check, because an old Node rejects them with a SyntaxError.
+  if (NODE_PROBLEM !== null) throw new Error(NODE_PROBLEM);
   const { port, folders } = readOptions(options);
+  const { serveLabFolders } = await import("./lab_folder/open_folder.ts");
   const labs = folders.length === 0 ? undefined : await serveLabFolders(folders, { isQuiet: true });
   const { startOracle } = await import("./oracles/local_oracle.ts");
   const { url, stop } = await startOracle({ port, labs, isEmbedded: true });
@@ -43,6 +46,10 @@ function readOptions(options: ServeOptions): { port: number; folders: string[] }
   if (missing.length > 0) refuse(`labs has ${JSON.stringify(missing[0])}, which is no folder`);
   // Files are read at each request, and a test may change its directory meanwhile.
   return { port, folders: labs.map((lab) => resolve(lab)) };
+}
+
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
 }
 
 function refuse(issue: string): never {

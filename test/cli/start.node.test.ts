@@ -65,13 +65,16 @@ test("npm start leaves no process behind when it is killed", {
   expect(await freePort(port)).toBe(port);
 });
 
-test("assay says that an older Node is too old", async () => {
-  const older = `Object.defineProperty(process, "versions", { value: { node: "18.20.2" } })`;
-  const preload = `data:text/javascript,${encodeURIComponent(older)}`;
-  const args = ["--import", preload, `${ROOT}/src/cli/start.js`, "--version"];
-  const stderr = "assay needs Node 20 or later; this is Node 18.20.2\n";
-  expect(await run(process.execPath, args)).toEqual({ code: 2, stdout: "", stderr });
-});
+test.each(["18.20.2", "20.11.1", "21.6.2"])(
+  "assay says that Node %s is too old",
+  async (version) => {
+    const older = `Object.defineProperty(process, "versions", { value: { node: "${version}" } })`;
+    const preload = `data:text/javascript,${encodeURIComponent(older)}`;
+    const args = ["--import", preload, `${ROOT}/src/cli/start.js`, "--version"];
+    const stderr = `assay needs Node 22 or later; this is Node ${version}\n`;
+    expect(await run(process.execPath, args)).toEqual({ code: 2, stdout: "", stderr });
+  },
+);
 
 test("a program under exam gets the caller's PATH", { tags: "deep" }, async () => {
   const folder = temporaryFolder();

@@ -6,6 +6,7 @@ const SLOW_FILES = [
   "test/cli/exam/published_bugs.node.test.ts",
   "test/cli/exam/program_kinds.node.test.ts",
   "test/cli/packaged/git_install.node.test.ts",
+  "test/cli/packaged/old_node.node.test.ts",
 ];
 
 const isSlow = ({ moduleId }: TestSpecification) =>

@@ -1,5 +1,5 @@
-import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { globSync } from "tinyglobby";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
 import { type ProjectFile, pathLiteral, readProjectFile, shownPath } from "./project_files.ts";
@@ -83,8 +83,8 @@ function membersOf({ folder, text }: ProjectFile): ProjectFile[] {
   const foldersOf = (key: string) => {
     const [, list = ""] = new RegExp(`^\\s*${key}\\s*=\\s*\\[([^\\]]*)`, "m").exec(text) ?? [];
     return [...list.replaceAll(/\s#.*/g, "").matchAll(/(["'])(.*?)\1/g)]
-      .flatMap(([, , pattern = ""]) => globSync(pattern, { cwd: folder }).sort())
-      .map((member) => resolve(folder, member));
+      .flatMap(([, , pattern = ""]) => globSync(`${pattern}/${CARGO_FILE}`, { cwd: folder }).sort())
+      .map((manifest) => resolve(folder, manifest, ".."));
   };
   const excluded = foldersOf("exclude");
   return [...new Set([...foldersOf("default-members"), ...foldersOf("members")])]

@@ -1,5 +1,6 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { globSync } from "tinyglobby";
 import { capitalise } from "../../base/text/sentences.ts";
 import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";

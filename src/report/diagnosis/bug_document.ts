@@ -88,9 +88,8 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
       bugs,
     );
   }
-  const { real = [], differences = [] } = Object.groupBy(bugs, (bug) =>
-    differenceOf(lab, bug) ? "differences" : "real",
-  );
+  const real = bugs.filter((bug) => !differenceOf(lab, bug));
+  const differences = bugs.filter((bug) => differenceOf(lab, bug));
   const known = listText(lab, `${lab.id}: known bugs`, real);
   if (differences.length === 0) return known;
   const title = `${lab.id}: ${plural(differences.length, "difference")} from Assay's specification. ${STANCE_CAVEAT}`;

@@ -1,10 +1,11 @@
-import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect, inject, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { checkoutFiles, installNode } from "../../../scripts/package/packed.ts";
+import { installNode } from "../../../scripts/package/packed.ts";
 import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
-import { HASH_OF_A, ROOT, run, temporaryFolder, write } from "../support.ts";
+import { HASH_OF_A, run, temporaryFolder, write } from "../support.ts";
+import { copyOfCheckout } from "./checkout_copy.ts";
 
 /** Tests a fresh clone: `npm install` from a git repository, which npm clones and builds, and bin/assay. */
 
@@ -125,10 +126,3 @@ test("a fresh clone finds a bug on Node 20, with few packages", {
   expect(existsSync(join(checkout, "node_modules/vite"))).toBe(false);
   rmSync(checkout, { recursive: true });
 });
-
-/** A folder with all files of this checkout, including uncommitted changes. */
-function copyOfCheckout(): string {
-  const repository = temporaryFolder();
-  for (const path of checkoutFiles()) cpSync(join(ROOT, path), join(repository, path));
-  return repository;
-}

@@ -1,4 +1,12 @@
-import { chmodSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT, run, temporaryFolder, write } from "../support.ts";
@@ -9,6 +17,7 @@ echo "$*" >> runs
 rm -rf node_modules
 sleep 0.3
 mkdir -p node_modules/.bin node_modules/a node_modules/@b/c
+[ -e no-native ] || mkdir node_modules/@b/native
 sed 's|,"node_modules/windows".*|}}|' package-lock.json > node_modules/.package-lock.json
 ln -s "${process.execPath}" node_modules/.bin/node
 `;
@@ -16,8 +25,16 @@ ln -s "${process.execPath}" node_modules/.bin/node
 const lockOf = (version: string): string => {
   const at = (integrity: string) => ({ integrity });
   const there = { "node_modules/a": at(version), "node_modules/@b/c": at("1") };
-  const elsewhere = { "node_modules/windows": { ...at("1"), optional: true } };
-  return JSON.stringify({ packages: { "": {}, ...there, ...elsewhere } });
+  const native = { ...at("1"), optional: true, os: [process.platform], cpu: [process.arch] };
+  const elsewhere = {
+    "node_modules/windows": { ...native, os: ["win32"] },
+    "node_modules/other-cpu": { ...native, cpu: ["mips"] },
+    "node_modules/other-libc": { ...native, libc: ["bionic"] },
+    "node_modules/wasm-fallback": { ...at("1"), optional: true },
+  };
+  return JSON.stringify({
+    packages: { "": {}, ...there, "node_modules/@b/native": native, ...elsewhere },
+  });
 };
 
 /** A folder with the scripts and the fake npm. */
@@ -46,11 +63,58 @@ test("of three first runs only one installs, and a broken installation is repair
   const three = [setup(folder), setup(folder), setup(folder)];
   expect(await Promise.all(three)).toEqual([WHOLE, WHOLE, WHOLE]);
   expect(runsIn(folder)).toBe(1);
-  for (const broken of ["node_modules/@b/c", "node_modules/.bin/node"]) {
+  for (const broken of ["node_modules/@b/c", "node_modules/@b/native", "node_modules/.bin/node"]) {
     rmSync(join(folder, broken), { recursive: true });
     expect(await setup(folder)).toEqual(WHOLE);
   }
-  expect(runsIn(folder)).toBe(3);
+  expect(runsIn(folder)).toBe(4);
+  expect(existsSync(join(folder, "build/node"))).toBe(false);
+});
+
+function runInCheckout(folder: string, script: string) {
+  return run("bash", ["-ec", `PATH=${folder}/bin:$PATH; ${script}`], { cwd: folder });
+}
+
+function checkoutOnNode(version: string): string {
+  const folder = checkout();
+  chmodSync(write(folder, "bin/node", `#!/bin/sh\necho v${version}\n`), 0o755);
+  return folder;
+}
+
+test("an installation in which npm has skipped a native package is not accepted", async () => {
+  const folder = checkout();
+  write(folder, "no-native", "");
+  expect(await runInCheckout(folder, ". scripts/support/setup.sh")).toMatchObject({
+    code: 2,
+    stderr: "npm has not installed node_modules/@b/native; check your registry, then try again\n",
+  });
+  expect(existsSync(join(folder, "node_modules/.installed"))).toBe(false);
+});
+
+test.each(["setup", "setup_commands"])("%s.sh refuses Node 16 in one line", async (name) => {
+  expect(await runInCheckout(checkoutOnNode("16.20.2"), `. scripts/support/${name}.sh`)).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: "assay needs Node 18 or later; this is Node 16.20.2\n",
+  });
+});
+
+test.each([
+  ["18.20.4", false],
+  ["20.18.3", false],
+  ["20.19.0", true],
+  ["21.7.3", false],
+  ["22.11.0", false],
+  ["22.12.0", true],
+  ["24.0.0", true],
+])("Node %s can install the native packages: %s", async (version, isRecent) => {
+  const script = ". scripts/support/installing.sh; is_node_recent";
+  expect((await runInCheckout(checkoutOnNode(version), script)).code).toBe(isRecent ? 0 : 1);
+});
+
+test("the bundler still supports the versions that is_node_recent accepts", () => {
+  const { packages } = JSON.parse(readFileSync(join(ROOT, "package-lock.json"), "utf8"));
+  expect(packages["node_modules/rolldown"].engines.node).toBe("^20.19.0 || >=22.12.0");
 });
 
 test("packages are installed again if the list has changed, whatever the clock says", async () => {

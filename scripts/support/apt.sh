@@ -1,0 +1,34 @@
+# Installs system packages. Other scripts source this file.
+
+has() { command -v "$1" >/dev/null 2>&1; }
+
+# apt_command PREFIX PACKAGE...: prints the shell line that installs the packages. PREFIX is empty, or ends with a space.
+apt_command() { echo "$1apt-get update -qq && $1apt-get install -y -qq --no-install-recommends ${*:2}"; }
+
+# install_advice PACKAGE...: prints how the user can install the packages.
+install_advice() {
+  local prefix='sudo '
+  if [ "$(id -u)" = 0 ]; then prefix=; fi
+  if has apt-get; then
+    printf 'To install what is missing, run:\n  %s\n' "$(apt_command "$prefix" "$@")"
+  else
+    echo "Install your system's equivalents of these Debian packages: $*"
+  fi
+}
+
+# apt_install PACKAGE...: installs the packages as root, or through sudo in CI. It never uses sudo on a developer's machine, where
+# a cached password would let it change the system without being asked to. If it can't install them, it prints advice and fails.
+apt_install() {
+  local line=
+  if [ "$(id -u)" = 0 ]; then
+    line=$(apt_command '' "$@")
+  elif [[ ! ${CI:-} =~ ^(0|false)?$ ]] && has sudo; then
+    line=$(apt_command 'sudo -n ' "$@")
+  fi
+  if [ -n "$line" ] && has apt-get; then
+    echo "installing: $line"
+    DEBIAN_FRONTEND=noninteractive "$BASH" -c "$line" </dev/null >/dev/null && return
+  fi
+  install_advice "$@" >&2
+  return 2
+}
