@@ -22,11 +22,16 @@ step() {
   fi
 }
 
+# Removes colour codes unless stdout is a terminal. vitest's --no-color leaves them in diffs, and NO_COLOR would reach the tests.
+plain_unless_terminal() {
+  if [ -t 1 ]; then cat; else LC_ALL=C sed -u $'s/\e\\[[0-9;]*m//g'; fi
+}
+
 # tests quick|TAG GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
 # Name the longest group first.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
-  local folder="build/tests/$kind" options=(--hideSkippedTests --reporter=default --reporter=json)
+  local folder="build/tests/$kind" options=(--reporter=minimal --reporter=./scripts/ci/progress_reporter.ts --reporter=json)
   shift
   case $kind in
     quick) options+=(--tags-filter='!deep') ;;
@@ -44,7 +49,7 @@ tests() {
     rm -f "$folder/$group.json"
     # workerd warns whenever a test reads NDJSON as text.
     vitest run "${projects[@]}" "${options[@]}" --maxWorkers="$workers" --outputFile.json="$folder/$group.json" 2>&1 |
-      grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' &
+      grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' | plain_unless_terminal &
     pids+=("$!")
   done
   wait "${pids[@]}" || true
