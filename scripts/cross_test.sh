@@ -3,5 +3,6 @@
 # which it installs if it can. Ends with `=== ALL OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/support/setup_compilers.sh
 . scripts/support/setup.sh
 exec node scripts/exam/cross_test.ts

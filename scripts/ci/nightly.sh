@@ -3,6 +3,7 @@
 # with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+. scripts/support/setup_compilers.sh
 . scripts/support/setup.sh
 . scripts/ci/steps.sh
 

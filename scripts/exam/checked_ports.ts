@@ -3,8 +3,8 @@ import { inParallel } from "../../src/cli/in_parallel.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { sampleOf } from "../support/sample.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { build, lint, type Port, programOf } from "./ports.ts";
-import { recordedGroups } from "./recorded.ts";
+import { build, lint, type Port, programOf, runOwnTests } from "./ports.ts";
+import { extraGroups, mainGroups } from "./recorded.ts";
 import { refusedLines } from "./refused_lines.ts";
 import { runBatch } from "./run_batch.ts";
 import { programMismatches, reportOn } from "./run_checks.ts";
@@ -12,6 +12,16 @@ import { formatScore, printRow } from "./table.ts";
 
 /** How many recorded runs of each lab a checked build repeats. */
 const SAMPLE_SIZE = 20;
+
+/** Builds and runs the tests that each port has in its own language. */
+export async function examineUnitTests({ tally, ports }: DeepRun): Promise<void> {
+  const examine = async (port: Port): Promise<void> => {
+    const failure = await runOwnTests(port);
+    const hasPassed = tally.check(failure === null, `${port.name}: ${failure}`);
+    printRow(port.name, [formatScore(Number(hasPassed), 1)]);
+  };
+  await Promise.all((await ports()).map(examine));
+}
 
 /** Lints the ports, and checks that they reject invalid command lines. */
 export async function examineCheckedPorts(run: DeepRun): Promise<void> {
@@ -58,7 +68,7 @@ async function examineCheckedBuild({ tally }: DeepRun, port: Port): Promise<void
   const problem = await build(port, checked);
   if (!tally.check(problem === null, `${port.name}: ${problem}`)) return;
   await inParallel(LABS, availableParallelism(), async (lab) => {
-    const recorded = recordedGroups(lab).flatMap((group) => group.runs);
+    const recorded = [...mainGroups(lab), ...extraGroups(lab)].flatMap((group) => group.runs);
     const runs = sampleOf(recorded, SAMPLE_SIZE);
     const program = programOf(port, lab.program, checked);
     const missed = await programMismatches(program, runs);

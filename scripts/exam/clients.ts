@@ -10,7 +10,8 @@ import { formatScore, printRow } from "./table.ts";
 
 /** An example in conformance/examples/clients: a test that posts dump.bin. It needs the tools of its language's port. */
 interface Client {
-  readonly libraries?: readonly Tool[];
+  /** What it needs beyond those tools. */
+  readonly tools?: readonly Tool[];
   /** Commands to run before the test, each with what its failure means. */
   readonly steps: readonly (readonly [command: string, failure: string])[];
   readonly test: string;
@@ -22,7 +23,7 @@ interface Client {
 function library(header: string, macro: string, min: Tool["min"], packages: string): Tool {
   const source = `#include <${header}>\\n${macro}_MAJOR ${macro}_MINOR\\n`;
   const version = `text=$(printf '${source}' | g++ -E -P -x c++ -) && echo "$text" | tail -n 1 | tr ' ' .`;
-  return { command: header, version, min, packages, from: `your system's package ${packages}` };
+  return { command: header, version, min, from: `your system's package ${packages}` };
 }
 
 const CLIENTS = {
@@ -32,6 +33,10 @@ const CLIENTS = {
     passed: /^--- PASS: TestScenarioA /m,
   },
   rust: {
+    // Its crates need a newer Rust than the port does.
+    tools: [
+      { command: "cargo", version: "cargo --version", min: [1, 85], from: "https://rustup.rs" },
+    ],
     steps: [
       ["cargo fetch", "cargo can't get its crates from a registry"],
       ["cargo test --offline --no-run", "it doesn't compile"],
@@ -40,7 +45,7 @@ const CLIENTS = {
     passed: /^test scenario_a \.{3} ok$/m,
   },
   cpp: {
-    libraries: [
+    tools: [
       library("curl/curl.h", "LIBCURL_VERSION", [7, 68], "libcurl4-openssl-dev"),
       library("nlohmann/json.hpp", "NLOHMANN_JSON_VERSION", [3, 7], "nlohmann-json3-dev"),
     ],
@@ -78,7 +83,7 @@ async function examineClient({ tally, origin }: DeepRun, language: Language, fol
   const name = `the example test in ${language}`;
   const shell = (command: string) => runShell(command, folder, origin);
   const tools = PORTS.find((port) => port.name === language)?.tools ?? [];
-  let problem = missingTool({ tools: [...tools, ...(client.libraries ?? [])] });
+  let problem = missingTool({ tools: [...tools, ...(client.tools ?? [])] });
   for (const [command, failure] of client.steps) {
     if (problem !== null) break;
     const { hasFailed, printed } = await shell(command);

@@ -56,12 +56,19 @@ export function runJob(
   });
 }
 
-async function passes(tally: Tally, origin: string, lab: Lab, port: Port): Promise<boolean> {
+/** Checks that the job passes a port on every case of a suite. */
+export async function checkJob(
+  tally: Tally,
+  origin: string,
+  lab: Lab,
+  port: Port,
+  suite = SUITE,
+): Promise<boolean> {
   const program = programOf(port, lab.program);
-  const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
+  const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`, suite);
   const passed = Number(/^(\d+) passed, 0 failed/m.exec(log)?.[1]);
   return tally.check(
-    code === 0 && passed === selectCases(lab, SUITE).length,
+    code === 0 && passed === selectCases(lab, suite).length,
     `the curl job with ${program} ended with ${code}:\n${log}`,
   );
 }
@@ -125,7 +132,7 @@ export async function examineCurlJob(
   ports: readonly Port[],
 ): Promise<void> {
   for (const lab of LABS) {
-    const results = await Promise.all(ports.map((port) => passes(tally, origin, lab, port)));
+    const results = await Promise.all(ports.map((port) => checkJob(tally, origin, lab, port)));
     printRow(
       `${lab.id} ${SUITE}`,
       results.map((hasPassed) => formatScore(Number(hasPassed), 1)),

@@ -4,19 +4,24 @@
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { deployedSettings } from "../support/deployment.ts";
 import { examineBrokenPorts } from "./broken_ports.ts";
 import { examineChanges } from "./changed_specification.ts";
-import { examineCheckedBuilds, examineCheckedPorts } from "./checked_ports.ts";
+import { examineCheckedBuilds, examineCheckedPorts, examineUnitTests } from "./checked_ports.ts";
 import { examineClients } from "./clients.ts";
+import { examineCurlJob } from "./curl_job.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { examineExampleLab } from "./example_lab.ts";
 import { examineExamples } from "./examples.ts";
 import { sendFuzzRequests } from "./fuzz_requests.ts";
+import { examineHashes } from "./hash_table.ts";
 import { examineKnownBugs } from "./known_bugs.ts";
 import { examineMistakes } from "./mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./ports.ts";
 import { findByRandomFlags } from "./random_flags.ts";
 import { examineRandomRuns } from "./random_runs.ts";
+import { extraGroups } from "./recorded.ts";
+import { examineSharedRule } from "./shared_rule.ts";
 import { printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
 import { examineUploads } from "./uploads.ts";
@@ -30,6 +35,21 @@ interface Part {
 }
 
 const PARTS: Readonly<Record<string, Part>> = {
+  unit: { title: "the ports' own tests", examine: examineUnitTests },
+  vectors: {
+    title: "the catalogue suite and the recorded vectors",
+    examine: onDeployedOracle((tally, origin, ports) =>
+      examineHashes(tally, origin, ports, extraGroups),
+    ),
+  },
+  jobs: {
+    title: "the curl job passes every port, and finds planted bugs",
+    examine: onDeployedOracle(examineCurlJob),
+  },
+  cross: {
+    title: "three ports with a heartbeat every 40 ticks, compared with each other",
+    examine: ({ tally }) => examineSharedRule(tally),
+  },
   examples: { title: "the documents' examples print what they show", examine: examineManual },
   life: { title: "a lab in a folder: conformance/examples/life", examine: examineExampleLab },
   depot: { title: "random flags: conformance/examples/depot", examine: findByRandomFlags },
@@ -43,6 +63,20 @@ const PARTS: Readonly<Record<string, Part>> = {
   bisect: { title: "broken Go ports are bisected", examine: examineBrokenPorts },
   change: { title: "a changed specification, and a forgotten port", examine: examineChanges },
 };
+
+/** Gives a part an oracle with the Durable Object and the limits that `npm run deploy` configures. */
+function onDeployedOracle(
+  examine: (tally: Tally, origin: string, ports: readonly Port[]) => Promise<void>,
+): Part["examine"] {
+  return async ({ tally, ports }) => {
+    const deployed = await startOracle(deployedSettings());
+    try {
+      await examine(tally, deployed.url, await ports());
+    } finally {
+      await deployed.stop();
+    }
+  };
+}
 
 async function examineManual(run: DeepRun): Promise<void> {
   await examineExamples(run);

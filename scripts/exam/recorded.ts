@@ -17,28 +17,37 @@ export interface RunGroup {
   readonly runs: readonly RecordedRun[];
 }
 
-/** The scenarios for a lab's programs: the published ones, the suites `catalogue` and `basic`, and the vectors of fixtures/. */
-export function recordedGroups(lab: Lab): RunGroup[] {
-  const recorded = (one: SuiteScenario): RecordedRun => ({
-    scenario: scenarioOfSuite(lab, one),
-    sha256: one.sha256,
-  });
-  const scenarios = (suite: string) => suiteById(lab.suites, suite)?.scenarios ?? [];
+/** What cross_test.sh runs: each published scenario, and the `basic` suite. */
+export function mainGroups(lab: Lab): RunGroup[] {
+  const published = suiteById(lab.suites, "published")?.scenarios ?? [];
   return [
-    ...scenarios("published").map((one) => ({
-      name: `${lab.id} ${one.id}`,
-      runs: [recorded(one)],
-    })),
-    ...["catalogue", "basic"].map((id) => ({
-      name: `${lab.id} ${id}`,
-      runs: scenarios(id).map(recorded),
-    })),
-    ...["vectors", "requests"].flatMap((name) => {
-      const file = join(ROOT, "fixtures", lab.id, `${name}.tsv`);
-      const isMissing = name === "requests" && !("request" in lab.parameters);
-      return isMissing ? [] : { name: `${lab.id} ${name}`, runs: readVectors(lab, file) };
-    }),
+    ...published.map((scenario) => buildGroup(lab, scenario.id, [scenario])),
+    suiteGroup(lab, "basic"),
   ];
+}
+
+/** What integration.sh adds: the `catalogue` suite, and the vectors in fixtures/. */
+export function extraGroups(lab: Lab): RunGroup[] {
+  const fixtures = "request" in lab.parameters ? ["vectors", "requests"] : ["vectors"];
+  return [
+    suiteGroup(lab, "catalogue"),
+    ...fixtures.map((name) => ({
+      name: `${lab.id} ${name}`,
+      runs: readVectors(lab, join(ROOT, "fixtures", lab.id, `${name}.tsv`)),
+    })),
+  ];
+}
+
+function suiteGroup(lab: Lab, id: string): RunGroup {
+  return buildGroup(lab, id, suiteById(lab.suites, id)?.scenarios ?? []);
+}
+
+function buildGroup(lab: Lab, name: string, scenarios: readonly SuiteScenario[]): RunGroup {
+  const runs = scenarios.map((entry) => ({
+    scenario: scenarioOfSuite(lab, entry),
+    sha256: entry.sha256,
+  }));
+  return { name: `${lab.id} ${name}`, runs };
 }
 
 /** The lines of a fixture: flags, and what independent programs print for them. */

@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { shellWord } from "../../src/base/text/shell_word.ts";
 
 /** The CPU limit for one run of a program. */
 const CPU_SECONDS = 60;
@@ -17,7 +18,7 @@ export async function runBatch(
   lines: readonly string[],
 ): Promise<CommandResult[]> {
   // The output may contain newlines, and may lack one at the end.
-  const commands = lines.map((line) => `'${program}' ${line}; printf '\\0%s\\0' $?\n`);
+  const commands = lines.map((line) => `${shellWord(program)} ${line}; printf '\\0%s\\0' $?\n`);
   const printed = await shell(`ulimit -t ${CPU_SECONDS}\n${commands.join("")}`);
   const parts = printed.split("\0");
   return lines.map((_, i) => ({

@@ -1,3 +1,3 @@
 module assay.example/ports
 
-go 1.24
+go 1.24.0
