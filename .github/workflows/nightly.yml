@@ -29,6 +29,24 @@ jobs:
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb shellcheck libcurl4-openssl-dev nlohmann-json3-dev
       - run: bash .ci/run --all
 
+  # The README's two commands, each on a machine that has only what the README asks for.
+  debian:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [cross_test, verify]
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl git npm
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      # The workspace belongs to the runner's user, not to the container's root.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash "scripts/$SCRIPT.sh"
+        env:
+          SCRIPT: ${{ matrix.script }}
+
   nightly:
     runs-on: ubuntu-latest
     timeout-minutes: 350
