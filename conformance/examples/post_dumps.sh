@@ -84,6 +84,19 @@ INSTRUCTION_FORMS=(
   "note $NAME_FORM [A-Za-z0-9%,._~!*'()-]+"
 )
 
+# The start and the end of a report in each format. A log may have a report among other text.
+LINE_FORM=$'[^\n]*\n'
+TOTALS_FORM="[0-9] passed, [0-9]+ failed, [0-9]+ in trouble$LINE_FORM"
+TEXT_FORM='[0-9]+ of [0-9]+ case|[0-9]+ passed, |Passing |(case|compared|optional|note|FAILED|ENDED)  '
+JSON_FORM="\"program\"$LINE_FORM  \"lab\"$LINE_FORM  \"suite\"$LINE_FORM  \"answer\""
+SARIF_FORM='"[$]schema"[^{]*[{][^{]*[{][^{]*"driver": [{][[:space:]]*"name": "Assay",'
+REPORT_FORMS=(
+  "($TEXT_FORM|TAP version 14|::(error|notice) title=).*$TOTALS_FORM"
+  "[{][[:space:]]*($JSON_FORM|$SARIF_FORM).*[}][[:space:]]"
+  "## Assay: .*, specification $LINE_FORM"
+  "<[?]xml $LINE_FORM<testsuites name=\"Assay\" .*</testsuites>[[:space:]]"
+)
+
 # The lines that announce each kind of crash, as patterns for grep.
 SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^==[0-9]+==ABORTING
@@ -160,26 +173,6 @@ find_tools() {
   hasher=(sha256sum)
   type sha256sum &>/dev/null || hasher=(shasum -a 256)
   type "${hasher[0]}" &>/dev/null || fail 'sha256sum and shasum are missing; install one of them'
-}
-
-# empty_report FORMAT=FILE: an earlier run's report must not outlive a job that writes none.
-empty_report() {
-  local file=${1#*=} word named=${PROGRAM:-}
-  [[ " $FORMATS " == *" ${1%%=*} "* && $1 == *=* && -f $file && -w $file ]] || return 0
-  case $file in - | /dev/std* | /dev/fd/* | /proc/*) return ;; esac
-  for word in "$0" "$named" ${named//[\"\'=<]/ }; do
-    [[ ! $word -ef $file ]] || return 0
-  done
-  : >"$file"
-}
-
-# check_report FORMAT=FILE
-check_report() {
-  local format=${1%%=*} file=${1#*=}
-  [[ $1 == ?*=?* ]] || fail "$1: expected FORMAT=FILE, such as junit=assay.xml"
-  [[ $format != *' '* && " $FORMATS " == *" $format "* ]] ||
-    fail "there is no format $format; expected one of $FORMATS"
-  [[ $file != */* || -d ${file%/*}/ ]] || fail "there is no folder ${file%/*}; create it first"
 }
 
 # quote WORD: prints it for a shell.
@@ -262,6 +255,117 @@ make_work_folder() {
 # Whether the work folder takes a few more blocks. On a full disk, any output may have been cut off.
 has_space() {
   printf %16384s '' 2>/dev/null >"$work/space" && : >"$work/space"
+}
+
+# ---- Report files
+
+# is_open DESCRIPTOR
+is_open() {
+  (($1 <= 2)) || [ -e "/dev/fd/$1" ]
+}
+
+# find_descriptor FILE: sets `descriptor` if FILE names one of the job's streams, or fails.
+find_descriptor() {
+  if [[ $1 =~ ^/(dev|proc/self)/fd/([0-9]+)$ ]]; then
+    descriptor=${BASH_REMATCH[2]}
+  elif [[ $1 == - || $1 == /dev/stdout || (-L $1 && $1 -ef /dev/stdout) ]]; then
+    descriptor=1
+  elif [[ $1 == /dev/stderr || (-L $1 && $1 -ef /dev/stderr) ]]; then
+    descriptor=2
+  else
+    return 1
+  fi
+}
+
+# is_overwritten FILE: a stream may be redirected to a log, so it is never truncated.
+is_overwritten() {
+  local descriptor
+  [[ -f $1 && $1 != /dev/stdin && $1 != /proc/*/fd/* ]] && ! find_descriptor "$1"
+}
+
+# is_old_report FILE: whether it is Assay's report, or is empty, as a cleared report is.
+is_old_report() {
+  local form ends LC_ALL=C
+  [ -s "$1" ] || return 0
+  # The dot keeps the last newline.
+  ends=$(head -c 4096 <"$1" && tail -c 4096 <"$1" && echo .)
+  for form in "${REPORT_FORMS[@]}"; do
+    [[ ! ${ends%.} =~ ^$form$ ]] || return 0
+  done
+  return 1
+} 2>/dev/null
+
+# is_input FILE: whether it is this script, or is named in PROGRAM.
+is_input() {
+  local i word path words command=${PROGRAM:-} separators="[\"'<>;|&()]"
+  [[ ! $1 -ef $0 ]] || return 0
+  command=${command//\\/}
+  # shellcheck disable=SC2206 # Globbing is off.
+  words=($command ${command//$separators/ })
+  [[ ! $1 -ef $(type -P -- "${words[0]}") ]] || return 0
+  # A path may have spaces, so try every sequence of words.
+  for ((i = 0; i < ${#words[@]}; i++)); do
+    path=
+    for word in "${words[@]:i}"; do
+      path+=${path:+ }$word
+      [[ $1 -ef $path || $1 -ef ${path#*=} ]] || continue
+      # A plain word, such as json, is only a name if its file is an old report.
+      [[ $path != *[./]* ]] && is_old_report "$1" || return 0
+    done
+  done
+  return 1
+}
+
+# check_report FORMAT=FILE
+check_report() {
+  local descriptor format=${1%%=*} file=${1#*=}
+  [[ $1 == ?*=?* ]] || fail "$1: expected FORMAT=FILE, such as junit=assay.xml"
+  [[ $format != *' '* && " $FORMATS " == *" $format "* ]] ||
+    fail "there is no format $format; expected one of $FORMATS"
+  [[ $file != */* || -d ${file%/*}/ ]] || fail "there is no folder ${file%/*}; create it first"
+  if find_descriptor "$file"; then
+    is_open "$descriptor" || fail "$file isn't open; name another file"
+  elif is_overwritten "$file" && is_input "$file"; then
+    fail "$1 would overwrite this script or a file named in PROGRAM; name another file"
+  fi
+}
+
+# An earlier run's report must not outlive a job that writes none. The job may still be rejected,
+# so this clears no other file.
+clear_stale_reports() {
+  local report file
+  for report in "${reports[@]}"; do
+    file=${report#*=}
+    [[ $report == *=* && " $FORMATS " == *" ${report%%=*} "* && -w $file ]] || continue
+    if is_overwritten "$file" && is_old_report "$file" && ! is_input "$file"; then
+      : >"$file"
+    fi
+  done
+}
+
+# Clears all report files, once the oracle has had its chance to reject the settings.
+accept_job() {
+  local report file
+  [ -z "$is_accepted" ] || return 0
+  is_accepted=yes
+  for report in "${reports[@]}"; do
+    file=${report#*=}
+    if is_overwritten "$file" && [ -w "$file" ]; then
+      : >"$file"
+    fi
+  done
+}
+
+# save_answer FILE
+save_answer() {
+  local descriptor
+  if find_descriptor "$1"; then
+    cat "$work/answer" >&"$descriptor"
+  elif is_overwritten "$1"; then
+    cat "$work/answer" 2>/dev/null >"$1"
+  else
+    cat "$work/answer" 2>/dev/null >>"$1"
+  fi
 }
 
 # ---- Running the program
@@ -348,7 +452,8 @@ launch() {
   [[ $line != *"$input_mark"* ]] || stdin=/dev/null
   line=${line//$input_mark/$input}
   line=${line//$dump_mark/$work/dump.bin}
-  exec <"$stdin" 3>&-
+  exec <"$stdin"
+  eval "exec $saved_stderr>&-"
   [ -n "$needs_shell" ] || become "$line" "$@"
   [ $# = 0 ] || line+=' "$@"'
   become sh -c "$line" sh "$@"
@@ -593,6 +698,7 @@ follow_instructions() {
     [[ $line != 'run '*' :'* ]] || has_arguments=yes
   done
   [ -z "$has_arguments" ] || check_takes_arguments
+  accept_job
   ((planned < 100)) || say "runs the program $planned times"
   posted=(starts sums notes)
   for line in "${instructions[@]}"; do
@@ -629,6 +735,7 @@ exam() {
 # write_report FORMAT FILE
 write_report() {
   until exam "format=$1$shortcut"; do
+    [[ $status == 4* ]] || accept_job
     # A server may end the search for the cause. The verdicts don't need it.
     [[ -s $work/starts && -z $shortcut && $status =~ 000|413|42.|5.. ]] ||
       fail "$(describe_answer "$work/answer")"
@@ -636,11 +743,9 @@ write_report() {
     shortcut='&diagnosis=0'
     posted=(starts sums notes)
   done
-  if [ "$2" = - ]; then
-    cat "$work/answer"
-  else
-    cat "$work/answer" 2>/dev/null >"$2" || fail "can't write $2; name another file"
-  fi
+  accept_job
+  # A reader of standard output may stop early.
+  save_answer "$2" || [ "$2" = - ] || fail "can't write $2; name another file"
 }
 
 # ---- The job
@@ -663,11 +768,16 @@ start_watcher() {
   set +m
   disown "$watcher"
   # A signal may come while a run has standard error redirected.
-  exec 3>&2
-  trap 'clean_up 2>&3' EXIT
+  # The copy takes a free descriptor, because a report may go to /dev/fd/3.
+  saved_stderr=3
+  while is_open $saved_stderr; do
+    saved_stderr=$((saved_stderr + 1))
+  done
+  eval "exec $saved_stderr>&2"
+  trap 'clean_up 2>&"$saved_stderr"' EXIT
   trap 'exit 1' HUP TERM
   # A caller's loop only stops if Ctrl-C ends the job as a signal.
-  trap 'clean_up 2>&3; trap - EXIT INT; kill -INT $$' INT
+  trap 'clean_up 2>&"$saved_stderr"; trap - EXIT INT; kill -INT $$' INT
 }
 
 clean_up() {
@@ -678,10 +788,8 @@ clean_up() {
 }
 
 main() {
-  local report shortcut='' posted=(starts sums notes)
-  for report; do
-    empty_report "$report"
-  done
+  local report reports=("$@") is_accepted='' shortcut='' posted=(starts sums notes)
+  clear_stale_reports
   untraced read_login
   read_settings
   read_program

@@ -9,6 +9,7 @@ import {
 } from "../engine/files/compare_options.ts";
 import { readText } from "./files.ts";
 import type { CommandLine } from "./options.ts";
+import { protectInput } from "./output_files/check_files.ts";
 
 /** Parses the comparison options of a command line, and reads the files that they name. */
 export function compareOptionsIn(line: CommandLine): CompareOptions {
@@ -16,16 +17,17 @@ export function compareOptionsIn(line: CommandLine): CompareOptions {
     if (kind === "flag") return line.has(name);
     if (kind === "list") return line.all(name);
     const text = line.text(name);
-    return kind === "file" && text !== undefined ? [optionFile(name, text, expected)] : text;
+    return kind === "file" && text !== undefined ? [optionFile(line, name, text, expected)] : text;
   });
 }
 
 /** Reads the file of an option. Its imports are read from the disk when they are needed. */
-export function optionFile(option: string, name: string, expected: string): OptionFile {
+function optionFile(line: CommandLine, option: string, name: string, expected: string): OptionFile {
   const open = (path: string, from: string): OptionFile | null => {
     const folders = path.startsWith("/") ? ancestorFolders(name) : [dirname(from)];
     const found = folders.map((one) => join(one, path)).find((one) => existsSync(one));
     if (found === undefined) return null;
+    protectInput(line, found, `imported by ${from}`);
     return { name: found, text: readText("the import", found, `expected ${expected}`) };
   };
   return { name, text: readText(`--${option}`, name, `expected ${expected}`), open };

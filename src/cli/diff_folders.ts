@@ -25,6 +25,7 @@ import { artifactOf } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
 import { pairFiles } from "./files.ts";
 import type { CommandLine } from "./options.ts";
+import { protectInput } from "./output_files/check_files.ts";
 import { EXIT, messagesOf, UsageError } from "./usage.ts";
 
 /** Compares all files of two folders in pairs. Shows the first that differ, and a table of all. Returns the exit code. */
@@ -38,6 +39,10 @@ export async function diffFolders(
 ): Promise<number> {
   const paired = pairFiles(a, b);
   const { pairs, unpaired, leftOut, confirmMatch } = await planFolders(paired, options, context);
+  for (const { names } of pairs) {
+    protectInput(line, join(a, names[0]), "one of the compared files");
+    protectInput(line, join(b, names[1]), "one of the compared files");
+  }
   const notes = [...paired.notes, ...describeLeftOut(leftOut)];
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];

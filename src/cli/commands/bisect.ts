@@ -65,7 +65,7 @@ export async function run(call: Invocation): Promise<number> {
     ...REPORT_OPTIONS,
   ]);
   const { line, lab } = context;
-  checkOutputs(line);
+  await checkOutputs(call, line);
   if (lab.hasInputs)
     throw new UsageError(
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
@@ -86,7 +86,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
     "endpoint",
     ...REPORT_OPTIONS,
   ]);
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const lab = await labOf(line);
   const timed = { ...settingsOf(line, lab), program: programOf(line) };
   const scenario = await scenarioOf(line, lab);

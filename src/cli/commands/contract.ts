@@ -46,7 +46,7 @@ export async function run(call: Invocation): Promise<number> {
     "format",
     "output",
   ]);
-  checkOutputs(line, RENDERERS);
+  await checkOutputs(call, line, RENDERERS);
   const lab = await labOf(line);
   const program = programOf(line);
   const [first] = lab.suites[0].scenarios;

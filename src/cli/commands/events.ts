@@ -50,7 +50,7 @@ export async function run(call: Invocation): Promise<number> {
     "format",
     "output",
   ]);
-  checkOutputs(line, RENDERERS);
+  await checkOutputs(call, line, RENDERERS);
   const scenario = await scenarioOf(line, await labOf(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
   if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);

@@ -24,7 +24,7 @@ export async function run(call: Invocation): Promise<number> {
   const syntax = { format: "hash" };
   if (folder === null) {
     const line = await readScenarioCommandLine(call, optionNames, syntax);
-    checkOutputs(line, FORMATS);
+    await checkOutputs(call, line, FORMATS);
     const lab = await labOf(line);
     const { after, ...scenario } = await scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
@@ -33,7 +33,7 @@ export async function run(call: Invocation): Promise<number> {
     "../lab_folder/lab_context.ts"
   );
   const context = await readLabContext(folder, call, optionNames, syntax);
-  checkOutputs(context.line, FORMATS);
+  await checkOutputs(call, context.line, FORMATS);
   return print(
     context.line,
     context.expectedDumps,

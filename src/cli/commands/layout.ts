@@ -28,7 +28,7 @@ const MAX_ROUNDS = 32;
 
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, ["output"], { positionals: 2 });
-  checkOutputs(line, { text: null });
+  await checkOutputs(call, line, { text: null }, line.positionals.slice(0, 1));
   const [program, type] = line.positionals;
   if (program === undefined || type === undefined) {
     throw new UsageError("expected a program and a type: assay layout ./game State");

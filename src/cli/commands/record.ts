@@ -75,7 +75,7 @@ export async function run(call: Invocation): Promise<number> {
     ...([...PROGRAM_OPTIONS, "lab", "update", "force", "scenario", "jobs"] as const),
     ...REPORT_OPTIONS,
   ]);
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const name = requireText(line, "lab", "a folder with cases.tsv, such as ./skirmish");
   const folder = labFolderOf(name);
   if (folder === null) {

@@ -50,7 +50,7 @@ const RENDERERS: Renderers<[Scenario, CommandLine]> = {
 export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
   const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
-  checkOutputs(line, RENDERERS);
+  await checkOutputs(call, line, RENDERERS);
   writeFormats(line, RENDERERS, await scenarioOf(line, await labOf(line)), line);
   return EXIT.match;
 }

@@ -15,6 +15,7 @@ import { type ExamPlanner, interruptedOf } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
+import { clearOutputs } from "../output_files/clear_reports.ts";
 import { callMembers } from "../program/program_settings.ts";
 import { firstFailureLogger } from "../progress.ts";
 import { exitCodeOf } from "../usage.ts";
@@ -42,6 +43,7 @@ export async function runCrossExam<One extends NamedCase>(
   const logFailure = firstFailureLogger("exam");
   const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
   const schedule = { jobs: jobsOf(line), interruption, isLast, onRow };
+  clearOutputs(line);
   const plan = new Map(await examiner.open(schedule));
   const hasLargeRun = large && plan.delete(large);
   const results = await examiner.examineAll(plan, schedule);

@@ -10,6 +10,7 @@ import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
+import { clearOutputs } from "../output_files/clear_reports.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
 import { firstFailureLogger } from "../progress.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
@@ -41,6 +42,7 @@ export async function crossRandomScenarios(
     isLast,
     onRow: firstFailureLogger("random"),
   };
+  clearOutputs(line);
   const plan = await examiner.open(schedule);
   const undrawn = notesOnUndrawnFlags(examiner.offers, planner.settings, "at least one program");
   const results = await examiner.examineAll(plan, schedule);
@@ -81,6 +83,7 @@ export async function crossRandomFlags(
   });
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
+  clearOutputs(context.line);
   await forEachBatch(plan, async (batch) => {
     const found = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
       jobs,

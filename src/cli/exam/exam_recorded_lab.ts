@@ -62,7 +62,7 @@ export async function examRecordedLab(
     repeated: ["program"],
   });
   const { line, lab, expectedDumps, programSettings } = context;
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const suite = line.text("suite") ?? "published";
   const own = (command: string) => new UserProgram(command, programSettings);
   return {

@@ -33,7 +33,7 @@ export async function simulatedExam(
   optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<SuiteCase>> {
   const line = readCommandLine(call, optionNames, { repeated: ["program"] });
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const lab = await labOf(line);
   const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
   const settings = settingsOf(line, lab);

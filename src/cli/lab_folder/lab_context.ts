@@ -18,6 +18,7 @@ import {
   type OptionName,
   readCommandLine,
 } from "../options.ts";
+import { isOldReport } from "../output_files/recognise_report.ts";
 import { quoteProgram } from "../program/program_command.ts";
 import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
@@ -184,7 +185,7 @@ async function selectedSuite(
 ): Promise<CasesOverride | undefined> {
   const suite = line.text("suite");
   if (suite === undefined || suite === "published") return undefined;
-  if (isAbsent(suite)) {
+  if (isAbsent(suite) || isOldReport(suite)) {
     const { source } = await withLabFileErrors(
       folder,
       withSource(await openLabFolder(folder), REGISTRY),

@@ -76,6 +76,13 @@ export function optionIn(words: readonly string[], name: string) {
     : { at, size: 1, value: word.slice(option.length + 1) };
 }
 
+/** Every value of an option in unparsed arguments. */
+export function optionValues(words: readonly string[], name: string): string[] {
+  const option = optionIn(words, name);
+  if (option?.value === undefined) return [];
+  return [option.value, ...optionValues(words.slice(option.at + 1), name)];
+}
+
 /** The end of the options: `--`, after which flags for a program may follow. */
 export function endOfOptions(words: readonly string[]): number {
   const end = words.indexOf("--");

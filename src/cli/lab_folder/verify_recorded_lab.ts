@@ -15,7 +15,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const optionNames = ["after", "sha256", ...DUMP_OPTIONS, "format", "output", "color"] as const;
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
   const { line, lab, expectedDumps } = context;
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const one = selectedCase(context);
   const after = selectedStep(line);
   const given = readDumpOrHash(line, LIMITS.file_bytes);

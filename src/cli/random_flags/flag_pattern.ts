@@ -28,7 +28,7 @@ export type FlagPattern = readonly FlagGroup[];
 const MAX_TEXT_LENGTH = 10_000;
 
 /** The pattern of a lab, unless the command line has one. */
-const PATTERN_FILE = "random.txt";
+export const PATTERN_FILE = "random.txt";
 
 /** Reads the pattern in a lab's folder, or that of `words` if there are any. */
 export function readPatternOf(folder: string, words: readonly string[]): FlagPattern {

@@ -24,6 +24,7 @@ import {
   seedOf,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
+import { clearOutputs } from "../output_files/clear_reports.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { EXIT, EXIT_CODES, type Invocation, UsageError, warn } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
@@ -49,7 +50,7 @@ export async function randomRecordedLab(
   const line = readCommandLine({ ...call, args: call.args.slice(0, end) }, OPTIONS, {
     repeated: ["program"],
   });
-  checkOutputs(line);
+  await checkOutputs(call, line);
   const pattern = readPatternOf(folder, call.args.slice(end + 1));
   const draws = new Draws(seedOf(line));
   if (line.has("list")) return list(line, pattern, draws);
@@ -70,6 +71,7 @@ export async function randomRecordedLab(
     const { crossRandomFlags } = await import("../cross/cross_random.ts");
     return crossRandomFlags(plan, interruption);
   }
+  clearOutputs(line);
   const found = await runRandomFlags(plan);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {

@@ -1,0 +1,72 @@
+import { accessSync, constants, statSync } from "node:fs";
+import { dirname } from "node:path";
+import { isAbsent } from "../files.ts";
+import type { CommandLine } from "../options.ts";
+import { UsageError } from "../usage.ts";
+import { fileIdentity } from "./file_identity.ts";
+import { findStream } from "./streams.ts";
+
+/** Checks the files of `--output` before anything runs. Nothing here changes the disk. */
+
+/** Throws a UsageError if an output is also an input, or can't be written. `files` are the positional inputs. */
+export async function checkOutputFiles(
+  args: readonly string[],
+  commandLine: CommandLine,
+  files: readonly string[],
+): Promise<void> {
+  const outputs = outputFilesOf(commandLine);
+  if (outputs.some(isOverwritten)) {
+    const { findInputs } = await import("./find_inputs.ts");
+    const inputs = await findInputs(args, files);
+    for (const output of outputs.filter(isOverwritten)) {
+      const role = inputs.get(fileIdentity(output) ?? "");
+      if (role !== undefined) throw inputConflict(output, role);
+    }
+  }
+  for (const output of outputs) checkWritable(output);
+}
+
+/** The same check for an input that the arguments don't name, such as a layout's import. */
+export function protectInput(commandLine: CommandLine, input: string, role: string): void {
+  for (const output of outputFilesOf(commandLine).filter(isOverwritten)) {
+    if (fileIdentity(output) === fileIdentity(input)) throw inputConflict(output, role);
+  }
+}
+
+export function outputFilesOf({ outputs }: CommandLine): string[] {
+  return outputs.flatMap(({ file }) => file ?? []);
+}
+
+/** Whether writing to this output replaces the content of an existing file. */
+export function isOverwritten(output: string): boolean {
+  return fileIdentity(output) !== null && findStream(output) === null;
+}
+
+function inputConflict(output: string, role: string): UsageError {
+  return new UsageError(
+    `--output ${output} would overwrite an input: it is ${role}; expected another file`,
+  );
+}
+
+function checkWritable(file: string): void {
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isDirectory()) throw new Error("it is a folder");
+    if (stats === undefined && findStream(file) !== null) throw new Error("it isn't open");
+    accessSync(stats === undefined ? findExistingFolder(file) : file, constants.W_OK);
+  } catch (error) {
+    throw unwritable(file, error);
+  }
+}
+
+/** The nearest folder above a file that exists. Those in between are created later. */
+function findExistingFolder(file: string): string {
+  const folder = dirname(file);
+  if (isAbsent(folder) && folder !== file) return findExistingFolder(folder);
+  if (!statSync(folder).isDirectory()) throw new Error(`${folder} isn't a folder`);
+  return folder;
+}
+
+export function unwritable(file: string, error: unknown): UsageError {
+  return new UsageError(`--output ${file} cannot be written: ${(error as Error).message}`);
+}

@@ -1,0 +1,63 @@
+import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
+import { suiteById } from "../../labs/parts/suite.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import { isFolder } from "../files.ts";
+import { endOfOptions, optionValues } from "../lab_folder/lab_option.ts";
+import { fileIdentity } from "./file_identity.ts";
+import { findPathsIn, findProgramPaths } from "./program_files.ts";
+import { isOldReport } from "./recognise_report.ts";
+
+const FILE_OPTIONS = [
+  "known-failing",
+  ...COMPARE_OPTIONS.filter(({ kind }) => kind === "file").map(({ name }) => name),
+];
+
+/**
+ * Maps the identity of each file that a command may read to its role, such as "the file of --layout". `files` are its positional
+ * inputs. It takes unparsed arguments, so that it also works for a command line that will be rejected.
+ */
+export async function findInputs(
+  args: readonly string[],
+  files: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const roles = new Map<string, string>();
+  const add = (role: string, paths: readonly string[]): void => {
+    for (const path of new Set(paths)) {
+      const identity = fileIdentity(path === "-" ? 0 : path);
+      if (identity !== null && !roles.has(identity)) roles.set(identity, role);
+    }
+  };
+  add("a file that this command reads", files);
+  for (const name of FILE_OPTIONS) add(`the file of --${name}`, optionValues(args, name));
+  add("the file of --suite", withoutNames(await findSuiteFiles(args)));
+  for (const name of ["program", "reference"]) {
+    add(`named in --${name}`, withoutNames(optionValues(args, name).flatMap(findProgramPaths)));
+  }
+  const programFlags = args.slice(endOfOptions(args) + 1);
+  add("named in the flags after --", withoutNames(programFlags.flatMap(findPathsIn)));
+  for (const folder of optionValues(args, "lab").filter(isLabFolder)) {
+    const { findLabInputs } = await import("./lab_inputs.ts");
+    const lab = await findLabInputs(folder);
+    const matches = lab.matches.filter((path) => !isOldReport(path));
+    add("one of the lab's files", [...lab.files, ...matches]);
+    add("named in a case's flags", withoutNames(lab.flags.flatMap(findPathsIn)));
+  }
+  return roles;
+}
+
+/** A plain word, such as `json` or `auto`, is a name and not a path if the file of that name is only an old report. */
+export function withoutNames(words: readonly string[]): string[] {
+  return [...new Set(words)].filter((word) => !(/^[\w-]+$/.test(word) && isOldReport(word)));
+}
+
+function isLabFolder(lab: string): boolean {
+  return !REGISTRY.some(({ id }) => id === lab) && isFolder(lab);
+}
+
+/** The values of `--suite`, except the lab's own suites, which win over files of the same name. */
+async function findSuiteFiles(args: readonly string[]): Promise<string[]> {
+  const suites = optionValues(args, "suite").filter((suite) => suite !== "published");
+  if (suites.length === 0) return [];
+  const lab = await REGISTRY.find(({ id }) => optionValues(args, "lab").includes(id))?.load();
+  return suites.filter((suite) => suiteById(lab?.suites ?? [], suite) === null);
+}

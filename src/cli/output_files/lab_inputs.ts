@@ -1,0 +1,56 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { folderFiles } from "../../build/folder_files.ts";
+import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles } from "../../recorded/lab_files.ts";
+import { CASES_FILE, openRecordedLab } from "../../recorded/recorded_lab.ts";
+import { isFolder } from "../files.ts";
+import { PATTERN_FILE } from "../random_flags/flag_pattern.ts";
+
+/** The names that `record` and `export` give to files in `golden/`, except a dump's `.txt` file. */
+const GOLDEN_FILE = /\.(bin|digests)$|^(offsets\.tsv|\.gitattributes)$/;
+
+interface LabInputs {
+  readonly files: readonly string[];
+  /** Files that match a pattern in lab.yaml, even if their cases are left out. */
+  readonly matches: readonly string[];
+  /** The flags of each case, which may name more files. */
+  readonly flags: readonly string[];
+}
+
+/** Finds a lab's files by watching what is read to open it. That includes imports and lists outside its folder. */
+export async function findLabInputs(folder: string): Promise<LabInputs> {
+  const paths = [CASES_FILE, CONFIG_FILE, LAYOUT_FILE, PATTERN_FILE, ...listGoldenFiles(folder)];
+  let matches: readonly string[] = [];
+  const disk = folderFiles(folder, { onRead: (path) => paths.push(path) });
+  const watched: LabFiles = {
+    read: disk.read,
+    list(patterns) {
+      const listing = disk.list(patterns);
+      matches = listing.paths;
+      return listing;
+    },
+  };
+  const locate = (path: string) => join(folder, path);
+  try {
+    const { cases } = await openRecordedLab(folder, watched).catch((error) => {
+      if (!(error instanceof LabFileError)) throw error;
+      // `random` and `--suite FILE` use a lab that has no table of cases.
+      return openRecordedLab(folder, watched, () => []);
+    });
+    const flags = cases.map((testCase) => testCase.flags);
+    return { files: paths.map(locate), matches: matches.map(locate), flags };
+  } catch (error) {
+    if (!(error instanceof LabFileError)) throw error;
+    // The command reports the broken lab. Until it is repaired, any match may be a case.
+    return { files: [...paths, ...matches].map(locate), matches: [], flags: [] };
+  }
+}
+
+function listGoldenFiles(folder: string): string[] {
+  const golden = join(folder, "golden");
+  if (!isFolder(golden)) return [];
+  return readdirSync(golden, { recursive: true, encoding: "utf8" })
+    .filter((name) => GOLDEN_FILE.test(name))
+    .flatMap((name) => [name, name.replace(/\.bin$/, ".txt")])
+    .map((name) => join("golden", name));
+}

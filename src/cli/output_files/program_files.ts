@@ -1,0 +1,34 @@
+import { delimiter, join } from "node:path";
+import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
+import { isFile } from "../files.ts";
+import { quoteProgram } from "../program/program_command.ts";
+
+/** Text between quotes, shell operators, the `=` of an option and the brackets of a random pattern. */
+const FRAGMENT = /"([^"]*)"|'([^']*)'|[^\s"'=<>;|&()[\]]+/g;
+
+/** The parts of a shell command, or of some flags, that may be paths. Variables and globs aren't expanded. */
+export function findPathsIn(command: string): string[] {
+  const words = [command, ...splitLeniently(command)];
+  return words.flatMap((word) => [
+    word,
+    word.replace(/^--[\w-]+=/, ""),
+    ...Array.from(word.matchAll(FRAGMENT), ([bare, double, single]) => double ?? single ?? bare),
+  ]);
+}
+
+/** Like {@link findPathsIn}, with the executable, which may have spaces in its path or be on the PATH. */
+export function findProgramPaths(command: string): string[] {
+  const [executable = ""] = splitLeniently(quoteProgram(command));
+  const folders = executable.includes("/") ? [] : (process.env["PATH"] ?? "").split(delimiter);
+  const installed = folders.map((folder) => join(folder, executable)).find(isFile);
+  return [installed ?? executable, ...findPathsIn(command)];
+}
+
+function splitLeniently(command: string): string[] {
+  try {
+    return splitWords(command);
+  } catch (error) {
+    if (error instanceof OpenQuoteError) return [];
+    throw error;
+  }
+}

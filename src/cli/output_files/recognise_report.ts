@@ -1,0 +1,52 @@
+import { closeSync, openSync, readSync } from "node:fs";
+import { statsOf } from "../files.ts";
+
+/** Recognises the reports of `exam` and `random` by their content. `is_report` in post_dumps.sh does the same for the curl job. */
+
+/** How much of each end of a file is read. */
+const SAMPLE_BYTES = 4096;
+
+const TOTALS =
+  /(\d passed, \d+ failed, \d+ in trouble|\d random runs? agree;|Nothing was compared:).*\n$/;
+
+/** Both ends must match, because a log or a job summary may have a report among other text. */
+const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>> = {
+  text: [
+    /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|compared|optional|note|FAILED|ENDED) {2})/,
+    TOTALS,
+  ],
+  json: [
+    /^\{\s+("programs": \[\s+\{\s+"name": .*\s+"exam": \{\s+)?"program": .*\s+"lab": .*\s+"suite": .*\s+"answer": /,
+    /\n\}\n$/,
+  ],
+  markdown: [/^## Assay: /, /, engine .*, specification .*\n$/],
+  junit: [/^<\?xml .*\n<testsuites name="Assay" /, /<\/testsuites>\n$/],
+  sarif: [/^\{\s+"\$schema": [^{]*\{\s+"tool": \{\s+"driver": \{\s+"name": "Assay",/, /\n\}\n$/],
+  github: [/^::(error|notice) title=/, TOTALS],
+  tap: [/^TAP version 14\n/, TOTALS],
+  html: [/^<!doctype html>\n(<.*\n)+<title>Assay: /, /<\/html>\n$/],
+};
+
+/** Whether a file is an earlier run's report, or is empty, as a cleared report is. False if in doubt. */
+export function isOldReport(file: string): boolean {
+  const stats = statsOf(file);
+  if (!stats?.isFile()) return false;
+  if (stats.size === 0) return true;
+  try {
+    const head = readSample(file, 0);
+    const tail = readSample(file, Math.max(0, stats.size - SAMPLE_BYTES));
+    return Object.values(SIGNATURES).some(([start, end]) => start.test(head) && end.test(tail));
+  } catch {
+    return false;
+  }
+}
+
+function readSample(file: string, position: number): string {
+  const descriptor = openSync(file, "r");
+  try {
+    const sample = Buffer.alloc(SAMPLE_BYTES);
+    return sample.toString("utf8", 0, readSync(descriptor, sample, { position }));
+  } finally {
+    closeSync(descriptor);
+  }
+}
