@@ -3,6 +3,7 @@ import { readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync }
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import type { RunContext } from "../../base/run_context.ts";
 import { notice } from "../usage.ts";
 
 const LOCK_FILE = ".assay-record";
@@ -12,11 +13,17 @@ const HEARTBEAT_MILLISECONDS = 5_000;
 /** An owner without a heartbeat for this long counts as dead. Its pid can't be checked on another machine or in another container. */
 const STALE_MILLISECONDS = 60_000;
 
+interface LockOptions {
+  readonly staleMilliseconds?: number;
+  /** Lets a signal end the wait. */
+  readonly runContext?: RunContext;
+}
+
 /** Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record` holds it. Removes stale locks. */
 export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
-  staleMilliseconds = STALE_MILLISECONDS,
+  { staleMilliseconds = STALE_MILLISECONDS, runContext }: LockOptions = {},
 ): Promise<T> {
   const file = join(folder, LOCK_FILE);
   const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
@@ -38,6 +45,7 @@ export async function withFolderLock<T>(
       notice(`assay record: waits for ${nameOf(owner.text)}, which records in ${folder}`);
       known.isReported = true;
     }
+    await runContext?.pause();
     await setTimeout(POLL_MILLISECONDS);
   }
   const heartbeatTimer = setInterval(() => {

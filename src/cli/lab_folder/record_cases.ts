@@ -46,6 +46,25 @@ async function runAndStore(
     golden,
     program,
   } = recorder;
+  const decided = await runCases(recorder, cases, jobs);
+  const { outputs, recordings } = decided;
+  const changes = recordings.flatMap((one) => ("change" in one && one.change) || []);
+  // The old dumps may be all that shows the source.
+  const lab = await withSource(golden.lab, REGISTRY);
+  const isStored = await golden.store(program.command, changes);
+  const isRenewed = await renewOffsetTable(folder, golden);
+  const notes = [
+    ...(findingsOf(decided.tally).notes ?? []),
+    ...notesOnMissingFlags(outputs, decided),
+    ...notesOnRemovals(changes),
+    ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
+    ...notesOnPublishedHashes(lab, cases, recordings),
+  ];
+  return { recordings, notes, isWritten: isStored || isRenewed };
+}
+
+/** Runs all cases and decides them together. Writes nothing to the lab. */
+export async function runCases(recorder: Recorder, cases: readonly RecordedCase[], jobs: number) {
   let done = 0;
   const ran = await inParallel(cases, jobs, async (one) => {
     const found = await recordCase(recorder, one);
@@ -61,20 +80,7 @@ async function runAndStore(
     });
     decided = await decideRuns(recorder, retried);
   }
-  const { outputs, recordings } = decided;
-  const changes = recordings.flatMap((one) => ("change" in one && one.change) || []);
-  // The old dumps may be all that shows the source.
-  const lab = await withSource(golden.lab, REGISTRY);
-  const isStored = await golden.store(program.command, changes);
-  const isRenewed = await renewOffsetTable(folder, golden);
-  const notes = [
-    ...(findingsOf(decided.tally).notes ?? []),
-    ...notesOnMissingFlags(outputs, decided),
-    ...notesOnRemovals(changes),
-    ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
-    ...notesOnPublishedHashes(lab, cases, recordings),
-  ];
-  return { recordings, notes, isWritten: isStored || isRenewed };
+  return decided;
 }
 
 async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]) {

@@ -1,6 +1,7 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { UNFINISHED } from "../../recorded/lab_files.ts";
+import { statsOf } from "../files.ts";
 import { UsageError } from "../usage.ts";
 
 /** A function reads a content that is too large to keep in memory. null removes the file. */
@@ -23,6 +24,7 @@ export function writeFiles(changes: readonly FileChange[]): void {
       current = path;
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path + UNFINISHED, typeof content === "function" ? content() : content);
+      copyPermissions(path, path + UNFINISHED);
     }
     for (const [path, content] of changes) {
       current = path;
@@ -36,6 +38,11 @@ export function writeFiles(changes: readonly FileChange[]): void {
       `${current} can't be written: ${(error as Error).message}. Fix that, and run the same command again`,
     );
   }
+}
+
+function copyPermissions(from: string, to: string): void {
+  const stats = statsOf(from);
+  if (stats?.isFile() && stats.mode !== statsOf(to)?.mode) chmodSync(to, stats.mode);
 }
 
 function discard(file: string): void {

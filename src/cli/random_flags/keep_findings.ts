@@ -1,73 +1,85 @@
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { lineFor, readFlagTable } from "../../base/text/flag_table.ts";
+import { InterruptedError, type RunContext } from "../../base/run_context.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
-import { GoldenFolder } from "../lab_folder/golden_folder.ts";
+import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
-import { recordCases } from "../lab_folder/record_cases.ts";
-import { UsageError } from "../usage.ts";
+import { notice } from "../usage.ts";
+import { type Addition, addCases, readTable } from "./add_cases.ts";
+import { formatCaseLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
 
 /**
- * Adds the flags that were found to the lab's cases, and records the reference's dumps of them. Returns the name of each case by its
- * flags. Flags for which the reference gives no dump can't be a case.
+ * Adds the failing flags to the lab's cases, except those for which the reference gives no dump. Returns the name of each case by its
+ * flags. It never throws, because the report is still to be written: after an error or a signal, it prints the lines to add by hand.
  */
-export function keepFindings(
+export async function keepFindings(
   plan: RandomPlan,
   exams: readonly Exam[],
+  runContext: RunContext,
 ): Promise<ReadonlyMap<string, string>> {
-  return withFolderLock(plan.context.folder, () => addCases(plan, exams));
-}
-
-async function addCases(
-  { context, reference }: RandomPlan,
-  exams: readonly Exam[],
-): Promise<ReadonlyMap<string, string>> {
-  const { folder } = context;
-  const known = existsSync(join(folder, CASES_FILE)) ? (await openLabFolder(folder)).cases : [];
-  const names = new Map(known.map(({ name, flags }) => [flags, name]));
-  const found = exams.flatMap(({ cases, random }) =>
+  const { context } = plan;
+  const findings = exams.flatMap(({ cases, random }) =>
     (random?.found ?? []).filter((_, i) => cases[i]?.report !== null).map(({ flags }) => flags),
   );
-  const added = [...new Set(found)]
-    .filter((flags) => !names.has(flags))
-    .map((flags) => ({ ...newCase(names, flags), ...context.lab.outputOf(flags) }));
-  if (added.length === 0) return names;
-  addLines(join(folder, CASES_FILE), added);
-  const golden = new GoldenFolder(folder, await openLabFolder(folder));
-  const recorder = { context, golden, program: reference, mayChange: () => false };
-  const { recordings } = await recordCases(recorder, added, 1);
-  for (const [i, recording] of recordings.entries()) {
-    if (recording.kind === "trouble") {
-      throw new UsageError(
-        `${added[i]?.name} is in ${CASES_FILE} now, but can't be recorded: ${recording.trouble.message}`,
-      );
-    }
+  if (findings.length === 0) return new Map();
+  const keep = async () => {
+    const addition = await planAddition(context, findings);
+    if (addition.newCases.length > 0) await addCases(plan, addition, runContext);
+    return [...addition.oldCases, ...addition.newCases];
+  };
+  try {
+    const cases = await withFolderLock(context.folder, keep, { runContext });
+    return new Map(cases.map(({ name, flags }) => [flags, name]));
+  } catch (error) {
+    await printLinesToAdd(context, findings, error as Error);
+    return new Map();
   }
-  return names;
 }
 
-/** A name that no case has: `random-1`. Adds it to `names`. */
-function newCase(names: Map<string, string>, flags: string): RecordedCase {
-  const taken = new Set([...names.values()].map((name) => name.toLowerCase()));
+async function planAddition(
+  { folder, lab }: RecordedLabContext,
+  findings: readonly string[],
+): Promise<Addition> {
+  const table = await readTable(lab);
+  const isBlank = new InputText(table).lines().next().done;
+  const oldCases = isBlank ? [] : (await openLabFolder(folder)).cases;
+  const newCases = nameNewCases(oldCases, findings);
+  return { table, oldCases, newCases, lines: formatCaseLines(table, newCases) };
+}
+
+/** Gives each finding that isn't a case yet an unused name, such as `random-1`. */
+function nameNewCases(
+  oldCases: readonly RecordedCase[],
+  findings: readonly string[],
+): RecordedCase[] {
+  const taken = new Set(oldCases.map(({ name }) => name.toLowerCase()));
+  const newCases: RecordedCase[] = [];
   let number = 1;
-  while (taken.has(`random-${number}`)) number++;
-  const name = `random-${number}`;
-  names.set(flags, name);
-  return { name, flags };
+  for (const flags of new Set(findings)) {
+    if (oldCases.some((oldCase) => oldCase.flags === flags)) continue;
+    while (taken.has(`random-${number}`)) number++;
+    newCases.push({ name: `random-${number++}`, flags });
+  }
+  return newCases;
 }
 
-/** Appends cases to `cases.tsv`, with the columns and line ends that it has. */
-function addLines(file: string, cases: readonly RecordedCase[]): void {
-  const before = existsSync(file) ? readFileSync(file, "utf8") : "";
-  const end = before.includes("\r\n") ? "\r\n" : "\n";
-  const start = before === "" || before.endsWith("\n") ? "" : end;
-  const table = readFlagTable(before.replace(/^\ufeff/, ""), (line, why) => {
-    throw new UsageError(`${file}:${line}: ${why}`);
-  });
-  const lines = cases.map(({ name, flags }) => lineFor(table, flags, name) + end);
-  appendFileSync(file, start + lines.join(""));
+async function printLinesToAdd(
+  context: RecordedLabContext,
+  findings: readonly string[],
+  error: Error,
+): Promise<void> {
+  const lines = await planAddition(context, findings).then(
+    (addition) => addition.lines,
+    // The table can't be read, so use the default columns.
+    () => formatCaseLines(new Uint8Array(), nameNewCases([], findings)),
+  );
+  if (lines.length === 0) return;
+  const reason = error instanceof InterruptedError ? "the run was interrupted" : error.message;
+  notice(`assay random: --keep added no case: ${reason}`);
+  notice(`Add this to ${join(context.folder, CASES_FILE)}, and run assay record:`);
+  notice(lines.join("\n"));
 }

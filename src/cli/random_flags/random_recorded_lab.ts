@@ -26,7 +26,7 @@ import {
 import { checkOutputs } from "../output.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { EXIT, EXIT_CODES, type Invocation, UsageError, warn } from "../usage.ts";
+import { EXIT, EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
@@ -77,10 +77,9 @@ export async function randomRecordedLab(
   for (const i of programs.keys()) {
     exams.push(await examOfRuns(plan, found, i, line.text("seed") ?? "1"));
   }
-  const keeps = line.has("keep") && !interruption.isOver;
-  if (line.has("keep") && !keeps)
-    warn("assay random: --keep adds no case, because the reference can't run after a signal");
-  const storedNames = keeps ? await keepFindings(plan, exams) : null;
+  const storedNames = line.has("keep")
+    ? await keepFindings(plan, exams, interruption.runContext)
+    : null;
   const named = programs.map(({ name }, i) => ({
     name,
     exam: { ...(exams[i] as Exam), ...interruptedOf(interruption) },

@@ -182,9 +182,9 @@ test.each([
 ])("a recording that %s blocks nobody", async (_, owner) => {
   const place = temporaryFolder();
   write(place, ".assay-record", JSON.stringify(owner));
-  expect(await withFolderLock(place, async () => readdirSync(place), 300)).toEqual([
-    ".assay-record",
-  ]);
+  expect(
+    await withFolderLock(place, async () => readdirSync(place), { staleMilliseconds: 300 }),
+  ).toEqual([".assay-record"]);
   expect(readdirSync(place)).toEqual([]);
 });
 

@@ -1,0 +1,89 @@
+import { accessSync, constants, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { RunContext } from "../../base/run_context.ts";
+import { splitWords } from "../../base/text/split_words.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { CASES_FILE, openRecordedLab, type RecordedLab } from "../../recorded/recorded_lab.ts";
+import { renewOffsetTable } from "../export/offset_table.ts";
+import { isAbsent } from "../files.ts";
+import { type CaseChange, GoldenFolder } from "../lab_folder/golden_folder.ts";
+import { runCases } from "../lab_folder/record_cases.ts";
+import type { Recording } from "../lab_folder/recording.ts";
+import { UsageError, warn } from "../usage.ts";
+import { appendLines } from "./extend_table.ts";
+import type { RandomPlan } from "./random_runs.ts";
+
+export interface Addition {
+  /** The bytes of `cases.tsv` before the change. */
+  readonly table: Uint8Array;
+  readonly oldCases: readonly RecordedCase[];
+  readonly newCases: readonly RecordedCase[];
+  /** The table's lines for the new cases. */
+  readonly lines: readonly string[];
+}
+
+/** The bytes of `cases.tsv`; empty if the lab has none yet. */
+export async function readTable({ files }: RecordedLab): Promise<Uint8Array> {
+  return (await files.read(CASES_FILE)) ?? new Uint8Array();
+}
+
+/**
+ * Records new cases, and then writes their dumps and `cases.tsv` together. Throws without changing the lab if any case can't be added.
+ * The caller holds the folder's lock.
+ */
+export async function addCases(
+  { context, reference }: RandomPlan,
+  addition: Addition,
+  runContext: RunContext,
+): Promise<void> {
+  const extended = appendLines(addition.table, addition.lines);
+  const lab = await openWithTable(context.lab, extended);
+  checkCases(lab.cases, [...addition.oldCases, ...addition.newCases]);
+  const golden = new GoldenFolder(context.folder, lab);
+  try {
+    const recorder = { context, golden, program: reference, mayChange: () => false };
+    const { recordings } = await runCases(recorder, lab.cases.slice(addition.oldCases.length), 1);
+    // This throws after a signal, which may have cut a run short.
+    await runContext.pause();
+    const changes = recordings.flatMap(requireChange);
+    if (Buffer.compare(await readTable(context.lab), addition.table) !== 0)
+      throw new UsageError(`${CASES_FILE} was edited during the recording`);
+    await golden.store(reference.command, changes, [[findWritableTable(context.folder), extended]]);
+  } finally {
+    golden.spool.close();
+  }
+  await renewOffsetTable(context.folder, golden).catch((error: Error) =>
+    warn(`assay random: run assay record to update the lab's exported tests: ${error.message}`),
+  );
+}
+
+/** Opens the lab as it will be with this table. */
+function openWithTable({ id, files }: RecordedLab, table: Uint8Array): Promise<RecordedLab> {
+  return openRecordedLab(id, {
+    read: async (path) => (path === CASES_FILE ? table : files.read(path)),
+  });
+}
+
+/** A table's format is inferred from all its lines, so a new line can change how the others are read. */
+function checkCases(actual: readonly RecordedCase[], expected: readonly RecordedCase[]): void {
+  const meaning = ({ name, flags, sha256 }: RecordedCase) => [name, splitWords(flags), sha256];
+  if (!isDeepStrictEqual(actual.map(meaning), expected.map(meaning)))
+    throw new UsageError(`${CASES_FILE} would be misread with these flags in it`);
+}
+
+function requireChange(recording: Recording): CaseChange[] {
+  if (recording.kind === "trouble")
+    throw new UsageError(`the reference can't be recorded: ${recording.trouble.message}`);
+  if (!("change" in recording))
+    throw new UsageError("golden/ already has a different recording under that name");
+  return recording.change === null ? [] : [recording.change];
+}
+
+/** The file is replaced by renaming, which would break a symlink and ignore write protection. */
+function findWritableTable(folder: string): string {
+  const file = join(folder, CASES_FILE);
+  if (isAbsent(file)) return file;
+  accessSync(file, constants.W_OK);
+  return realpathSync(file);
+}

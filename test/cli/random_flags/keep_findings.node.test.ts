@@ -1,0 +1,115 @@
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+} from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { InterruptedError } from "../../../src/base/run_context.ts";
+import { Interruption } from "../../../src/cli/interruption.ts";
+import { withFolderLock } from "../../../src/cli/lab_folder/folder_lock.ts";
+import { eventually, readFolder, runCli, script, temporaryFolder, write } from "../support.ts";
+
+const CORRECT = 'echo "$2"';
+const programWith = (body: string) => script(temporaryFolder(), "program.sh", body);
+const TABLE = "--n 9\tnine\n";
+
+async function recordLab(table: string | Uint8Array = TABLE): Promise<string> {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", table);
+  write(lab, "lab.yaml", "assay: 1\noutput: stdout\n");
+  await runCli(["record", "--lab", lab, "--program", programWith(CORRECT)]);
+  return lab;
+}
+
+/** The reference runs `whileRecording` only under the lab's lock. */
+function keep(lab: string, whileRecording = ":", flag = "--n") {
+  const reference = programWith(
+    `[ ! -e ${lab}/.assay-record ] || { ${whileRecording}; }; ${CORRECT}`,
+  );
+  const programs = ["--reference", reference, "--program", programWith("echo x")];
+  return runCli(["random", "--lab", lab, ...programs, "--keep", "--", flag, "1..2"]);
+}
+
+const unkept = (reason: string) => ({
+  code: 1,
+  stdout: expect.stringMatching(/^FAILED(?!.*\n {2}kept )/s),
+  stderr: expect.stringMatching(
+    `--keep added no case: .*${reason}.*\nAdd this to .*cases.tsv, and run assay record:\n.* 1\trandom-1\n$`,
+  ),
+});
+
+const utf8 = (text: string) => Buffer.from(text);
+const utf16 = (text: string) => Buffer.from(text, "utf16le");
+const latin1 = (text: string) => Buffer.from(text, "latin1");
+
+test.each([
+  ["UTF-16LE", utf16, "\ufeff--n 9\tnine\r\n", "--n 1\trandom-1\r\n"],
+  ["UTF-16BE", (text: string) => utf16(text).swap16(), TABLE, "--n 1\trandom-1\n"],
+  ["Windows-1252", latin1, `# café\n${TABLE}`, "--n 1\trandom-1\n"],
+  ["CR line endings", utf8, "--n 9\tnine\r", "--n 1\trandom-1\r"],
+  ["unterminated CSV", utf8, "\ufeffname,flags\r\nnine,--n 9", '\r\nrandom-1,"--n 1"\r\n'],
+  ["only a comment", utf8, "# cases\n", "--n 1\trandom-1\n"],
+])("--keep extends a table with %s", async (_, encode, table, added) => {
+  const lab = await recordLab(encode(table));
+  expect(await keep(lab)).toMatchObject({ code: 1, stderr: "" });
+  expect(readFileSync(join(lab, "cases.tsv"))).toEqual(encode(table + added));
+  expect(await runCli(["exam", "--lab", lab, "--program", programWith(CORRECT)])).toMatchObject({
+    code: 0,
+  });
+});
+
+test("--keep follows a symlink, keeps permissions, and adds a case only once", async () => {
+  const lab = await recordLab();
+  const shared = join(temporaryFolder(), "shared.tsv");
+  renameSync(join(lab, "cases.tsv"), shared);
+  symlinkSync(shared, join(lab, "cases.tsv"));
+  chmodSync(shared, 0o660);
+  await keep(lab);
+  await keep(lab);
+  expect(readFileSync(shared, "utf8")).toBe(`${TABLE}--n 1\trandom-1\n`);
+  expect(statSync(shared).mode & 0o777).toBe(0o660);
+});
+
+test.each([
+  { reason: "the reference can't be recorded", whileRecording: "exit 3" },
+  { reason: "can't be written", obstacle: "cases.tsv.unfinished" },
+  { reason: "can't be written", obstacle: "golden/random-1.bin.unfinished" },
+  { reason: "cases.tsv:2", table: `${TABLE}--n 8\tnine\n` },
+  { reason: "cases.tsv:3", table: latin1(`# café\n${TABLE}`), flag: "--λ" },
+])("a failed --keep reports, and leaves the lab unchanged: $reason", async (row) => {
+  const lab = await recordLab(row.table);
+  if (row.obstacle) mkdirSync(join(lab, row.obstacle));
+  const before = readFolder(lab);
+  expect(await keep(lab, row.whileRecording, row.flag)).toEqual(unkept(row.reason));
+  expect(readFolder(lab)).toEqual(before);
+});
+
+test("an interrupted --keep reports, and leaves the lab unchanged", async () => {
+  const lab = await recordLab();
+  const before = readFolder(lab);
+  const marker = join(temporaryFolder(), "recording");
+  const result = keep(lab, `touch ${marker}; exec sleep 60`);
+  await eventually(() => expect(existsSync(marker)).toBe(true));
+  process.emit("SIGINT");
+  expect(await result).toEqual(unkept("interrupted"));
+  expect(readFolder(lab)).toEqual(before);
+});
+
+test("--keep doesn't undo an edit of the table", async () => {
+  const lab = await recordLab();
+  expect(await keep(lab, `echo '# edit' >>${lab}/cases.tsv`)).toEqual(unkept("was edited"));
+  expect(readFileSync(join(lab, "cases.tsv"), "utf8")).toMatch(/# edit\n$/);
+});
+
+test("a signal ends the wait for another recording", async () => {
+  const lab = temporaryFolder();
+  const interruption = new Interruption(() => 0);
+  const waiting = withFolderLock(lab, () => withFolderLock(lab, async () => {}, interruption));
+  process.emit("SIGINT");
+  await expect(waiting.finally(() => interruption.end())).rejects.toThrow(InterruptedError);
+});
