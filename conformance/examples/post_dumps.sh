@@ -87,7 +87,7 @@ INSTRUCTION_FORMS=(
 # The start and the end of a report in each format. A log may have a report among other text.
 LINE_FORM=$'[^\n]*\n'
 TOTALS_FORM="[0-9] passed, [0-9]+ failed, [0-9]+ in trouble$LINE_FORM"
-TEXT_FORM='[0-9]+ of [0-9]+ case|[0-9]+ passed, |Passing |(case|compared|optional|note|FAILED|ENDED)  '
+TEXT_FORM='[0-9]+ of [0-9]+ case|[0-9]+ passed, |Passing |(case|FAILED|ENDED|[a-z ]{8})  '
 JSON_FORM="\"program\"$LINE_FORM  \"lab\"$LINE_FORM  \"suite\"$LINE_FORM  \"answer\""
 SARIF_FORM='"[$]schema"[^{]*[{][^{]*[{][^{]*"driver": [{][[:space:]]*"name": "Assay",'
 REPORT_FORMS=(
@@ -303,10 +303,10 @@ is_input() {
   # shellcheck disable=SC2206 # Globbing is off.
   words=($command ${command//$separators/ })
   [[ ! $1 -ef $(type -P -- "${words[0]}") ]] || return 0
-  # A path may have spaces, so try every sequence of words.
+  # A path may have spaces, so try sequences of words too.
   for ((i = 0; i < ${#words[@]}; i++)); do
     path=
-    for word in "${words[@]:i}"; do
+    for word in "${words[@]:i:16}"; do
       path+=${path:+ }$word
       [[ $1 -ef $path || $1 -ef ${path#*=} ]] || continue
       # A plain word, such as json, is only a name if its file is an old report.

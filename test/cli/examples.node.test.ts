@@ -179,9 +179,12 @@ describe.concurrent("exam.sh", () => {
   testRows<[string, object, string]>(1, [
     ["a missing variable", { LAB: "" }, "LAB is missing"],
     ["a missing tarball", { ASSAY: "ci/nowhere.tgz" }, "nowhere.tgz"],
-  ])("exits with 2 for %s", async (_, change, words) => {
+  ])("exits with 2 for %s, and leaves no old report", async (_, change, words) => {
     const env = { ...STRICT_NPM, ASSAY: "./a.tgz", LAB: "zab", PROGRAM: "true", ...change };
-    const ended = await run("sh", [script], { cwd: temporaryFolder(), env });
+    const cwd = temporaryFolder();
+    write(cwd, "assay.xml", '<testsuites name="Assay" tests="1">');
+    const ended = await run("sh", [script], { cwd, env });
+    expect(readdirSync(cwd)).toEqual([]);
     expect(ended).toMatchObject({ code: 2, stdout: "" });
     expect(ended.stderr).toContain(words);
   });

@@ -7,7 +7,15 @@ import { expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { standIn } from "./mock_oracle.ts";
-import { expectEnded, ROOT, run, temporaryFolder, waitForPid, write } from "./support.ts";
+import {
+  expectEnded,
+  ROOT,
+  readFolder,
+  run,
+  temporaryFolder,
+  waitForPid,
+  write,
+} from "./support.ts";
 
 /** post_dumps.sh against a mock: what a server can make it do, and what it tells its user. */
 
@@ -188,13 +196,57 @@ test("the job needs only the tools that it lists, and names a missing one first"
   });
 });
 
-test("a job that can't begin empties old reports, but not its program or another argument", async () => {
+const OLD_REPORT = "TAP version 14\n1..1\nok 1 - zab/A\n# 1 passed, 0 failed, 0 in trouble\n";
+
+test.each([{ LAB: "" }, { PROGRAM: "true;" }])(
+  "a job that is rejected for %j clears only its old reports",
+  async (env) => {
+    const folder = temporaryFolder();
+    const [report, other] = ["report", "other"].map((name) => write(folder, name, OLD_REPORT));
+    const dump = write(folder, "dump", "a\0b");
+    const { code, stderr } = await follow(RUN, env, `tap=${report}`, `text=${dump}`);
+    await follow(RUN, env, `PROGRAM=${other}`);
+    expect([code, readFolder(folder)]).toEqual([
+      1,
+      { report: "", other: OLD_REPORT, dump: "a\0b" },
+    ]);
+    expect(stderr).not.toContain("warning");
+  },
+);
+
+test.each(["FILE --fast", "sh 'FILE'", './print --load="FILE"', "(cat<'FILE');./print"])(
+  "a report can't replace the file in PROGRAM=%s",
+  async (command) => {
+    const file = write(temporaryFolder(), "my input", OLD_REPORT);
+    expect(
+      await follow(RUN, { PROGRAM: command.replace("FILE", file) }, `tap=${file}`),
+    ).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("would overwrite this script or a file named in PROGRAM"),
+      requests: [],
+    });
+    expect(readFileSync(file, "utf8")).toBe(OLD_REPORT);
+  },
+);
+
+test("an accepted job clears any report file before the first run", async () => {
   const folder = temporaryFolder();
-  const files = ["assay.xml", "port.sh", "other"].map((name) => write(folder, name, "old"));
-  const [report, port, other] = files;
-  const env = { LAB: "", PROGRAM: `sh '${port}'` };
-  const { code } = await follow(RUN, env, `junit=${report}`, `tap=${port}`, `PROGRAM=${other}`);
-  expect([code, ...files.map((file) => readFileSync(file, "utf8"))]).toEqual([1, "", "old", "old"]);
+  const REPORT = write(folder, "report", "old");
+  await follow(RUN, { REPORT, PROGRAM: "cp $REPORT $REPORT.seen; true" }, `tap=${REPORT}`);
+  expect(readFolder(folder)).toEqual({ report: "passed\n", "report.seen": "" });
+});
+
+test("reports to streams continue their logs", async () => {
+  const cwd = temporaryFolder();
+  const env = { ORACLE: await mockOracle(RUN), LAB: "zab", PROGRAM: "true" };
+  const job = `mark() { for stream in 1 2 3; do echo $1 >&$stream; done; }
+    { mark before; bash "$0" tap=/dev/stdout tap=/dev/stderr tap=/dev/fd/3; mark after; } >>out 2>err 3>third`;
+  await run("bash", ["-c", job, JOB], { cwd, env });
+  expect(readFolder(cwd)).toEqual({
+    out: "before\npassed\npassed\nafter\n",
+    err: expect.stringMatching(/^before\n.*\npassed\nafter\n$/),
+    third: "before\npassed\nafter\n",
+  });
 });
 
 test.each([0, 1])("a full disk isn't blamed on a program that ends with %i", async (code) => {

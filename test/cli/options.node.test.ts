@@ -20,6 +20,8 @@ const read = (line: string, positionals = 0) =>
     positionals,
   });
 
+const checkFormats = (commandLine) => checkOutputs({ args: [] }, commandLine);
+
 describe("a command line", () => {
   test("has options as `--lab zab` or `--lab=zab`, and positional arguments", () => {
     const line = read("a --lab zab -- --jobs", 2);
@@ -75,16 +77,16 @@ describe("a command line", () => {
       "expected a decimal integer 0 .. 18446744073709551615",
     ],
     ["--seed", "0x1", seedOf, '--seed is "0x1"'],
-    ["--color", "yes", checkOutputs, '--color is "yes"; expected auto, always or never'],
+    ["--color", "yes", checkFormats, '--color is "yes"; expected auto, always or never'],
     [
       "--format",
       "xml",
-      checkOutputs,
+      checkFormats,
       '--format is "xml"; expected one of text, json, markdown, junit',
     ],
-    ["--format", "toString", checkOutputs, '--format is "toString"'],
-  ])("is refused with %s %s", (name, value, check, message) => {
-    expect(() => check(read(`${name} ${value}`) as never)).toThrow(message);
+    ["--format", "toString", checkFormats, '--format is "toString"'],
+  ])("is refused with %s %s", async (name, value, check, message) => {
+    await expect(async () => check(read(`${name} ${value}`) as never)).rejects.toThrow(message);
   });
 
   test("has default values", () => {
@@ -146,8 +148,8 @@ describe("--format and --output", () => {
     expect(() => read("--output a --output b")).toThrow("--output b has no format");
   });
 
-  test("two formats for standard output are refused", () => {
-    expect(() => checkOutputs(read("--format json --format text"))).toThrow(
+  test("two formats for standard output are refused", async () => {
+    await expect(checkFormats(read("--format json --format text"))).rejects.toThrow(
       "two formats go to standard output; expected --output FILE after all but one",
     );
   });

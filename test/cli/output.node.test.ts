@@ -45,7 +45,7 @@ describe("the file of --output", () => {
   });
 
   test.each([
-    ["in a file instead of a folder", "file/junit.xml", "EEXIST"],
+    ["in a file instead of a folder", "file/junit.xml", "file isn't a folder"],
     ["that is a folder", ".", "it is a folder"],
   ])("%s is refused before the run", async (_, name, why) => {
     const folder = temporaryFolder();
@@ -54,7 +54,7 @@ describe("the file of --output", () => {
     const program = script(folder, "p.sh", `touch ${folder}/ran`);
     const ended = await runCli(["exam", "--lab", "zab", "--program", program, "--output", file]);
     expect(ended).toMatchObject({ code: 2, stdout: "" });
-    expect(ended.stderr).toContain(`--output ${file} cannot be written: ${why}`);
+    expect(ended.stderr).toMatch(new RegExp(`--output ${file} cannot be written: .*${why}`));
     expect(existsSync(`${folder}/ran`)).toBe(false);
   });
 

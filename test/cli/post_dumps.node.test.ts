@@ -7,6 +7,7 @@ import { deployedSettings } from "../../scripts/support/deployment.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
+import { FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
 import { standIn } from "./mock_oracle.ts";
@@ -16,6 +17,7 @@ import {
   program,
   published,
   ROOT,
+  readFolder,
   run,
   runCli,
   script,
@@ -418,3 +420,31 @@ test("the job reports what changed in a served folder", async () => {
   write(changing, "lab.yaml", "assay: 1\ninput: none/*");
   expect((await again()).stderr).toContain("finds no file");
 });
+
+test.each([
+  ["passing", RIGHT],
+  ["failing", "false"],
+])(
+  "a job that the oracle rejects clears the reports of a %s job, but no log that has one",
+  async (_, PROGRAM) => {
+    const cwd = temporaryFolder();
+    const runJob = (LAB: string, reports: string[]) =>
+      run("bash", [JOB, ...reports], { cwd, env: { ORACLE: oracle.url, LAB, PROGRAM } });
+    await runJob(
+      "zab",
+      FORMAT_NAMES.map((format) => `${format}=${format}`),
+    );
+    for (const [format, report] of Object.entries(readFolder(cwd))) {
+      expect(report).not.toBe("");
+      write(cwd, `${format}.log`, `the build has passed\n${report}`);
+      write(cwd, `${format}.notes`, `${report}my notes\n`);
+    }
+    const before = readFolder(cwd);
+    await runJob(
+      "mistyped",
+      Object.keys(before).map((file) => `text=${file}`),
+    );
+    const cleared = Object.fromEntries(FORMAT_NAMES.map((format) => [format, ""]));
+    expect(readFolder(cwd)).toEqual({ ...before, ...cleared });
+  },
+);

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { isOldReport } from "../../src/cli/output_files/recognise_report.ts";
 import { HASH_OF_A, mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** The law that every format passes exactly if the exit code is 0. Programs answer three cases of a user's lab, or its random flags. */
@@ -50,10 +51,15 @@ async function examine(words: string[], flags: string[] = [], old = PASSING) {
   return { code, reports: Object.fromEntries(read) };
 }
 
+const scratch = temporaryFolder();
+
 function expectLaw({ code, reports }) {
   for (const [format, passes] of Object.entries(PASSES)) {
     const report = reports[format];
     expect(report !== "" && passes(report), `exit code ${code}:\n${report}`).toBe(code === 0);
+    expect(isOldReport(write(scratch, format, report)), `a later run clears:\n${report}`).toBe(
+      true,
+    );
   }
   if (code === 1)
     expect(JSON.parse(reports.sarif).runs.flatMap(({ results }) => results)).not.toEqual([]);
@@ -143,6 +149,14 @@ test.each([
 ])("a command that can't begin leaves no old report (%#)", async (...words) => {
   const { code, reports } = await examine(words);
   expect([code, Object.values(reports).join("")]).toEqual([2, ""]);
+});
+
+test.each([
+  ["before", (report: string) => `the build has passed\n${report}`],
+  ["after", (report: string) => `${report}my notes\n`],
+])("a command that can't begin keeps a file with other text %s a report", async (_, edit) => {
+  const old = Object.fromEntries(Object.keys(PASSES).map((name) => [name, edit(PASSING[name])]));
+  expect(await examine(["exam"], [], old)).toEqual({ code: 2, reports: old });
 });
 
 test("a file that the command reads isn't emptied, but a report in the lab's folder is", async () => {

@@ -1,5 +1,5 @@
 import { accessSync, constants, statSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, normalize } from "node:path";
 import { isAbsent } from "../files.ts";
 import type { CommandLine } from "../options.ts";
 import { UsageError } from "../usage.ts";
@@ -19,7 +19,7 @@ export async function checkOutputFiles(
     const { findInputs } = await import("./find_inputs.ts");
     const inputs = await findInputs(args, files);
     for (const output of outputs.filter(isOverwritten)) {
-      const role = inputs.get(fileIdentity(output) ?? "");
+      const role = inputs.get(outputIdentity(output) ?? "");
       if (role !== undefined) throw inputConflict(output, role);
     }
   }
@@ -29,7 +29,7 @@ export async function checkOutputFiles(
 /** The same check for an input that the arguments don't name, such as a layout's import. */
 export function protectInput(commandLine: CommandLine, input: string, role: string): void {
   for (const output of outputFilesOf(commandLine).filter(isOverwritten)) {
-    if (fileIdentity(output) === fileIdentity(input)) throw inputConflict(output, role);
+    if (outputIdentity(output) === fileIdentity(input)) throw inputConflict(output, role);
   }
 }
 
@@ -39,7 +39,12 @@ export function outputFilesOf({ outputs }: CommandLine): string[] {
 
 /** Whether writing to this output replaces the content of an existing file. */
 export function isOverwritten(output: string): boolean {
-  return fileIdentity(output) !== null && findStream(output) === null;
+  return outputIdentity(output) !== null && findStream(output) === null;
+}
+
+/** `new/../dump.bin` leads nowhere now, but to an existing file once its folder is created. */
+function outputIdentity(output: string): string | null {
+  return fileIdentity(isAbsent(dirname(output)) ? normalize(output) : output);
 }
 
 function inputConflict(output: string, role: string): UsageError {

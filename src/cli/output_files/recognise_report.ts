@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { statsOf } from "../files.ts";
 
-/** Recognises the reports of `exam` and `random` by their content. `is_report` in post_dumps.sh does the same for the curl job. */
+/** Recognises the reports of `exam` and `random` by their content. `is_old_report` in post_dumps.sh does the same for the curl job. */
 
 /** How much of each end of a file is read. */
 const SAMPLE_BYTES = 4096;
@@ -11,8 +11,9 @@ const TOTALS =
 
 /** Both ends must match, because a log or a job summary may have a report among other text. */
 const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>> = {
+  // A text report starts with a count, a score, a table or a padded label.
   text: [
-    /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|compared|optional|note|FAILED|ENDED) {2})/,
+    /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|FAILED|ENDED|[a-z ]{8}) {2})/,
     TOTALS,
   ],
   json: [

@@ -1,0 +1,208 @@
+import { cpSync, linkSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { splitWords } from "../../../src/base/text/split_words.ts";
+import {
+  BIN_COMMAND,
+  COMPILE_CACHE_ENV,
+  HASH_OF_A,
+  readFolder,
+  run,
+  runCli,
+  temporaryFolder,
+  write,
+} from "../support.ts";
+
+const FILES = {
+  "port.sh": 'touch ran; echo "$2"',
+  "ref.sh": 'echo "$2"',
+  "my port": "touch ran",
+  "bin/installed": "touch ran",
+  "known.txt": "# nothing fails",
+  "suite.tsv": "--n 1\tfirst\n",
+  "map.txt": "a map",
+  "notes.txt": "my notes",
+  "a.bin": "1\n",
+  "b.bin": "2\n",
+  "left/x.bin": "1",
+  "right/x.bin": "2",
+  "main.ksy": "meta: {id: main, imports: [part]}\nseq: [{id: a, type: part}]\n",
+  "part.ksy": "meta: {id: part}\nseq: [{id: b, size-eos: true}]\n",
+  "main.proto": 'syntax = "proto3"; import "part.proto"; message M { P p = 1; }',
+  "part.proto": 'syntax = "proto3"; message P { int32 n = 1; }',
+  "lab/cases.tsv": "--n 1 --map map.txt\tfirst\n",
+  "lab/lab.yaml": "assay: 1\noutput: stdout\n",
+  "lab/layout.ksy": "meta: {id: lab, imports: [../part]}\nseq: [{id: a, type: part}]\n",
+  "lab/random.txt": "--n 1..2",
+  "inputs/lab.yaml": 'assay: 1\ninput: "*.in"\nexpected: "*.out"\nlist: list.txt\n',
+  "inputs/list.txt": "a.in\n",
+  "inputs/a.in": "a",
+  "inputs/a.out": "a",
+  "inputs/unlisted.in": "b",
+  "inputs/unlisted.out": "b",
+};
+
+const assay = (cwd: string, command: string) =>
+  runCli(splitWords(command), { cwd, env: { PATH: `${process.env.PATH}:${cwd}/bin` } });
+
+const template = temporaryFolder();
+for (const [path, content] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(template, path)), { recursive: true });
+  write(template, path, content);
+}
+const EXAM = "exam --lab lab --program 'sh ref.sh'";
+await assay(template, "record --lab lab --program 'sh ref.sh'");
+await assay(template, `${EXAM} --format junit --output old.xml`);
+
+function newProject(): string {
+  const folder = temporaryFolder();
+  cpSync(template, folder, { recursive: true });
+  linkSync(join(folder, "a.bin"), join(folder, "hard.bin"));
+  symlinkSync("a.bin", join(folder, "soft.bin"));
+  return folder;
+}
+
+const PORT = "--program 'sh port.sh'";
+const REFERENCE = "--reference 'sh ref.sh'";
+const ZAB = "--lab zab --scenario A";
+const LAB_FILES = [
+  ...Object.keys(readFolder(template)).filter((path) => /^lab\/.*\./.test(path)),
+  "part.ksy",
+  "map.txt",
+];
+
+test.each<[command: string, inputs: string[]]>([
+  [
+    `exam --lab zab ${PORT} --suite suite.tsv --known-failing=known.txt`,
+    ["port.sh", "suite.tsv", "known.txt"],
+  ],
+  [
+    `exam --lab lab ${PORT} ${REFERENCE}`,
+    ["port.sh", "ref.sh", "lab/golden/first.bin", ...LAB_FILES],
+  ],
+  [`exam --lab lab ${PORT} ${REFERENCE} -- --load=a.bin`, ["a.bin"]],
+  [`exam --lab inputs ${PORT}`, Object.keys(FILES).filter((path) => path.startsWith("inputs/"))],
+  [`exam --lab inputs ${PORT} --proto main.proto --message M`, ["main.proto", "part.proto"]],
+  [`exam ${ZAB} --cross ${PORT} --program './my port --fast'`, ["port.sh", "my port"]],
+  [
+    `exam ${ZAB} --program 'installed --load=old.xml <a.bin'`,
+    ["bin/installed", "old.xml", "a.bin"],
+  ],
+  [`exam ${ZAB} --program 'sh my\\ port'`, ["my port"]],
+  [`random --lab zab ${PORT}`, ["port.sh"]],
+  [
+    `random --lab lab ${PORT} ${REFERENCE} -- '[--load a.bin|b.bin]'`,
+    ["port.sh", "ref.sh", "b.bin", ...LAB_FILES],
+  ],
+  [`record --lab lab ${PORT}`, ["port.sh", ...LAB_FILES]],
+  [`verify ${ZAB} a.bin`, ["a.bin", "new/../a.bin", "hard.bin", "soft.bin"]],
+  [`verify --lab lab ${REFERENCE} a.bin`, ["a.bin", "ref.sh", ...LAB_FILES]],
+  [`expected --lab lab --suite suite.tsv ${REFERENCE}`, ["suite.tsv", "ref.sh", ...LAB_FILES]],
+  [`bisect ${ZAB} ${PORT}`, ["port.sh"]],
+  [`bisect --lab lab ${PORT} ${REFERENCE}`, ["port.sh", "ref.sh", ...LAB_FILES]],
+  [`contract ${ZAB} ${PORT}`, ["port.sh"]],
+  [`explain ${ZAB} ${PORT}`, ["port.sh"]],
+  [`events ${ZAB} ${PORT}`, ["port.sh"]],
+  ["diff a.bin b.bin --layout main.ksy", ["a.bin", "b.bin", "main.ksy", "part.ksy"]],
+  ["diff a.bin b.bin --proto main.proto --message M", ["main.proto", "part.proto"]],
+  ["diff a.bin b.bin old.xml --lab lab", ["old.xml", ...LAB_FILES]],
+  ["diff left right", ["left/x.bin", "right/x.bin"]],
+  ["annotate a.bin --layout main.ksy", ["a.bin", "main.ksy", "part.ksy"]],
+  ["annotate a.bin --proto main.proto --message M", ["main.proto", "part.proto"]],
+  ["annotate a.bin --lab lab", LAB_FILES],
+  ["layout a.bin State", ["a.bin"]],
+])("assay %s overwrites none of its inputs, and runs nothing", async (command, inputs) => {
+  const cwd = newProject();
+  const before = readFolder(cwd);
+  for (const input of inputs) {
+    expect(await assay(cwd, command.replace(" ", ` --output '${input}' `))).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining(`--output ${input} would overwrite an input`),
+    });
+  }
+  expect(readFolder(cwd)).toEqual(before);
+});
+
+test.each([
+  "exam --lab zab",
+  "exam --lab zab --program sh port.sh",
+  `${EXAM} --jobs 0`,
+  `${EXAM} --known-failing missing.txt`,
+  `${EXAM} --cross`,
+  `${EXAM} --output ref.sh`,
+  `random --lab zab ${PORT} --cross`,
+  `random --lab lab ${PORT} --cross`,
+  `random --lab lab ${PORT}`,
+])("the rejected command assay %s clears only an old report", async (command) => {
+  const cwd = newProject();
+  const before = readFolder(cwd);
+  const outputs = ["notes.txt", "new/report", "old.xml"].map(
+    (file) => `--format tap --output ${file}`,
+  );
+  expect(await assay(cwd, `${command} ${outputs.join(" ")}`)).toMatchObject({ code: 2 });
+  expect(readFolder(cwd)).toEqual({ ...before, "old.xml": "" });
+});
+
+test.each(["exam --program cat old.xml", "exam --programme 'cat old.xml'", `verify ${ZAB}`])(
+  "the rejected command assay %s keeps even a report",
+  async (command) => {
+    const cwd = newProject();
+    const before = readFolder(cwd);
+    expect(await assay(cwd, `${command} --output old.xml`)).toMatchObject({ code: 2 });
+    expect(readFolder(cwd)).toEqual(before);
+  },
+);
+
+test.each([
+  "exam --lab lab",
+  "exam --lab lab --cross --program false",
+  "random --lab zab --count 1",
+  "random --lab zab --count 1 --cross --program false",
+  `random --lab lab ${REFERENCE}`,
+  "random --lab lab --cross --program false",
+])("assay %s clears any output file before the first run", async (command) => {
+  const cwd = newProject();
+  write(cwd, "port.sh", "cat notes.txt >>seen; exit 2");
+  await assay(cwd, `${command} ${PORT} --output notes.txt`);
+  expect(readFileSync(join(cwd, "seen"), "utf8")).toBe("");
+});
+
+test.each([
+  `${EXAM} --format junit --output junit`,
+  `${EXAM} --suite published --output published`,
+  `${EXAM} --output sh`,
+  `${EXAM} --output lab/report.txt`,
+  `${EXAM} --output lab/golden/report.txt`,
+  "exam --lab lab --program 'sh ref.sh 2>/dev/null' --output /dev/null",
+  `exam ${ZAB} --program 'printf ${HASH_OF_A}; :' --without dump,digests --suite auto --output auto`,
+  "exam --lab zab --suite basic --list --output basic",
+  `expected ${ZAB} --output zab`,
+  "annotate a.bin --lab lab --output lab/layout.txt",
+  "bugs counter-from-zero --output counter-from-zero",
+])("assay %s can be repeated", async (command) => {
+  const cwd = newProject();
+  expect(await assay(cwd, command)).toMatchObject({ code: 0 });
+  expect(await assay(cwd, command)).toMatchObject({ code: 0 });
+});
+
+test("a dump on standard input is an input too", async () => {
+  const cwd = newProject();
+  const command = `${BIN_COMMAND} verify ${ZAB} - --output a.bin <a.bin`;
+  const { code } = await run("sh", ["-c", command], { cwd, env: COMPILE_CACHE_ENV });
+  expect([code, readFileSync(join(cwd, "a.bin"), "utf8")]).toEqual([2, FILES["a.bin"]]);
+});
+
+test.each([">", ">>"])(
+  "reports to streams continue a log that was opened with %s",
+  async (operator) => {
+    const cwd = newProject();
+    symlinkSync("/dev/stdout", join(cwd, "link"));
+    const streams = ["/dev/stdout", "/dev/stderr", "/dev/fd/3", "link"];
+    const outputs = streams.map((stream) => `--format tap --output ${stream}`).join(" ");
+    const job = `{ echo before; ${BIN_COMMAND} ${EXAM} ${outputs}; echo after; } ${operator}log 2>&1 3>&1`;
+    await run("sh", ["-c", job], { cwd, env: COMPILE_CACHE_ENV });
+    const { stdout: report } = await assay(cwd, `${EXAM} --format tap`);
+    expect(readFileSync(join(cwd, "log"), "utf8")).toBe(`before\n${report.repeat(4)}after\n`);
+  },
+);
