@@ -8,6 +8,7 @@ import { CASES_FILE, openRecordedLab, type RecordedLab } from "../../recorded/re
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { isAbsent } from "../files.ts";
 import { type CaseChange, GoldenFolder } from "../lab_folder/golden_folder.ts";
+import { isServedLab } from "../lab_folder/lab_option.ts";
 import { runCases } from "../lab_folder/record_cases.ts";
 import type { Recording } from "../lab_folder/recording.ts";
 import { UsageError, warn } from "../usage.ts";
@@ -37,6 +38,7 @@ export async function addCases(
   addition: Addition,
   runContext: RunContext,
 ): Promise<void> {
+  if (isServedLab(context.folder)) throw new UsageError("a served lab can't be changed from here");
   const extended = appendLines(addition.table, addition.lines);
   const lab = await openWithTable(context.lab, extended);
   checkCases(lab.cases, [...addition.oldCases, ...addition.newCases]);

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { InterruptedError, type RunContext } from "../../base/run_context.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -80,6 +79,6 @@ async function printLinesToAdd(
   if (lines.length === 0) return;
   const reason = error instanceof InterruptedError ? "the run was interrupted" : error.message;
   notice(`assay random: --keep added no case: ${reason}`);
-  notice(`Add this to ${join(context.folder, CASES_FILE)}, and run assay record:`);
+  notice(`Add this to the lab's ${CASES_FILE}, and run assay record:`);
   notice(lines.join("\n"));
 }
