@@ -37,7 +37,7 @@ fetch_node() {
 npm_on_fetched_node() {
   local script
   script=$(npm exec --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
-    PATH=${fetched_node%/*}:$PATH "$fetched_node" "$script" "$@"
+    PATH=${fetched_node%/*}:$PATH "$fetched_node" --no-deprecation "$script" "$@"
 }
 
 # Waits for the process that has locked descriptor 9. The lock ends with that process. macOS has no flock.
