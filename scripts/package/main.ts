@@ -72,7 +72,7 @@ async function buildCommands(): Promise<void> {
       rolldownOptions: {
         input: {
           assay: join(SRC, "cli/start.js"),
-          library: join(SRC, "cli/packaged/library.ts"),
+          library: join(import.meta.dirname, "library_entry.ts"),
           miniflare: join(SRC, "cli/miniflare.ts"),
         },
         output: {
