@@ -1,7 +1,7 @@
 /**
  * `npm run bench` measures the simulation, the encoder and a diagnosis in workerd, with a plain fetch handler and the ports for
  * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. Ports that
- * cross_test.sh hasn't built are left out.
+ * integration.sh hasn't built are left out.
  *   -- --short: every part with little work, to see that it runs.
  *   -- startup: the CPU time of the Worker's start. Fails if it is over the budget.
  *   -- speed: only the simulation, the encoder, small requests and the diagnosis.

@@ -5,7 +5,7 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { fullOrShort } from "./bench_size.ts";
 
 const LAB = "conformance/examples/depot";
-/** Built by scripts/cross_test.sh. */
+/** Built by scripts/integration.sh. */
 const PROGRAM = join(ROOT, "build/depot/reference");
 const RUNS = fullOrShort(1_000, 10);
 
@@ -16,7 +16,7 @@ const RUNS = fullOrShort(1_000, 10);
 export function benchRandom(): void {
   if (!existsSync(PROGRAM)) {
     console.log(
-      "assay random: left out, because bash scripts/cross_test.sh hasn't built its program",
+      "assay random: left out, because bash scripts/integration.sh hasn't built its program",
     );
     return;
   }

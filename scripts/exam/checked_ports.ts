@@ -4,7 +4,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { sampleOf } from "../support/sample.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { build, lint, type Port, programOf, runOwnTests } from "./ports.ts";
-import { extraGroups, mainGroups } from "./recorded.ts";
+import { recordedGroups } from "./recorded.ts";
 import { refusedLines } from "./refused_lines.ts";
 import { runBatch } from "./run_batch.ts";
 import { programMismatches, reportOn } from "./run_checks.ts";
@@ -68,7 +68,7 @@ async function examineCheckedBuild({ tally }: DeepRun, port: Port): Promise<void
   const problem = await build(port, checked);
   if (!tally.check(problem === null, `${port.name}: ${problem}`)) return;
   await inParallel(LABS, availableParallelism(), async (lab) => {
-    const recorded = [...mainGroups(lab), ...extraGroups(lab)].flatMap((group) => group.runs);
+    const recorded = recordedGroups(lab).flatMap((group) => group.runs);
     const runs = sampleOf(recorded, SAMPLE_SIZE);
     const program = programOf(port, lab.program, checked);
     const missed = await programMismatches(program, runs);

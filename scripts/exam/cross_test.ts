@@ -17,6 +17,8 @@ import { formatScore, printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
 
 const SEED = { hi: 0, lo: 20 };
+/** integration.sh checks the same hashes with the optimised builds. */
+const QUICK_PORTS = PORTS.map((port) => ({ ...port, release: port.quick ?? port.release }));
 
 const tally = new Tally();
 /** Ports that can't be built here, with the reasons. */
@@ -59,7 +61,7 @@ async function examineSubmissions(origin: string, ports: readonly Port[]): Promi
 }
 
 const start = performance.now();
-const ports = PORTS.filter((port) => {
+const ports = QUICK_PORTS.filter((port) => {
   const missing = missingTool(port);
   if (missing === null) return true;
   console.log(`skipping ${port.name}: ${missing}`);

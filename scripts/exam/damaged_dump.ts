@@ -51,7 +51,7 @@ export async function showReport(tally: Tally, origin: string, dump: DamagedDump
   const path = `/v1/labs/${dump.lab.id}/verify?scenario=${dump.scenarioName}&format=text`;
   const response = await fetch(origin + path, { method: "POST", body: dump.bytes });
   const report = await response.text();
-  console.log(`\nThe oracle's report on the first of them (POST ${path}):\n\n${report.trimEnd()}`);
+  console.log(`\nThe oracle's report on the first of them:\n\n${report.trimEnd()}`);
   const isComplete = /^ +\^\^/m.test(report) && /^ +runbook /m.test(report);
   tally.check(isComplete, "the report on a damaged dump lacks its bytes or its runbook row");
 }

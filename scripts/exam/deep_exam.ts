@@ -20,7 +20,7 @@ import { examineMistakes } from "./mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./ports.ts";
 import { findByRandomFlags } from "./random_flags.ts";
 import { examineRandomRuns } from "./random_runs.ts";
-import { extraGroups } from "./recorded.ts";
+import { recordedGroups } from "./recorded.ts";
 import { examineSharedRule } from "./shared_rule.ts";
 import { printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
@@ -37,9 +37,9 @@ interface Part {
 const PARTS: Readonly<Record<string, Part>> = {
   unit: { title: "the ports' own tests", examine: examineUnitTests },
   vectors: {
-    title: "the catalogue suite and the recorded vectors",
+    title: "the oracle and the ports give all recorded hashes",
     examine: onDeployedOracle((tally, origin, ports) =>
-      examineHashes(tally, origin, ports, extraGroups),
+      examineHashes(tally, origin, ports, recordedGroups),
     ),
   },
   jobs: {

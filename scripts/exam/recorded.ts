@@ -26,10 +26,11 @@ export function mainGroups(lab: Lab): RunGroup[] {
   ];
 }
 
-/** What integration.sh adds: the `catalogue` suite, and the vectors in fixtures/. */
-export function extraGroups(lab: Lab): RunGroup[] {
+/** What integration.sh runs: those, the `catalogue` suite, and the vectors in fixtures/. */
+export function recordedGroups(lab: Lab): RunGroup[] {
   const fixtures = "request" in lab.parameters ? ["vectors", "requests"] : ["vectors"];
   return [
+    ...mainGroups(lab),
     suiteGroup(lab, "catalogue"),
     ...fixtures.map((name) => ({
       name: `${lab.id} ${name}`,
