@@ -1,7 +1,7 @@
 /** Keeps values up to a number of bytes, and drops the least recently used ones first. */
-export class LruCache<Value> {
+export class LruCache<Value, Key = string> {
   /** Ordered from least to most recently used. */
-  private readonly entries = new Map<string, { readonly value: Value; readonly bytes: number }>();
+  private readonly entries = new Map<Key, { readonly value: Value; readonly bytes: number }>();
   private readonly maxBytes: number;
   private bytes = 0;
 
@@ -10,13 +10,14 @@ export class LruCache<Value> {
   }
 
   /** Doesn't count as a use. */
-  peek(key: string): Value | undefined {
+  peek(key: Key): Value | undefined {
     return this.entries.get(key)?.value;
   }
 
-  /** Stores a value as the most recently used, and evicts entries until the cache fits. */
-  use(key: string, value: Value, bytes: number): void {
+  /** Stores a value as the most recently used, and evicts entries until the cache fits. A value that can't fit isn't stored. */
+  use(key: Key, value: Value, bytes: number): void {
     this.drop(key);
+    if (bytes > this.maxBytes) return;
     this.entries.set(key, { value, bytes });
     this.bytes += bytes;
     for (const oldest of this.entries.keys()) {
@@ -25,7 +26,7 @@ export class LruCache<Value> {
     }
   }
 
-  private drop(key: string): void {
+  drop(key: Key): void {
     this.bytes -= this.entries.get(key)?.bytes ?? 0;
     this.entries.delete(key);
   }

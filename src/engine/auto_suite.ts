@@ -1,3 +1,4 @@
+import { LruCache } from "../base/lru_cache.ts";
 import { basicScenarios, listedScenarios } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
 import { readAutoLine } from "../labs/named_scenarios.ts";
@@ -83,7 +84,11 @@ export function describeChoice(
   return { parts, next_flag: next === undefined ? null : `--${next}` };
 }
 
-const suites = new Map<string, Suite>();
+/** Memory budget for recent choices. Each combination of a program's flags may give another. */
+const CACHE_BYTES = 512 * 1024;
+/** A suite's memory for each scenario: mostly a letter for each variant of a known bug. */
+const SCENARIO_BYTES = 256;
+const suites = new LruCache<Suite>(CACHE_BYTES);
 
 /** The chosen cases as a suite, for a score. Only the scenarios of other suites and of the part `heal` are known to rule out bugs. */
 export function suiteOfChoice(
@@ -96,7 +101,7 @@ export function suiteOfChoice(
   const hasFollowers = !lacks(offers, catchUpFlagsOf(lab)?.replica ?? "");
   const measured = [...lab.suites, ...(hasFollowers ? [heal] : [])];
   const key = `${lab.id} ${hasFollowers} ${scenarios.map(({ id }) => id)}`;
-  const known = suites.get(key);
+  const known = suites.peek(key);
   if (known !== undefined) return known;
   const columns = scenarios.map((one) => {
     const suite = measured.find((other) => other.scenarios.includes(one));
@@ -117,6 +122,6 @@ export function suiteOfChoice(
     kills: Object.fromEntries(kills),
     mutation: null,
   };
-  suites.set(key, suite);
+  suites.use(key, suite, scenarios.length * SCENARIO_BYTES);
   return suite;
 }

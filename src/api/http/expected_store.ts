@@ -7,6 +7,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { estimateExpectedBytes } from "../../labs/memory_estimates.ts";
 import type { AppContext } from "./app_env.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
@@ -15,18 +16,15 @@ import type { RequestRunContext } from "./request_run_context.ts";
 /** Whether an expected dump was computed for this request or for an earlier one. */
 export type CacheStatus = "computed" | "cached";
 
-/** Weak references to the dumps in use, so that concurrent requests share them. */
-const liveDumps = new Map<string, WeakRef<Expected>>();
-/** At this many entries, dead references are removed. */
-const SWEEP_THRESHOLD = 100;
-
 /** Memory budget for recently used dumps. */
 const CACHE_BYTES = 8 * 1024 * 1024;
 const recentDumps = new LruCache<Expected>(CACHE_BYTES);
-/** Estimated overhead per dump: its scenario and everything derived from it. */
-const ENTRY_OVERHEAD_BYTES = 4 * 1024;
 /** Larger dumps don't enter the LRU cache. */
 const MAX_ENTRY_BYTES = CACHE_BYTES / 4;
+/** Weak references to those larger dumps, so that concurrent requests share them. */
+const largeDumps = new Map<string, WeakRef<Expected>>();
+/** At this many entries, dead references are removed. */
+const SWEEP_THRESHOLD = 100;
 
 /**
  * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
@@ -39,9 +37,9 @@ export async function expectedOf(
 ): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
-  const shared = liveDumps.get(key)?.deref();
+  const shared = findDump(key);
   if (shared !== undefined) {
-    markRecentlyUsed(key, shared);
+    cacheDump(key, shared);
     return { expected: shared, origin: "cached" };
   }
 
@@ -52,7 +50,9 @@ export async function expectedOf(
     runContext.onEnd(() => release(dump));
     return { expected: toExpectedWithHash(scenario, dump, sha256), origin: "computed" };
   }
-  const expected = cacheDump(key, toExpectedWithHash(scenario, dump, sha256));
+  // If another request has computed it meanwhile, use that copy, so that both share its diagnosis results.
+  const expected = findDump(key) ?? toExpectedWithHash(scenario, dump, sha256);
+  cacheDump(key, expected);
   return { expected, origin: "computed" };
 }
 
@@ -71,19 +71,19 @@ async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promis
   return hex(await digest.finish());
 }
 
-/** Caches a dump. If another request has computed it first, returns that copy, so that both share its diagnosis results. */
-function cacheDump(key: string, made: Expected): Expected {
-  const expected = liveDumps.get(key)?.deref() ?? made;
-  if (liveDumps.size >= SWEEP_THRESHOLD) {
-    for (const [other, reference] of liveDumps)
-      if (reference.deref() === undefined) liveDumps.delete(other);
-  }
-  liveDumps.set(key, new WeakRef(expected));
-  markRecentlyUsed(key, expected);
-  return expected;
+function findDump(key: string): Expected | undefined {
+  return recentDumps.peek(key) ?? largeDumps.get(key)?.deref();
 }
 
-function markRecentlyUsed(key: string, expected: Expected): void {
-  const bytes = expected.dump.byteLength + ENTRY_OVERHEAD_BYTES;
-  if (bytes <= MAX_ENTRY_BYTES) recentDumps.use(key, expected, bytes);
+function cacheDump(key: string, expected: Expected): void {
+  const bytes = estimateExpectedBytes(expected);
+  if (bytes <= MAX_ENTRY_BYTES) {
+    recentDumps.use(key, expected, bytes);
+    return;
+  }
+  if (largeDumps.size >= SWEEP_THRESHOLD) {
+    for (const [other, reference] of largeDumps)
+      if (reference.deref() === undefined) largeDumps.delete(other);
+  }
+  largeDumps.set(key, new WeakRef(expected));
 }

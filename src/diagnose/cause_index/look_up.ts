@@ -1,10 +1,12 @@
 import { LIMITS } from "../../base/limits.ts";
+import { LruCache } from "../../base/lru_cache.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { runScenario } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import { estimateRunBytes, estimateScenarioBytes } from "../../labs/memory_estimates.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Matches } from "../dump/budget.ts";
 import { dumpOfHypothesis, runHypothesis } from "../dump/hypothesis_dump.ts";
@@ -114,12 +116,13 @@ function matches<T>([tried, leftOut]: SearchExtent, found: readonly T[]): Matche
   return { found, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
 }
 
-/** Finished runs, cached for the lifetime of the scenario's expected dump. */
-const correctRuns = new WeakMap<Scenario, Run>();
+/** Memory budget for recently used finished runs. */
+const RUN_CACHE_BYTES = 1024 * 1024;
+const correctRuns = new LruCache<Run, Scenario>(RUN_CACHE_BYTES);
 
 async function correctRunOf(scenario: Scenario, runContext: RunContext | undefined): Promise<Run> {
-  const run = correctRuns.get(scenario) ?? (await runInSlices(runScenario(scenario), runContext));
-  correctRuns.set(scenario, run);
+  const run = correctRuns.peek(scenario) ?? (await runInSlices(runScenario(scenario), runContext));
+  correctRuns.use(scenario, run, estimateScenarioBytes(scenario) + estimateRunBytes(scenario, run));
   return run;
 }
 

@@ -18,13 +18,20 @@ interface MutationResult {
   readonly bytes: number;
 }
 
-/** Finds mutations that reproduce a wrong dump. Results are cached with the expected dump, for later submissions. */
+/** The average memory of a result. Most of it is the hash, which V8 stores as a chain of concatenated parts. */
+const RESULT_BYTES = 400;
+
+/** Finds mutations that reproduce a wrong dump. Results are kept for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
   private readonly results = new Map<Hypothesis, MutationResult>();
 
   constructor(expected: Expected) {
     this.expected = expected;
+  }
+
+  get estimatedBytes(): number {
+    return this.results.size * RESULT_BYTES;
   }
 
   /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */

@@ -45,13 +45,10 @@ import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
 import { weighForLaggingFollower } from "./lagging_follower.ts";
 import { type SingleCauses, searchCauses } from "./single_causes.ts";
 import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./submission_matcher.ts";
-import {
-  cacheSuspects,
-  type SuspectDump,
-  type SuspectGroup,
-  Suspects,
-  takeSuspects,
-} from "./suspects.ts";
+import { type SuspectDump, type SuspectGroup, Suspects } from "./suspects.ts";
+import { SuspectsCache } from "./suspects_cache.ts";
+
+const suspectsCache = new SuspectsCache();
 
 /** A submission that differs from the expected dump. */
 export interface Mismatch {
@@ -111,10 +108,10 @@ export async function diagnose(
     return run(unused, indexed, indexed.hasKnownBug ? lightRunContext(runContext) : runContext);
   }
   await runContext?.queue?.();
-  const suspects = takeSuspects(expected, runContext?.diagnosis_work);
+  const suspects = suspectsCache.take(expected, runContext?.diagnosis_work);
   const diagnosis = await run(suspects, null, runContext);
   // An aborted diagnosis doesn't get here, so its incomplete suspects aren't cached.
-  cacheSuspects(expected, suspects);
+  suspectsCache.store(expected, suspects, runContext?.diagnosis_work);
   return diagnosis;
 }
 

@@ -4,6 +4,11 @@ import { LIMITS } from "../../base/limits.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../../base/work.ts";
 import { advance, type Expected, runScenario, workOf } from "../../labs/expected.ts";
 import type { Run, RunOptions, Scenario } from "../../labs/lab.ts";
+import {
+  estimateBufferBytes,
+  estimateRunBytes,
+  estimateScenarioBytes,
+} from "../../labs/memory_estimates.ts";
 import { type Bug, type BugVariant, bugsOf } from "../../labs/parts/bug.ts";
 import { isKnownToPass } from "../../labs/parts/suite.ts";
 import { Budget, type SearchPart, type SkippedSearch } from "./budget.ts";
@@ -41,26 +46,12 @@ export interface SuspectGroup<T> {
 }
 
 interface BuggyRun extends SuspectDump {
-  /** Null for large runs and dumps, because retaining every run would exhaust the memory. */
-  readonly run: Run | null;
+  /** Null for large runs and dumps, because retaining every run would exhaust the memory, and once the pairs are made. */
+  run: Run | null;
 }
 
-const suspectsCache = new WeakMap<Expected, Suspects>();
-
-/**
- * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
- * one may be incomplete.
- */
-export function takeSuspects(expected: Expected, work?: number): Suspects {
-  const cached = suspectsCache.get(expected);
-  suspectsCache.delete(expected);
-  return cached ?? new Suspects(expected, work);
-}
-
-/** Caches the suspects for the next submission, for the lifetime of the expected dump. */
-export function cacheSuspects(expected: Expected, suspects: Suspects): void {
-  suspectsCache.set(expected, suspects);
-}
+/** The memory of a suspect's own objects, without its dump. */
+const SUSPECT_BYTES = 80;
 
 /** The wrong dumps that somebody might submit for an expected one. Each kind is made on first use. */
 export class Suspects {
@@ -76,11 +67,17 @@ export class Suspects {
   /** Messages and steps of the retained runs. */
   private retainedWork = 0;
   private isBufferFull = false;
+  private retainedBytes = 0;
 
-  constructor(expected: Expected, work?: number) {
+  constructor(expected: Expected, work?: number, changed = new ChangedDumps(expected)) {
     this.expected = expected;
-    this.changed = new ChangedDumps(expected);
+    this.changed = changed;
     this.budget = new Budget(work);
+  }
+
+  /** The memory of everything that was made so far. */
+  get estimatedBytes(): number {
+    return this.retainedBytes + this.changed.estimatedBytes;
   }
 
   /** The correct final state, written with each encoding bug. */
@@ -124,10 +121,13 @@ export class Suspects {
   private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<SuspectDump[]> {
     const found: SuspectDump[] = [];
     if (yield* this.isLarge()) this.budget.skip("pairs", "large-dump");
-    for (const { bugs, run, bytes } of suspects) {
+    for (const suspect of suspects) {
+      const { bugs, run, bytes } = suspect;
       if (run === null) continue;
       found.push(...(yield* this.applyEncodingBugs(run, bugs, bytes)));
+      this.retainedBytes -= estimateRunBytes(this.expected.scenario, run);
       run.release?.();
+      suspect.run = null;
     }
     return found;
   }
@@ -143,7 +143,9 @@ export class Suspects {
       const bytes = run && this.attempt(part, () => run.dump());
       run?.release?.();
       if (bytes === null || !this.budget.spendBytes(bytes.length, "more-scenarios")) continue;
-      if (!areEqual(bytes, dump)) found.push({ what, scenario: other, bytes });
+      if (areEqual(bytes, dump)) continue;
+      found.push({ what, scenario: other, bytes });
+      this.retainedBytes += estimateScenarioBytes(other);
     }
     return found;
   }
@@ -206,7 +208,8 @@ export class Suspects {
       if (run === null || bytes === null || areEqual(bytes, this.expected.dump)) continue;
       if (!this.budget.spendBytes(bytes.length, what)) continue;
       const isRetained = !(yield* this.isLarge()) && this.tryRetain(workOf(run));
-      if (!isRetained) run.release?.();
+      if (isRetained) this.retainedBytes += estimateRunBytes(this.expected.scenario, run);
+      else run.release?.();
       found.push({ bugs: [bug], variant, encoding: null, bytes, run: isRetained ? run : null });
     }
     return found;
@@ -259,7 +262,10 @@ export class Suspects {
 
   /** The correct run at its end; null if it is too large. */
   *getCorrectRun(): Work<Run | null> {
-    this.correctRun ??= yield* this.run("every-bug", this.expected.scenario, {});
+    if (this.correctRun !== null) return this.correctRun;
+    const { scenario } = this.expected;
+    this.correctRun = yield* this.run("every-bug", scenario, {});
+    if (this.correctRun !== null) this.retainedBytes += estimateRunBytes(scenario, this.correctRun);
     return this.correctRun;
   }
 
@@ -304,13 +310,20 @@ export class Suspects {
     this.budget.skip(what, "beyond-limit");
   }
 
-  private *cacheGroup<T>(name: string, make: () => Work<T[]>): Work<SuspectGroup<T>> {
+  private *cacheGroup<T extends { readonly bytes: Uint8Array }>(
+    name: string,
+    make: () => Work<T[]>,
+  ): Work<SuspectGroup<T>> {
     const cached = this.groups.get(name) as SuspectGroup<T> | undefined;
     if (cached !== undefined) return cached;
     const before = this.budget.leftOut.length;
     const suspects = yield* make();
     const group = { suspects, leftOut: this.budget.leftOut.slice(before) };
     this.groups.set(name, group);
+    this.retainedBytes += suspects.length * SUSPECT_BYTES;
+    // Steps that change nothing share one dump.
+    for (const dump of new Set(suspects.map(({ bytes }) => bytes)))
+      this.retainedBytes += estimateBufferBytes(dump);
     return group;
   }
 }

@@ -69,18 +69,21 @@ export function unmeasuredLimits(work: number): ChangedRunOptions {
   return { ...scaledLimits(work, HIGH_PATIENCE), fuel, assumesReach: true };
 }
 
-const runsByLab = new WeakMap<Lab, ChangedRuns>();
+const layoutBugsByLab = new WeakMap<Lab, LayoutBugs>();
+/** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
+const reaches = new WeakMap<Scenario, MutationCoverage | null>();
 
-/** Simulates a lab with known bugs or mutations applied. */
+/**
+ * Simulates a lab with known bugs or mutations applied. An instance keeps every layout that it has combined, which can take
+ * megabytes, so each search creates its own.
+ */
 export class ChangedRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
-  private layoutBugs: LayoutBugs | null = null;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
   private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, Encoding | null>();
-  /** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
-  private readonly reaches = new WeakMap<Scenario, MutationCoverage | null>();
+  private readonly changesByLayout = new Map<Layout<never>, readonly ByteChange[]>();
 
   private constructor(lab: Lab, mutations: Mutations | null) {
     this.lab = lab;
@@ -88,10 +91,7 @@ export class ChangedRuns {
   }
 
   static async of(lab: Lab): Promise<ChangedRuns> {
-    const mutations = await mutationsOf(lab);
-    const runs = runsByLab.get(lab) ?? new ChangedRuns(lab, mutations);
-    runsByLab.set(lab, runs);
-    return runs;
+    return new ChangedRuns(lab, await mutationsOf(lab));
   }
 
   /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
@@ -132,11 +132,8 @@ export class ChangedRuns {
 
   /** Caches which mutation sites a scenario executes. Works in time slices, so that the first mutated run doesn't block. */
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
-    if (this.mutations === null || this.reaches.has(scenario)) return;
-    this.reaches.set(
-      scenario,
-      await runInSlices(this.mutations.reachInSlices(scenario), runContext),
-    );
+    if (this.mutations === null || reaches.has(scenario)) return;
+    reaches.set(scenario, await runInSlices(this.mutations.reachInSlices(scenario), runContext));
   }
 
   /**
@@ -170,10 +167,10 @@ export class ChangedRuns {
   }
 
   private reachOf(scenario: Scenario): MutationCoverage | null {
-    const cached = this.reaches.get(scenario);
+    const cached = reaches.get(scenario);
     if (cached !== undefined) return cached;
     const reach = this.computeReach(scenario);
-    this.reaches.set(scenario, reach);
+    reaches.set(scenario, reach);
     return reach;
   }
 
@@ -188,9 +185,10 @@ export class ChangedRuns {
 
   /** The known encoding bug that is equivalent to a layout mutation, or null. If the build stored no table, the first call simulates. */
   bugOf(change: ByteChange): Bug | null {
-    this.layoutBugs ??= this.mutations?.layoutBugs ?? findLayoutBugs(this.lab);
-    const id = this.layoutBugs[change.id];
-    return this.lab.bugs.find((bug) => bug.id === id) ?? null;
+    const { lab, mutations } = this;
+    const layoutBugs = layoutBugsByLab.get(lab) ?? mutations?.layoutBugs ?? findLayoutBugs(lab);
+    layoutBugsByLab.set(lab, layoutBugs);
+    return lab.bugs.find((bug) => bug.id === layoutBugs[change.id]) ?? null;
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
@@ -243,7 +241,9 @@ export class ChangedRuns {
           ? this.changesByBug?.get(part.bugVariant.bug)
           : undefined;
     if (change === undefined) return null;
-    return byteChangesOf(layout).find(({ id }) => id === change.id) ?? null;
+    const changes = this.changesByLayout.get(layout) ?? byteChangesOf(layout);
+    this.changesByLayout.set(layout, changes);
+    return changes.find(({ id }) => id === change.id) ?? null;
   }
 }
 

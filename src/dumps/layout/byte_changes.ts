@@ -32,20 +32,15 @@ import {
 import { type IntegerType, sizeOfNumber } from "./numbers.ts";
 import { addValueChanges } from "./value_changes.ts";
 
-const cache = new WeakMap<Layout<never>, readonly ByteChange[]>();
-
 /**
  * Every single mistake that a program may make when it encodes the correct state: a wrong width, order, count and so on. They are
  * derived from the layout alone. Signedness isn't mutated: a signed integer of the same width has the same bytes, and a wider one
- * differs only from 2^31 on. The result is cached, since a layout is constant.
+ * differs only from 2^31 on.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
-  const cached = cache.get(layout);
-  if (cached !== undefined) return cached;
   const changes = new ByteChanges(layout);
   changes.addAll();
   addValueChanges(changes);
-  cache.set(layout, changes.found);
   return changes.found;
 }
 

@@ -1,3 +1,4 @@
+import { BitSet } from "../../base/bit_set.ts";
 import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { Lab, RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
@@ -30,7 +31,7 @@ export interface Mutation {
 /** The mutations that can affect a correct run, and the cost of that run. */
 export interface MutationCoverage {
   /** The mutations whose code the run executes. The others can't change the run. */
-  readonly mutations: ReadonlySet<number>;
+  readonly mutations: BitSet;
   /** The run's work in units of {@link MutantOptions.fuel}. */
   readonly fuel: number;
   readonly messages: number;
@@ -162,7 +163,8 @@ export class Mutations {
       const { fuel } = run;
       run.digestInput();
       run.dump();
-      return { mutations: this.coveredMutations(), fuel: MAX_FUEL - fuel, messages: run.messages };
+      const mutations = new BitSet(this.count, this.coveredMutations());
+      return { mutations, fuel: MAX_FUEL - fuel, messages: run.messages };
     } finally {
       $.watch(false);
     }

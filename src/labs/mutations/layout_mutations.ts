@@ -7,12 +7,17 @@ import { runOf } from "../expected.ts";
 import type { Lab, Run } from "../lab.ts";
 import { bugsOf, type Encoding, variantsOf } from "../parts/bug.ts";
 
+const changesByLab = new WeakMap<Lab, readonly ByteChange[]>();
+
 /** Maps the id of a layout mutation to the id of the known bug that it is equivalent to. Most mutations have none. */
 export type LayoutBugs = Readonly<Record<string, string>>;
 
 /** The generic layout mutations, plus those that the lab declares. */
-export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly ByteChange[] {
-  return [...byteChangesOf(layout), ...layout_changes];
+export function layoutChangesOf(lab: Lab): readonly ByteChange[] {
+  const { layout, layout_changes = [] } = lab;
+  const changes = changesByLab.get(lab) ?? [...byteChangesOf(layout), ...layout_changes];
+  changesByLab.set(lab, changes);
+  return changes;
 }
 
 /**

@@ -58,7 +58,7 @@ test("a mutation can be run by its id, and an unknown bug is rejected", async ()
   const scenario = scenarioById(lab, "A");
   const mutations = await mutationsOf(lab);
   if (mutations === null) throw new Error("the lab has no mutations");
-  const number = [...mutations.reach(scenario).mutations][0] as number;
+  const number = 1;
   const [changed] = await changedScenarios(scenario, mutations.idOf(number));
   expect(changed.explanation).toBe((await mutations.describe())[number - 1]?.sentence);
   expect(changed.scenario.start().steps).toBe(scenario.steps);

@@ -117,10 +117,6 @@ test("a field can only get the value of a neighbour with the same type", () => {
   ]);
 });
 
-test("the changes of a layout are computed once", () => {
-  expect(byteChangesOf(layout as Layout<never>)).toBe(byteChangesOf(layout as Layout<never>));
-});
-
 test.each(LABS)("the changes of $id have unique ids and sentences", (lab) => {
   const changes = byteChangesOf(lab.layout);
   expect(changes.length).toBeGreaterThan(50);

@@ -37,6 +37,8 @@ export function encodingNamed(given: string): string {
   return known;
 }
 
+/** Names come from users' layouts, and each encoding has countless spellings, because case and padding are ignored. */
+const MAX_DECODERS = 8;
 const decoders = new Map<string, TextDecoder | null>();
 
 /** null for the encodings that we decode ourselves. */
@@ -51,6 +53,7 @@ function decoderOf(encoding: string): TextDecoder | null {
       throw new Error(`the encoding ${encoding} is unknown; expected UTF-8, ASCII or another`);
     }
   }
+  if (decoders.size >= MAX_DECODERS) decoders.clear();
   decoders.set(encoding, decoder);
   return decoder;
 }

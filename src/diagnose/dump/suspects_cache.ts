@@ -1,0 +1,42 @@
+import { LIMITS } from "../../base/limits.ts";
+import { LruCache } from "../../base/lru_cache.ts";
+import type { Expected } from "../../labs/expected.ts";
+import { estimateExpectedBytes } from "../../labs/memory_estimates.ts";
+import { Suspects } from "./suspects.ts";
+
+/** Most scenarios need less than 1 MB, and the largest published one needs about 6. */
+const CACHE_BYTES = 8 * 1024 * 1024;
+
+/**
+ * Keeps the suspects of recently diagnosed scenarios for the next wrong submission. They can be thousands of times as large as the
+ * expected dump, so they have their own memory budget.
+ */
+export class SuspectsCache {
+  private readonly maxBytes: number;
+  private readonly entries: LruCache<Suspects, Expected>;
+
+  constructor(maxBytes = CACHE_BYTES) {
+    this.maxBytes = maxBytes;
+    this.entries = new LruCache(maxBytes);
+  }
+
+  /**
+   * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
+   * one may be incomplete.
+   */
+  take(expected: Expected, work?: number): Suspects {
+    const cached = this.entries.peek(expected);
+    this.entries.drop(expected);
+    return cached ?? new Suspects(expected, work);
+  }
+
+  /** If the suspects exceed the whole budget, keeps only the mutations' hashes, which are small and take longest to compute. */
+  store(expected: Expected, suspects: Suspects, work?: number): void {
+    // Such a dump has no suspects, and as a key it would only displace others.
+    if (expected.dump.length > LIMITS.diagnosed_dump_bytes) return;
+    const keyBytes = estimateExpectedBytes(expected);
+    const fits = keyBytes + suspects.estimatedBytes <= this.maxBytes;
+    const kept = fits ? suspects : new Suspects(expected, work, suspects.changed);
+    this.entries.use(expected, kept, keyBytes + kept.estimatedBytes);
+  }
+}
