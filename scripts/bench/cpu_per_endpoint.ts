@@ -40,10 +40,10 @@ function queryOf({ query }: Scenario): string {
   return new URLSearchParams(query.map(([name, value]) => [name, value])).toString();
 }
 
-function damagedDump(scenario: Scenario): Uint8Array {
+function damagedDump(scenario: Scenario, mask = 0x55): Uint8Array {
   const dump = Uint8Array.from(simulate(scenario));
   const at = dump.length >> 1;
-  dump[at] = (dump[at] as number) ^ 0x55;
+  dump[at] = (dump[at] as number) ^ mask;
   return dump;
 }
 
@@ -71,6 +71,11 @@ const ENDPOINTS: readonly Endpoint[] = [
   [
     "verify, where and why, simulated",
     (one, seed) => verifyRequest(reseeded(one, seed), "", damagedDump),
+  ],
+  [
+    "verify, where and why, another wrong dump",
+    (scenario, serial) =>
+      verifyRequest(scenario, "", () => damagedDump(scenario, 1 + (serial % 255))),
   ],
   [
     "digests, 100 lines",

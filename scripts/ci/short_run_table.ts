@@ -13,6 +13,7 @@ export interface ShortRun {
 export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run bench -- --short", prints: /CPU of a request|CPU per endpoint/ },
   { command: "node scripts/worst/main.ts 'bisect of a gzip bomb'", prints: /gzip bomb/ },
+  { command: "node scripts/worst/soak.ts 17", prints: /17 wrong submissions: at most [1-9]/ },
   { command: "npm run fuzz -- 30", prints: /30 bodies/ },
   { command: "node scripts/laws/main.ts 2000", prints: /laws: 2000 passed/ },
   { command: "node scripts/measure/wrong_guesses.ts 100", prints: /random bytes \| 0/ },

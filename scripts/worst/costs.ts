@@ -82,17 +82,28 @@ export async function measureCost(rows: readonly RequestRow[]): Promise<Cost> {
 /** The isolate's peak memory above idle while it serves the requests concurrently, in megabytes. */
 export async function measurePeakMemory(rows: readonly RequestRow[]): Promise<number> {
   return withOracle(true, rows, async ({ origin, inspector: address }) => {
-    const requests = await prepareRequests(origin, rows);
     const inspector = await Inspector.open(address as URL);
-    await inspector.collectGarbage(async () => (await fetch(`${origin}/healthz`)).text());
-    const idle = await inspector.held();
-    let max = idle;
-    const stopPolling = poll(async () => {
-      max = Math.max(max, await inspector.held());
-    }, 5);
-    await Promise.all(requests.map((one, i) => send(one, rows[i]?.disconnect_ms)));
-    await stopPolling();
+    const { idle, peak } = await watchMemory(origin, inspector, rows);
     inspector.close();
-    return max - idle;
+    return peak - idle;
   });
+}
+
+/** Sends requests at once. Returns the isolate's total memory before them and at its peak, in megabytes. */
+export async function watchMemory(
+  origin: string,
+  inspector: Inspector,
+  rows: readonly RequestRow[],
+): Promise<{ idle: number; peak: number; statuses: string[] }> {
+  const requests = await prepareRequests(origin, rows);
+  const idle = await inspector.retained(origin);
+  let peak = idle;
+  const stopPolling = poll(async () => {
+    peak = Math.max(peak, await inspector.held());
+  }, 5);
+  const statuses = await Promise.all(
+    requests.map((request, i) => send(request, rows[i]?.disconnect_ms)),
+  );
+  await stopPolling();
+  return { idle, peak, statuses };
 }

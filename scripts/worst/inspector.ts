@@ -40,6 +40,14 @@ export class Inspector {
     return (usedSize + backingStorageSize) / 1024 / 1024;
   }
 
+  /** Like {@link held}, without garbage. Buffers are freed in the background, so this collects twice. */
+  async retained(origin: string): Promise<number> {
+    const request = async () => (await fetch(`${origin}/healthz`)).text();
+    await this.collectGarbage(request);
+    await this.collectGarbage(request);
+    return this.held();
+  }
+
   private async ask<T>(method: string): Promise<T> {
     const id = ++this.sent;
     const answer = new Promise<T>((resolve) => {
