@@ -7,13 +7,20 @@ import { Suspects } from "./suspects.ts";
 /** Most scenarios need less than 1 MB, and the largest published one needs about 6. */
 const CACHE_BYTES = 8 * 1024 * 1024;
 
+interface Entry {
+  /** What counts against the budget. */
+  readonly kept: Suspects;
+  /** All suspects. If they exceed the budget, they last only until the garbage collector needs their memory. */
+  readonly complete: WeakRef<Suspects>;
+}
+
 /**
  * Keeps the suspects of recently diagnosed scenarios for the next wrong submission. They can be thousands of times as large as the
  * expected dump, so they have their own memory budget.
  */
 export class SuspectsCache {
   private readonly maxBytes: number;
-  private readonly entries: LruCache<Suspects, Expected>;
+  private readonly entries: LruCache<Entry, Expected>;
 
   constructor(maxBytes = CACHE_BYTES) {
     this.maxBytes = maxBytes;
@@ -27,16 +34,17 @@ export class SuspectsCache {
   take(expected: Expected, work?: number): Suspects {
     const cached = this.entries.peek(expected);
     this.entries.drop(expected);
-    return cached ?? new Suspects(expected, work);
+    return cached?.complete.deref() ?? cached?.kept ?? new Suspects(expected, work);
   }
 
-  /** If the suspects exceed the whole budget, keeps only the mutations' hashes, which are small and take longest to compute. */
+  /** If the suspects exceed the whole budget, holds on to only the mutations' hashes, which are small and take longest to compute. */
   store(expected: Expected, suspects: Suspects, work?: number): void {
     // Such a dump has no suspects, and as a key it would only displace others.
     if (expected.dump.length > LIMITS.diagnosed_dump_bytes) return;
     const keyBytes = estimateExpectedBytes(expected);
     const fits = keyBytes + suspects.estimatedBytes <= this.maxBytes;
     const kept = fits ? suspects : new Suspects(expected, work, suspects.changed);
-    this.entries.use(expected, kept, keyBytes + kept.estimatedBytes);
+    const entry = { kept, complete: new WeakRef(suspects) };
+    this.entries.use(expected, entry, keyBytes + kept.estimatedBytes);
   }
 }

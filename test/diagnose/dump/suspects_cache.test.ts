@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import type { Suspects } from "../../../src/diagnose/dump/suspects.ts";
 import { SuspectsCache } from "../../../src/diagnose/dump/suspects_cache.ts";
@@ -31,11 +31,14 @@ test("the least recently used suspects are evicted, although their expected dump
   expect(cache.take(third)).toBe(newest);
 });
 
-test("suspects beyond the budget keep only the mutations' hashes, and are made again unchanged", async () => {
+test("suspects beyond the budget last until they are collected, and their mutations' hashes longer", async () => {
   const expected = await expectedOf(SCENARIO);
   const cache = new SuspectsCache(32 * 1024);
   const before = search(cache, expected);
+  expect(search(cache, expected)).toBe(before);
+  const collected = vi.spyOn(WeakRef.prototype, "deref").mockReturnValue(undefined);
   const after = cache.take(expected);
+  collected.mockRestore();
   expect(after.estimatedBytes).toBe(0);
   expect(after.changed).toBe(before.changed);
   expect(finished(after.states())).toEqual(finished(before.states()));
