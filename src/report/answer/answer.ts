@@ -4,8 +4,8 @@ import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import type { Block } from "../words/block.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
-import type { LeadKind } from "./choose_lead.ts";
 import type { FailureClass } from "./failure_class.ts";
+import type { LeadKind, LeadLayout } from "./leads.ts";
 import type { Pattern } from "./pattern.ts";
 
 /** What Assay says about one program. Every format prints this, and chooses nothing itself. */
@@ -27,14 +27,13 @@ export interface Answer {
   readonly shownCase: string | undefined;
   /** The case in trouble to show. */
   readonly trouble: SummarizedCase | undefined;
-  /** Whether the failure is a wrong published hash. Then only a certain lead or its cause may precede it. */
+  /** Whether the failure is a wrong published hash. Then only `layout.first` precedes it. */
   readonly isPublished: boolean;
   /** Whether every failed case has the correct final state. */
   readonly isOnlyDigests: boolean;
   /** What the short log leads with; null if it has only the failure. */
   readonly leadKind: LeadKind | null;
-  /** A finding that is no diagnosis: an ignored flag, or a nondeterministic program. */
-  readonly observation: readonly Block[];
+  readonly layout: LeadLayout;
   /** What the failures share. It leads, or follows a cause that is found. */
   readonly pattern: Pattern | null;
   /** The cause and the divergence in the short log, and whose rule it is. */

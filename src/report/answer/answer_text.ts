@@ -17,6 +17,7 @@ import type { Answer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
 import { crossParagraphs } from "./cross_text.ts";
 import { findingParagraphs } from "./finding_text.ts";
+import { hasPart } from "./leads.ts";
 
 /** Prints answers as lines, which every format then embeds. */
 
@@ -53,11 +54,12 @@ export function remarkLines(
     const shared = describeSharedFailures(answers).flatMap((text) => labelled("agree", text));
     return [...shared, ...adviceLines(answers)];
   }
-  const { exam, observation, lead, next } = answer;
+  const { exam, leadKind, layout, lead, next } = answer;
   const { score, conclusion } = exam;
   // Passes rule out nothing if the program is nondeterministic, or has other rules.
-  const isScored = observation.length === 0 && !hasOneCause(conclusion) && !lead.mayFollowCourse;
-  const hasFlags = observation.some(({ label }) => label === "flags");
+  const isScored =
+    !hasPart(layout, "observation") && !hasOneCause(conclusion) && !lead.mayFollowCourse;
+  const hasFlags = leadKind === "ignored-flag";
   const blocks = [
     ...remarkBlocks(exam),
     block("flags", ...(hasFlags ? [] : describeMissingFlags(exam))),

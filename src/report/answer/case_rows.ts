@@ -14,6 +14,7 @@ import {
 } from "../exam/summary.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
+import { hasPart } from "./leads.ts";
 
 /** Chooses what formats say about each case. Outside the details, a case names only causes that the short log names. */
 
@@ -39,13 +40,14 @@ function namedCauses({ exam, lead, failure, hasOwnCause }: Findings): Cause[] {
 }
 
 function rowOf(one: SummarizedCase, named: readonly Cause[], answer: Findings): CaseRow {
-  const { exam, observation, hasOwnCause, leadKind } = answer;
+  const { exam, layout, hasOwnCause, leadKind } = answer;
   const own = summaryOf(one);
   // Causes that are seen in a user's files share one id.
   const isNamed = ({ id, title }: Cause) =>
     named.some((other) => other.id === id && (id !== "files" || other.title === title));
   const summary = { ...own, causes: own.causes.filter(isNamed) };
-  const isRuledOut = observation.length > 0 && !hasOwnCause && !hasOneCause(exam.conclusion);
+  const isRuledOut =
+    hasPart(layout, "observation") && !hasOwnCause && !hasOneCause(exam.conclusion);
   const reproducing = summary.causes.filter(
     (cause) => isReproducing(cause) && cause.findings.length > 0,
   );

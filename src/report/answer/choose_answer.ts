@@ -21,11 +21,10 @@ import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
-import { chooseLead } from "./choose_lead.ts";
 import { findDecidingHarm, observationsOf } from "./course_verdict.ts";
 import { collectFindings } from "./exam_findings.ts";
+import { chooseLead, hasPart } from "./leads.ts";
 import { nextAfterExam } from "./next_after_exam.ts";
-import { patternOf } from "./pattern.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
 /** Chooses a program's answer from its report alone, so a saved report gets the same one. */
@@ -38,10 +37,10 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const [first] = rankFailures(exam.cases, exam);
   const published = first && hasWrongPublishedHash(first) ? first : undefined;
   const ownCauses = first ? summaryOf(first).causes : [];
-  const { observation, summary, doubtful, mayHaveOwnCause } = collectFindings(exam, first);
-  const hasOwnCause = mayHaveOwnCause && summary.causes.length === 0;
-  const pattern = patternOf(exam);
-  const seen = observationsOf(exam, pattern);
+  const findings = collectFindings(exam, first);
+  const { summary, doubtful, hasOwnCause } = findings;
+  const brokenDump = findBrokenDump(exam, published);
+  const seen = observationsOf(exam, { ...findings, broken: brokenDump });
   const causes = hasOwnCause ? ownCauses : summary.causes;
   const judged = withWhoseRule(summary, seen, causes);
   const cases = exam.cases.map((one) => summarized(one, exam, judged));
@@ -49,15 +48,11 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     cases.find((one) => one.name === wanted && one.outcome === "failed");
 
   const [all, weaker] = withOwnCause(judged, hasOwnCause ? caseNamed(first?.name) : undefined);
-  const broken = findBrokenDump(exam, published) ?? findDecidingHarm(seen, causes);
-  const hasObservation = observation.length > 0;
-  const { kind, hasCauses, hasDivergence } = chooseLead({
-    hasObservation,
-    pattern,
-    summary: all,
-    broken,
-    published,
-  });
+  const broken = brokenDump ?? findDecidingHarm(seen, causes);
+  const facts = { ...findings, summary: all, broken, publishedCase: published?.name };
+  const { kind, layout, pattern, next } = chooseLead(facts);
+  const hasCauses = hasPart(layout, "causes");
+  const hasDivergence = hasPart(layout, "divergence");
   const lead = { ...all, ...(!hasCauses && { causes: [] }), ...(!hasDivergence && NO_DIVERGENCE) };
   const details = {
     ...EMPTY_SUMMARY,
@@ -83,14 +78,14 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     isPublished: published !== undefined,
     isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
     leadKind: kind,
-    observation,
-    pattern: hasObservation ? null : pattern,
+    layout,
+    pattern,
     lead,
     details,
     hasOwnCause,
     broken,
     cross: null,
-    next: nextAfterExam(exam, judged, failure),
+    next: nextAfterExam(exam, next, judged, failure),
   };
   return { ...answer, rows: chooseRows(answer) };
 }

@@ -1,72 +1,64 @@
 import type { Case, Exam, GroupDifference } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
-import { isExplained } from "../report_summary.ts";
+import { EMPTY_SUMMARY, isExplained } from "../report_summary.ts";
 import type { Answer, OddAnswer } from "./answer.ts";
 import { type BrokenInvariant, describeBrokenDump } from "./broken_invariant.ts";
-import type { LeadKind } from "./choose_lead.ts";
+import { chooseLead, ranksAtLeast } from "./leads.ts";
+import { findPatterns } from "./pattern.ts";
 
-/** Chooses the lead and the run of a cross exam. Both are about one pair of programs, the one that differs most often. */
+/** Collects the findings of a cross exam, and chooses the run for its lead. Both are about one pair of programs, the one that differs most often. */
 
 type PlainChoice = (exam: Exam, name: string) => Answer;
-
-/** The leads of a plain answer that say more than the first differing line of two event logs. */
-const BEFORE_LOGS: readonly (LeadKind | null)[] = ["certain", "pattern", "cause", "event"];
 
 /** `plain` has the failed case and the case in trouble. */
 export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answer {
   const { exam } = plain;
   const { logs = [], splits = [], differing_runs, ignored_flags } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
-  const none = { odd, leadingOdd: undefined, log: undefined, split: undefined };
   const broken = findBrokenPort(exam);
-  if (differing_runs || ignored_flags)
-    return {
-      ...plain,
-      leadKind: "certain",
-      broken,
-      cross: none,
-      next: plain.failure ? [] : plain.next,
-    };
-
   const published = plain.isPublished ? plain.failure : undefined;
   const pair = published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference;
   const log = logs.find((one) => pair && one.name === pair.name);
   const hasLines = log !== undefined && log.line !== null;
+  const pairSplit = splits.find(({ difference }) => pair && isOfPair(difference, pair));
   const leadingOdd = odd.find(({ leadKind }) =>
-    hasLines ? BEFORE_LOGS.includes(leadKind) : leadKind !== null,
+    ranksAtLeast(leadKind, hasLines ? "event" : "state"),
   );
-  if (leadingOdd !== undefined) {
-    const { leadKind, shownCase, next } = leadingOdd;
-    return {
-      ...plain,
-      leadKind,
-      shownCase,
-      isFailureShown: false,
-      cross: { ...none, leadingOdd },
-      next,
-    };
+  const { kind, pattern, next } = chooseLead({
+    isNondeterministic: differing_runs !== undefined,
+    ignoresFlags: ignored_flags !== undefined,
+    summary: EMPTY_SUMMARY,
+    patterns: findPatterns(exam),
+    broken,
+    cross: {
+      hasOddLead: leadingOdd !== undefined,
+      hasDifferingLogs: hasLines,
+      hasSplit: pairSplit !== undefined,
+    },
+  });
+  const none = { odd, leadingOdd: undefined, log: undefined, split: undefined };
+  const answer = { ...plain, leadKind: kind, pattern, broken, cross: none };
+  if (kind === "odd-program" && leadingOdd !== undefined) {
+    const { shownCase, next } = leadingOdd;
+    return { ...answer, shownCase, isFailureShown: false, cross: { ...none, leadingOdd }, next };
   }
-
-  // The logs and the split of one run say less than what all failures share.
-  if (plain.pattern !== null) return { ...plain, leadKind: "pattern", broken, cross: none };
+  // Such a lead needs neither the logs nor the split of one run.
+  if (next !== "investigate") return { ...answer, next: plain.failure ? [] : plain.next };
 
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log?.commands[0]?.endsWith(` ${cross?.flags} --events`);
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
-  const found = splits.find(({ difference }) => pair && isOfPair(difference, pair));
   // The logs of a published case say more than the states of another run.
-  const split = published && hasLines ? undefined : found;
+  const split = published && hasLines ? undefined : pairSplit;
   // A step says more than a final state, but a note would be lost.
   const isFailureShown =
     published !== undefined || split === undefined || (!hasLines && failure?.note != null);
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;
   return {
-    ...plain,
+    ...answer,
     failure,
-    leadKind: hasLines ? "event" : broken ? "invariant" : split ? "state" : null,
     isFailureShown,
     shownCase: isFailureShown ? failure?.name : exam.cases.find(isSplit)?.name,
-    broken,
     cross: { ...none, log, split },
   };
 }

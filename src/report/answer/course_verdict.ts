@@ -3,11 +3,11 @@ import type { Cause } from "../cause.ts";
 import { mayFollowCourse, type Observations, unexcusedHarm } from "../course/whose_rule.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
-import type { Pattern } from "./pattern.ts";
+import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
 /** Collects the facts of an exam that the rule in course/whose_rule.ts needs. */
-export function observationsOf(exam: Exam, pattern: Pattern | null): Observations {
-  const { cases, conclusion, ignored_flags, differing_runs } = exam;
+export function observationsOf(exam: Exam, facts: LeadFacts): Observations {
+  const { cases, conclusion } = exam;
   return {
     beyond_course: (conclusion ?? marksOfCases(exam)).beyond_course,
     reports: cases.map(({ report }) => report),
@@ -15,9 +15,7 @@ export function observationsOf(exam: Exam, pattern: Pattern | null): Observation
     failures: conclusion?.failures,
     hasCrashed: cases.some(({ trouble }) => trouble?.kind === "crashed"),
     hasOtherHash: cases.some(({ dump_fault }) => dump_fault === "other-hash"),
-    ignoresFlags: ignored_flags !== undefined,
-    isNondeterministic: differing_runs !== undefined,
-    hasPattern: pattern !== null,
+    hasInexcusableFinding: hasInexcusableFinding(facts),
   };
 }
 

@@ -72,10 +72,7 @@ function pairParagraphs(
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
   const lines = (...blocks: readonly Block[]) => linesOf(blocks, look);
   const hasLines = leadKind === "event";
-  const certain = [
-    ...certainBlocks(exam),
-    ...patternBlocks(leadKind === "pattern" ? answer.pattern : null),
-  ];
+  const certain = [...certainBlocks(exam), ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log);
   const invariant = block("broken", broken?.sentence);
   const step = split

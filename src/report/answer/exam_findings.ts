@@ -1,57 +1,51 @@
 import { fromOneScenario } from "../cause.ts";
 import { bugOf } from "../diagnosis/findings.ts";
-import { describeMissingFlags, summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
+import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
-import { summaryOf } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
 import {
-  closestCauses,
   EMPTY_SUMMARY,
   isExplained,
   plainCause,
   type ReportSummary,
   weakCauses,
 } from "../report_summary.ts";
-import { type Block, block } from "../words/block.ts";
+import type { LeadFacts } from "./leads.ts";
+import { findPatterns } from "./pattern.ts";
 
 /** Everything that all cases of an exam say about a program's mistake. */
-export interface ExamFindings {
-  /** An ignored flag, or a nondeterministic program. */
-  readonly observation: readonly Block[];
-  readonly summary: ReportSummary;
+export interface ExamFindings extends LeadFacts {
+  readonly hasOwnCause: boolean;
   /** What only the details say, because it rests on too little. */
   readonly doubtful: ReportSummary;
-  /** False if the observation rules out whatever fits a single dump. */
-  readonly mayHaveOwnCause: boolean;
 }
 
-const NONE: ExamFindings = {
-  observation: [],
-  summary: EMPTY_SUMMARY,
-  doubtful: EMPTY_SUMMARY,
-  mayHaveOwnCause: true,
-};
-
 export function collectFindings(exam: Exam, failure: Case | undefined): ExamFindings {
-  const { conclusion, differing_runs: differing } = exam;
-  if (exam.ignored_flags && !hasOneCause(conclusion)) {
-    const observation = [block("flags", ...describeMissingFlags(exam))];
-    const doubtful = { ...EMPTY_SUMMARY, causes: closestCauses(conclusion?.diagnosis ?? null) };
-    return { ...NONE, observation, doubtful, mayHaveOwnCause: false };
-  }
+  const { conclusion, differing_runs, ignored_flags, folder } = exam;
+  const { summary, doubtful } = summarizeExam(exam, failure);
+  // A simulated cause may fit one dump of such a program by chance. In a custom lab, a cause is visible in the bytes.
+  const mayFitByChance = folder === undefined && (differing_runs ?? ignored_flags) !== undefined;
+  return {
+    isNondeterministic: differing_runs !== undefined,
+    ignoresFlags: ignored_flags !== undefined,
+    summary,
+    doubtful,
+    patterns: findPatterns(exam),
+    hasOneCause: hasOneCause(conclusion),
+    hasOwnCause: !mayFitByChance && summary.causes.length === 0,
+    isBelowProtocol: conclusion?.first_fault?.is_foundation,
+  };
+}
+
+function summarizeExam(
+  exam: Exam,
+  failure: Case | undefined,
+): Pick<ExamFindings, "summary" | "doubtful"> {
+  const { conclusion, differing_runs } = exam;
   const ofDump = findDumpCause(exam, failure);
-  if (differing !== undefined) {
-    // In a user's own lab, a cause is seen in the bytes. In a built-in one, it may fit by chance.
-    const mayHaveOwnCause = exam.folder !== undefined;
-    const hasCause = ofDump || (mayHaveOwnCause && failure && summaryOf(failure).causes[0]);
-    const message: Block = hasCause
-      ? block("wrong", differing.message)
-      : { ...block("cause", differing.message), painted: [0, "cause"] };
-    const observation = [message, block("run twice", differing.command)];
-    return { ...NONE, observation, summary: ofDump ?? EMPTY_SUMMARY, mayHaveOwnCause };
-  }
-  if (conclusion === null) return NONE;
+  if (conclusion === null)
+    return { summary: (differing_runs && ofDump) ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
   // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
@@ -66,7 +60,6 @@ export function collectFindings(exam: Exam, failure: Case | undefined): ExamFind
   const found = withDumpCause(summarizeConclusion(trusted, exam), ofDump);
   const causes = weakCauses(diagnosis);
   return {
-    ...NONE,
     summary: causes.length > 0 ? { ...found, seen: null } : found,
     doubtful: { ...EMPTY_SUMMARY, causes, wrong: other },
   };

@@ -1,12 +1,14 @@
 import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
-import { caseLines, isDigestsFailure } from "../exam/summary.ts";
+import { describeMissingFlags } from "../exam/advice.ts";
+import { caseLines, isDigestsFailure, summaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
 import { indented } from "../words/labelled.ts";
 import type { Answer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
+import type { LeadPart } from "./leads.ts";
 
 /** Prints the lead and the run of a plain exam, and with --details the other findings. */
 
@@ -16,53 +18,50 @@ const ALSO = block(
 );
 
 export function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
-  const { leadKind, lead, isPublished } = answer;
+  const { leadKind, layout, lead, isPublished } = answer;
   const run = runLines(answer, look);
   const details = look.isDetailed ? detailParagraphs(answer, look) : [];
   // Without a lead, these blocks say what was and wasn't tried.
   if (leadKind === null) return [run, linesOf(causeListBlocks(lead), look), ...details];
-  const { first, later } = leadParts(answer, look);
+  const parts = leadParts(answer, look);
+  const first = layout.first.flatMap((part) => parts[part]);
+  const later = layout.later.flatMap((part) => parts[part]);
   if (!isPublished) return [linesOf([...first, ...later], look), run, ...details];
   return [linesOf(first, look), run, linesOf(later, look), ...details];
 }
 
-/** The blocks of the lead: those that may precede a wrong published case, and the others. */
-function leadParts(answer: Answer, look: RenderOptions): Record<"first" | "later", Block[]> {
-  const { leadKind, observation, pattern, lead, failure, isPublished } = answer;
-  const {
-    wrong,
-    causes: [cause],
-  } = lead;
-  const causes = cause === undefined ? [] : shownCauseBlocks(answer, look);
-  const broken = brokenBlock(answer, causes);
+/** The blocks of each part that a lead may print. */
+function leadParts(answer: Answer, look: RenderOptions): Record<LeadPart, Block[]> {
+  const { leadKind, layout, pattern, lead, failure, isPublished } = answer;
+  const { wrong } = lead;
+  const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, look);
   // Without a wrong published hash, the log shows the run of the divergence.
-  const isSameRun = wrong?.case === failure?.name || (!isPublished && leadKind !== "certain");
+  const isSameRun = wrong?.case === failure?.name || (!isPublished && leadKind !== "foundation");
   // Only a lead of its own gets the commands of a second run.
   const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
-  const divergence = divergenceBlocks(lead, answer, hasCommands);
-  const shared = patternBlocks(pattern);
-  if (leadKind === "certain")
-    return { first: [...observation, ...causes, ...divergence], later: [...shared, broken] };
-  if (pattern !== null) {
-    const first = leadKind === "cause" ? [...causes, ...shared] : [...shared, ...causes];
-    return { first, later: [...divergence, broken] };
-  }
-
-  // Without the published hashes, only shorter runs speak for a partial cause.
-  const isOfOtherRuns =
-    cause?.findings[0]?.gives === "part" &&
-    !cause.findings[0].gives_published &&
-    !answer.hasOwnCause;
-  const assuming = [
-    ...(isPublished && (isOfOtherRuns || (wrong && !isSameRun)) ? [ALSO] : []),
-    ...(isOfOtherRuns ? causes : []),
-    ...divergence,
-    ...(isPublished && hasCommands ? runBlocks(lead) : []),
-  ];
+  const isOfOtherRun = layout.later.includes("causes") || (wrong !== null && !isSameRun);
   return {
-    first: isOfOtherRuns ? [] : causes,
-    later: leadKind === "invariant" ? [broken, ...assuming] : [...assuming, broken],
+    observation: observationBlocks(answer),
+    causes,
+    pattern: patternBlocks(pattern),
+    divergence: divergenceBlocks(lead, answer, hasCommands),
+    broken: [brokenBlock(answer, causes)],
+    also: isPublished && isOfOtherRun ? [ALSO] : [],
+    runs: isPublished && hasCommands ? runBlocks(lead) : [],
   };
+}
+
+/** The ignored flags, or the nondeterminism, which counts as the cause unless a dump shows its source. */
+function observationBlocks({ exam, lead, failure, hasOwnCause }: Answer): Block[] {
+  if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
+  const { message, command } = exam.differing_runs;
+  const { causes } = hasOwnCause && failure ? summaryOf(failure) : lead;
+  return [
+    causes.length > 0
+      ? block("wrong", message)
+      : { ...block("cause", message), painted: [0, "cause"] },
+    block("run twice", command),
+  ];
 }
 
 export function patternBlocks(pattern: Answer["pattern"]): Block[] {

@@ -26,16 +26,21 @@ import {
   referenceToBisect,
 } from "../words/local_commands.ts";
 import { findDumpCause } from "./exam_findings.ts";
-import { patternOf } from "./pattern.ts";
+import type { LeadStep } from "./leads.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The one next step after an exam. `failure` is the case that its answer shows. */
-export function nextAfterExam(exam: Exam, lead: ReportSummary, failure: Case | undefined): Block[] {
+export function nextAfterExam(
+  exam: Exam,
+  step: LeadStep,
+  lead: ReportSummary,
+  failure: Case | undefined,
+): Block[] {
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
-  // More runs or events wouldn't say more than what the failures share.
-  if (patternOf(exam) !== null && differing_runs === undefined) return [];
+  if (step === "fix") return [];
+  if (step === "fix-first") return nextBlocks(suggestFoundation(lead));
   if (cases[0]?.cross) return [...nextBlocks(suggestEventLogs(exam)), ...largerSuiteBlocks([exam])];
-  if (differing_runs !== undefined) {
+  if (step === "find-variation" && differing_runs !== undefined) {
     // In a user's own lab, a timestamp is as likely a cause as a hash map's order.
     const isOpen = folder === undefined && lead.causes.length === 0;
     const dumps = cases.map(({ report }) => report);
@@ -56,12 +61,11 @@ function nextAfterFailure(
   const blocksOf = (step: SuggestedStep | null) => step && nextBlocks(step);
   // Every further run of this program alone is compared by Assay's rules.
   const ways = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
-  if (conclusion?.first_fault?.is_foundation) return nextBlocks(suggestFoundation(lead));
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead.next);
     return step && (ways ?? nextBlocks(step));
   }
-  if (exam.ignored_flags || conclusion?.in_common.length || findDumpCause(exam)) return null;
+  if (conclusion?.in_common.length || findDumpCause(exam)) return null;
   if (lead.causes[0]?.findings[0]?.gives_published) return null;
   const dump = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
   if (dump && failure && hasWrongPublishedHash(failure)) return nextBlocks(dump);

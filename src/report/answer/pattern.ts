@@ -1,6 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
-import type { Exam, SharedProperty } from "../exam/exam.ts";
+import type { CatchUpFinding, Exam, SharedProperty } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
+import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /** What the failing cases of an exam share. It is a fact about them, whatever the cause and whose rules the program has. */
 export interface Pattern {
@@ -14,35 +15,53 @@ export interface Pattern {
   readonly needsDivergence?: boolean;
 }
 
-export function patternOf(exam: Exam): Pattern | null {
+/** All that apply. leads.ts chooses among them. */
+export type Patterns = { readonly [Kind in Pattern["kind"]]?: Pattern | undefined };
+
+export function findPatterns(exam: Exam): Patterns {
   const { conclusion, shared_property: property } = exam;
-  const unhashed = findWrongHash(exam);
-  if (unhashed !== null) {
-    const fact = `${unhashed.sentence} So the simulation is correct there.`;
-    const ofLength = property?.kind === "dump-length" ? describeProperty(property) : null;
-    const fix = ofLength?.fix ?? "Check your SHA-256, and that it gets exactly the dump's bytes.";
-    const sentences = [fact, ...(ofLength?.sentences ?? [])];
-    return { kind: "hash", sentences, fix, case: unhashed.case };
-  }
-  const found = conclusion?.catch_up;
-  if (found !== undefined) {
-    const needsDivergence = found.kind === "digests";
-    return { ...found, kind: "catch-up", sentences: [found.message], needsDivergence };
-  }
-  return property === undefined ? null : { kind: "property", ...describeProperty(property) };
+  return {
+    hash: findWrongHash(exam) ?? findWrongDigest(conclusion?.first_fault, property),
+    "catch-up": conclusion?.catch_up && describeCatchUp(conclusion.catch_up),
+    property: property && { kind: "property", ...describeProperty(property) },
+  };
 }
 
-/** A hash or a digest that isn't that of the program's correct dump. */
-function findWrongHash(exam: Exam): { sentence: string; case?: string | undefined } | null {
+/** A hash that isn't that of the program's correct dump. */
+function findWrongHash(exam: Exam): Pattern | undefined {
   const unhashed = exam.cases.find(
     ({ trouble, dump_fault }) => trouble !== null && dump_fault === "other-hash",
   );
-  if (unhashed !== undefined) {
-    const sentence = `The dump of ${idOfCase(exam, unhashed)} is correct, but the printed hash isn't its hash.`;
-    return { sentence, case: unhashed.name };
-  }
-  const divergence = exam.conclusion?.first_fault;
-  return divergence?.is_digest ? divergence : null;
+  if (unhashed === undefined) return undefined;
+  const sentence = `The dump of ${idOfCase(exam, unhashed)} is correct, but the printed hash isn't its hash.`;
+  return { ...describeWrongHash(sentence, exam.shared_property), case: unhashed.name };
+}
+
+/** A digest that isn't that of the program's correct dump. */
+export function findWrongDigest(
+  divergence: RunDivergence | undefined,
+  property?: SharedProperty,
+): Pattern | undefined {
+  if (!divergence?.is_digest) return undefined;
+  return { ...describeWrongHash(divergence.sentence, property), case: divergence.case };
+}
+
+function describeWrongHash(sentence: string, property: SharedProperty | undefined): Pattern {
+  const padding = property?.kind === "dump-length" ? describeProperty(property) : null;
+  return {
+    kind: "hash",
+    sentences: [`${sentence} So the simulation is correct there.`, ...(padding?.sentences ?? [])],
+    fix: padding?.fix ?? "Check your SHA-256, and that it gets exactly the dump's bytes.",
+  };
+}
+
+function describeCatchUp({ kind, message, ...finding }: CatchUpFinding): Pattern {
+  return {
+    ...finding,
+    kind: "catch-up",
+    sentences: [message],
+    needsDivergence: kind === "digests",
+  };
 }
 
 function describeProperty(property: SharedProperty): Pick<Pattern, "sentences" | "fix"> {

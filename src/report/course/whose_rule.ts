@@ -22,10 +22,8 @@ export interface Observations extends CourseMarks {
   readonly hasCrashed?: boolean;
   /** Whether it printed a hash that isn't its dump's. */
   readonly hasOtherHash?: boolean;
-  readonly ignoresFlags?: boolean;
-  readonly isNondeterministic?: boolean;
-  /** Whether its failures share something that no rule of a protocol explains (answer/pattern.ts). */
-  readonly hasPattern?: boolean;
+  /** Whether it has a finding that no rules excuse, such as nondeterminism (answer/leads.ts). */
+  readonly hasInexcusableFinding?: boolean;
 }
 
 /**
@@ -44,8 +42,7 @@ export function mayFollowCourse(seen: Observations, causes: readonly Cause[]): b
 
 function isWrongByAnyRules(seen: Observations): boolean {
   const { reports = [], divergences = [] } = seen;
-  const { hasCrashed, hasOtherHash, ignoresFlags, isNondeterministic, hasPattern } = seen;
-  if (hasCrashed || hasOtherHash || ignoresFlags || isNondeterministic || hasPattern) return true;
+  if (seen.hasCrashed || seen.hasOtherHash || seen.hasInexcusableFinding) return true;
   const isImpossible = divergences.some((one) => one?.broken || one?.is_digest);
   return isImpossible || reports.some((one) => one && isWrongDump(one));
 }

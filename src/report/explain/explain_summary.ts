@@ -3,6 +3,8 @@ import { withoutFullStop } from "../../base/text/sentences.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
+import { hasInexcusableFinding, type LeadFacts } from "../answer/leads.ts";
+import { findWrongDigest } from "../answer/pattern.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
 import type { Observations } from "../course/whose_rule.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
@@ -36,6 +38,19 @@ export function summarizeExplanation(
   };
 }
 
+/** Collects the facts of `explain` that the table in answer/leads.ts needs. */
+export function collectLeadFacts(report: ExplainReport): LeadFacts {
+  const { answer, faults, differing_runs, ignored_flags } = report;
+  return {
+    isNondeterministic: differing_runs !== null,
+    ignoresFlags: ignored_flags !== undefined,
+    summary: answer === null ? EMPTY_SUMMARY : summarizeExplanation(answer, report),
+    patterns: { hash: findWrongDigest(faults[0]) },
+    hasOneCause: answer?.explanations[0]?.changes[0]?.bug != null,
+    isBelowProtocol: faults[0]?.is_foundation,
+  };
+}
+
 /** Collects the facts of `explain` that the rule in course/whose_rule.ts needs. */
 export function observationsOfExplain(
   lab: Lab,
@@ -44,16 +59,16 @@ export function observationsOfExplain(
 ): Observations {
   const divergences = report?.faults ?? [];
   if (first === null && divergences.length === 0) return {};
+  const isAfterHeal =
+    first?.step != null && healBefore({ ...first, lab, after: first.step }) !== null;
   return {
-    beyond_course,
+    beyond_course: isAfterHeal ? undefined : beyond_course,
     reports: [report?.dump],
     divergences,
     failures: seen.wrong_scenarios,
     hasCrashed: report?.crash != null,
     hasOtherHash: report?.contract.broken.some(({ id }) => id === "dump") === true,
-    ignoresFlags: report?.ignored_flags !== undefined,
-    isNondeterministic: report?.differing_runs != null,
-    hasPattern: first?.step != null && healBefore({ ...first, lab, after: first.step }) !== null,
+    hasInexcusableFinding: report !== null && hasInexcusableFinding(collectLeadFacts(report)),
   };
 }
 
