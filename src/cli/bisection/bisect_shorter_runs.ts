@@ -12,7 +12,7 @@ import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { type Examination, examinerOf } from "../exam/examine_scenario.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
-import { findDifferingRuns } from "../program/differing_runs.ts";
+import { findDifferingRuns, hashesOfOutputs } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { type BisectResult, matchResult } from "./bisection.ts";
 
@@ -42,7 +42,7 @@ export async function bisectByShorterRuns(
     return matchResult(result, note);
   }
   if (outcome !== "failed") return result;
-  const differing = await findDifferingRuns(examination, scenario);
+  const differing = await findDifferingRuns(examination, scenario, hashesOfOutputs(run.outputs));
   if (differing !== null) {
     const trouble = badOutput(differing.message);
     return { outcome: "trouble", command: differing.command, report: null, trouble, note: null };

@@ -140,7 +140,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
         if (verdicts[at]?.outcome !== decideCase(run.outputs[i] as CaseOutputs, before).outcome)
           revised.add(run);
       }
-      if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran);
+      if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran, own);
     }
     // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
     await inParallel([...revised], jobs, async (run) => {
@@ -194,6 +194,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   private async lookForDifferingRuns(
     participant: Participant<One>,
     ran: readonly { readonly one: One; readonly result: Case }[],
+    outputs: ReadonlyMap<One, CaseOutputs>,
   ): Promise<void> {
     const { name, program } = participant;
     const failed = ran.filter(({ result }) => mayBeUninitialised(result));
@@ -204,6 +205,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       program,
       suspect.one,
       suspect.result,
+      outputs.get(suspect.one) as CaseOutputs,
     );
   }
 

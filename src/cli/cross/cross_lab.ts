@@ -36,7 +36,12 @@ export interface CrossLab<One> {
     before: SuiteTally,
   ): Promise<SuiteVerdict>;
   /** Whether runs of the program differ in a case that it failed, by chance or by uninitialised memory. */
-  findDifferingRuns(program: UserProgram, one: One, result: Case): Promise<DifferingRuns | null>;
+  findDifferingRuns(
+    program: UserProgram,
+    one: One,
+    result: Case,
+    outputs: CaseOutputs,
+  ): Promise<DifferingRuns | null>;
   /** The flags of the lab that a program seems to ignore. */
   findIgnoredFlags?(
     program: UserProgram,

@@ -23,7 +23,7 @@ import { commandOf } from "../exam/examine_scenario.ts";
 import type { CommandLine } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
-import { findDifferingRuns } from "../program/differing_runs.ts";
+import { findDifferingRuns, hashesOfOutputs } from "../program/differing_runs.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
@@ -65,9 +65,9 @@ export async function simulatedCrossLab(
       commandForVerdict(commandOf(command, scenario), verdict),
     collect,
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
-    findDifferingRuns: async (program, one) =>
+    findDifferingRuns: async (program, one, _, outputs) =>
       (await findUninitialisedMemoryIn(timed(program, one), one.scenario)) ??
-      findDifferingRuns(timed(program, one), one.scenario),
+      findDifferingRuns(timed(program, one), one.scenario, hashesOfOutputs(outputs)),
 
     async findIgnoredFlags(program, runs) {
       const { ignored_flags = [] } = await findIgnoredFlags(lab, listedHashes(runs));

@@ -39,8 +39,7 @@ export async function findEarlyDivergence(
       .map((one) => observer.fullObservation(one))
       .find((one) => one !== null && differsFromSuite(one));
     if (!wrong) continue;
-    if ((await findDifferingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
-      return [];
+    if ((await findDifferingRunsAmong(examination, [wrong], 1, interruption)) !== null) return [];
     const finder = new DivergenceSearch(examination, observer.offers);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,

@@ -7,12 +7,12 @@ import { chooseCause, type Inquiry, membersOfCause } from "../../engine/choose_c
 import { type WrongRun, wrongRunOfCase } from "../../engine/divergence_finder.ts";
 import type { Offers } from "../../engine/verdict/offers.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Lab } from "../../labs/lab.ts";
 import { isFailure } from "../../report/exam/conclusion.ts";
-import type { Case, Exam } from "../../report/exam/exam.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
-import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
+import { findDifferingDigests, findDifferingStates } from "../program/differing_runs.ts";
 import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
@@ -115,24 +115,23 @@ async function differingRunsIn(
   { examination, interruption }: ExamContext,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
-  const [shortest] = scenariosOf(
-    results,
-    (one) => one.listing !== undefined && isFailure(one.outcome),
-  );
+  const sorted = results
+    .map(({ one: { scenario }, result }) => ({ scenario, ...result }))
+    .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (interruption.isOver) return null;
-  const [suspect] = scenariosOf(results, mayBeUninitialised);
-  const uninitialised = suspect && (await findUninitialisedMemoryIn(examination, suspect));
+  const suspect = sorted.find(mayBeUninitialised);
+  const uninitialised = suspect && (await findUninitialisedMemoryIn(examination, suspect.scenario));
   if (uninitialised) return uninitialised;
-  const differing = shortest && (await findDifferingDigests(examination, shortest));
+  const shortest = sorted.find(({ listing, outcome }) => listing && isFailure(outcome));
+  const digests = shortest?.listing?.actual_sha256;
+  const differing =
+    shortest && (await findDifferingDigests(examination, shortest.scenario, { digests }));
   if (differing) return differing;
   // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
   // to agree by chance.
-  const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);
-  return unconfirmed === undefined ? null : findDifferingHashes(examination, unconfirmed);
-}
-
-/** The scenarios of some results, the shortest first. */
-function scenariosOf(results: Results, isWanted: (result: Case) => boolean): Scenario[] {
-  const wanted = results.filter(({ result }) => isWanted(result)).map(({ one }) => one.scenario);
-  return wanted.toSorted((a, b) => a.steps - b.steps);
+  const unconfirmed = sorted.findLast(({ dump_fault }) => dump_fault !== undefined);
+  if (unconfirmed === undefined) return null;
+  const { scenario, dump_fault, report } = unconfirmed;
+  const output = dump_fault === "unsupported" ? "hash" : "dump";
+  return findDifferingStates(examination, scenario, { [output]: report?.actual.sha256 });
 }

@@ -144,7 +144,7 @@ export class CauseSearch {
     const { examination, interruption } = this.input;
     this.differing_runs = await findDifferingRunsAmong(
       examination,
-      wrong,
+      wrong.flatMap((scenario) => this.observer.fullObservation(scenario) ?? []),
       RERUN_SCENARIOS,
       interruption,
     );

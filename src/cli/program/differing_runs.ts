@@ -1,9 +1,20 @@
 import { LIMITS } from "../../base/limits.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
+import {
+  type CaseOutputs,
+  givenOutput,
+  OUTPUT_NAMES,
+  type Output,
+  type Start,
+} from "../../engine/verdict/outputs.ts";
+import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
+import { readDump, readHash } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Exam } from "../../report/exam/exam.ts";
+import type { Exam, OutputName } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { digestsParseError } from "./output_validators.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
+import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
 
 /** How many runs are compared: two may agree by chance. */
 export const COMPARED_RUNS = 4;
@@ -11,40 +22,60 @@ export const COMPARED_RUNS = 4;
 /** How the runs of one command differ. */
 export type DifferingRuns = NonNullable<Exam["differing_runs"]>;
 
+/** The hashes of the outputs of the run that failed. A rare fault may not recur, so reruns are compared with these too. */
+export type FailedOutputs = { readonly [Name in OutputName]?: string | null | undefined };
+
+export function hashesOfOutputs(outputs: CaseOutputs): FailedOutputs {
+  return Object.fromEntries(OUTPUT_NAMES.map((name) => [name, givenOutput(outputs, name)?.sha256]));
+}
+
 /**
- * Detects nondeterminism; null if repeated runs agree. Digests are compared before final hashes, because runs that differ may still
+ * Detects nondeterminism; null if all runs agree. Digests are compared before final states, because runs that differ may still
  * end in the same state.
  */
 export async function findDifferingRuns(
   timed: TimedProgram,
   scenario: Scenario,
+  failed: FailedOutputs = {},
 ): Promise<DifferingRuns | null> {
-  return (await findDifferingDigests(timed, scenario)) ?? findDifferingHashes(timed, scenario);
+  return (
+    (await findDifferingDigests(timed, scenario, failed)) ??
+    findDifferingStates(timed, scenario, failed)
+  );
 }
 
-/** Detects nondeterminism by comparing the final hashes of repeated runs. */
-export async function findDifferingHashes(
+/** Compares the final hashes of repeated runs, and their dumps if the failed run's dump didn't have its hash. */
+export async function findDifferingStates(
   timed: TimedProgram,
   scenario: Scenario,
+  failed: FailedOutputs,
 ): Promise<DifferingRuns | null> {
-  const hashes = await outputsOf(timed, scenario.flags);
-  if (new Set(hashes.map(String)).size < 2) return null;
-  const message =
-    "the program is nondeterministic: runs of the same command print different hashes";
-  return { message, command: `${timed.program} ${scenario.flags}` };
+  const { flags } = scenario;
+  const hashes = await outputsOf(timed, flags);
+  const differing = reportVariation(timed, flags, "print different hashes");
+  if (new Set(hashes.map(String)).size > 1) return differing;
+  // The failed run had perturbed memory, which may be all that sets it apart.
+  if (await differsFromFailed(hashes, failed.hash, (start) => readHash(start, scenario)))
+    return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
+  if (failed.dump == null || failed.dump === failed.hash) return null;
+  const args = `${flags} --dump`;
+  return (await differsFromFailed(await outputsOf(timed, args), failed.dump, readDump))
+    ? reportVariation(timed, args, "write different dumps")
+    : null;
 }
 
-/** Checks the `max` shortest scenarios for differing runs, and returns the first that are found; null if there are none. */
+/** Repeats the `max` shortest of these runs, and returns the first difference; null if there is none. */
 export async function findDifferingRunsAmong(
   timed: TimedProgram,
-  scenarios: readonly Scenario[],
+  failed: readonly Observation[],
   max: number,
   interruption: Interruption,
 ): Promise<DifferingRuns | null> {
-  for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps).slice(0, max)) {
+  const shortest = failed.toSorted((a, b) => a.scenario.steps - b.scenario.steps).slice(0, max);
+  for (const { scenario, sha256: hash, digests_sha256: digests } of shortest) {
     if (interruption.isOver) return null;
-    const found = await findDifferingRuns(timed, scenario);
-    if (found !== null) return found;
+    const differing = await findDifferingRuns(timed, scenario, { hash, digests });
+    if (differing !== null) return differing;
   }
   return null;
 }
@@ -53,15 +84,37 @@ export async function findDifferingRunsAmong(
 export async function findDifferingDigests(
   timed: TimedProgram,
   { flags, steps, lab }: Scenario,
+  failed: FailedOutputs = {},
 ): Promise<DifferingRuns | null> {
   if (steps === 0 || steps > LIMITS.kept_lines) return null;
   const args = `${flags} --digests`;
   const isWellFormed = (output: Buffer): boolean => digestsParseError(output, steps) === null;
   const outputs = await outputsOf(timed, args, isWellFormed);
   const step = firstDifferentLine(outputs.map(String));
-  if (step === null) return null;
-  const message = `the program is nondeterministic: runs of the same command differ first in ${lab.step_name} ${step}`;
-  return { message, command: `${timed.program} ${args}` };
+  if (step !== null)
+    return reportVariation(timed, args, `differ first in ${lab.step_name} ${step}`);
+  const read = async (start: Start) => (await readPrintedDigests(start)).output;
+  return (await differsFromFailed(outputs.slice(0, 1), failed.digests, read))
+    ? reportVariation(timed, args, "print different digests")
+    : null;
+}
+
+function reportVariation({ program }: TimedProgram, args: string, how: string): DifferingRuns {
+  const message = `the program is nondeterministic: runs of the same command ${how}`;
+  return { message, command: `${program} ${args}` };
+}
+
+/** `read` must parse a rerun as the failed run was parsed, or mere formatting would count as a difference. */
+async function differsFromFailed(
+  reruns: readonly Buffer[],
+  failedSha256: string | null | undefined,
+  read: (start: Start) => Promise<Output>,
+): Promise<boolean> {
+  if (failedSha256 == null) return false;
+  const outputs = await Promise.all(
+    reruns.map((stdout) => read({ kind: "output", stdout, stderr: "" })),
+  );
+  return outputs.some((output) => output.kind === "given" && output.sha256 !== failedSha256);
 }
 
 /** The output of each run; empty if one of them fails. */

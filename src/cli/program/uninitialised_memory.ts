@@ -1,15 +1,16 @@
 import { areEqual } from "../../base/bytes.ts";
 import { PERTURBATION, SWITCHES, uninitialisedMemory } from "../../engine/verdict/perturbation.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { DifferingRuns } from "./differing_runs.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
+
+type MemoryFinding = ReturnType<typeof uninitialisedMemory>;
 
 /** Reports uninitialised memory if, and only if, switching the perturbation switches the output of `command`. */
 export async function findUninitialisedMemory(
   command: string,
   start: (isPerturbed: boolean) => Promise<ProgramResult>,
   areSame: (a: Uint8Array, b: Uint8Array) => boolean | Promise<boolean> = areEqual,
-): Promise<DifferingRuns | null> {
+): Promise<MemoryFinding | null> {
   if (process.env[PERTURBATION.name] !== undefined) return null;
   const agree = (a: ProgramResult, b: ProgramResult) =>
     a.kind === "output" && b.kind === "output" ? areSame(a.stdout, b.stdout) : a.kind === b.kind;
@@ -24,7 +25,7 @@ export async function findUninitialisedMemory(
 export function findUninitialisedMemoryIn(
   timed: TimedProgram,
   { flags }: Scenario,
-): Promise<DifferingRuns | null> {
+): Promise<MemoryFinding | null> {
   return findUninitialisedMemory(`${timed.program} ${flags}`, (isPerturbed) =>
     runProgram({ ...timed, isPerturbed }, flags),
   );

@@ -104,20 +104,26 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
   return { ...outputs, hash, dump, digests };
 }
 
-/** Has a job repeat a start with and without perturbed memory. The result is a part of a report, and empty if all runs agree. */
+/** Has a job repeat a start with and without perturbed memory. The result is a part of a report, and empty if all runs agree, including the one that failed. */
 export function findDifferingRuns(
   posted: PostedSuite,
   request: StartRequest,
 ): Pick<Exam, "differing_runs"> {
   const settings = [true, false, ...SWITCHES];
-  const answers = settings.map((isPerturbed, i) => {
-    const start = posted.start({ ...request, name: `${request.name}.${i}`, isPerturbed });
-    return start?.code === 0 ? start.output?.sha256 : undefined;
-  });
-  if (new Set(answers).size === 1) return {};
+  const reruns = settings.map((isPerturbed, i) =>
+    posted.start({ ...request, name: `${request.name}.${i}`, isPerturbed }),
+  );
+  if (reruns.includes(undefined)) return {};
+  const hashOf = (start?: PostedStart) => (start?.code === 0 ? start.output?.sha256 : undefined);
+  const answers = reruns.map(hashOf);
+  const failed = posted.find(request.name) ?? reruns[0];
+  if (answers.every((answer) => answer === hashOf(failed))) return {};
   const command = commandOf(posted, request);
   const [perturbed, plain] = answers;
-  if (settings.every((isPerturbed, i) => answers[i] === (isPerturbed ? perturbed : plain)))
+  if (
+    perturbed !== plain &&
+    settings.every((isPerturbed, i) => answers[i] === (isPerturbed ? perturbed : plain))
+  )
     return { differing_runs: uninitialisedMemory(command) };
   const message = "the program is nondeterministic: runs of the same command give different output";
   return { differing_runs: { message, command } };
