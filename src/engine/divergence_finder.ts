@@ -1,10 +1,4 @@
 import { LIMITS } from "../base/limits.ts";
-import type { RunContext } from "../base/run_context.ts";
-import {
-  type Observation,
-  ObservationChecker,
-  UNLIMITED,
-} from "../diagnose/explain/observations.ts";
 import { type CaseEvidence, caseEvidence } from "../diagnose/program/evidence.ts";
 import { likeliestRules } from "../diagnose/rules/suspect.ts";
 import { afterStep } from "../labs/define.ts";
@@ -18,7 +12,6 @@ import {
   eventDivergence,
   stateDivergence,
 } from "../report/exam/divergence_words.ts";
-import type { Case } from "../report/exam/exam.ts";
 import { valuesOfRule } from "../report/exam/rule_values.ts";
 import { describeStateOnly } from "../report/exam/state_only_words.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
@@ -39,72 +32,10 @@ import {
   printsOwnLog,
   type ReproducibleDivergence,
 } from "./program_probe.ts";
-import { endedInStep, sizeOf } from "./shorter_runs/choose_runs.ts";
+import { endedInStep } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
 import { type FlagSettings, lacks, type Offers, withAnswer } from "./verdict/offers.ts";
-
-/** A run that went wrong, with what is already known about it. */
-export interface WrongRun {
-  readonly scenario: Scenario;
-  /** The name of its case, in an exam. */
-  readonly name?: string;
-  /** Whether its digests were compared, and are wrong. */
-  readonly hasWrongDigests?: boolean;
-  /** The first step with a wrong digest; null if none is known. Only called if it matters. */
-  readonly firstWrongStep: () => Promise<number | null>;
-  /** Whether the digest of every step is known. */
-  readonly hasDigests?: boolean;
-  /** The report on the final dump; null if the dump wasn't checked. */
-  readonly report: Report | null;
-}
-
-/** Builds a WrongRun from hashes alone, without a report on the dump. */
-export function wrongRunOf(observation: Observation): WrongRun {
-  const firstWrongStep = async () =>
-    (await new ObservationChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
-  const { scenario, digests } = observation;
-  return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
-}
-
-export function wrongRunOfCase(scenario: Scenario, result: Case): WrongRun {
-  const { name, report, listing } = result;
-  const firstWrongStep = async () => result.listing?.first_step ?? null;
-  return {
-    scenario,
-    name,
-    report,
-    firstWrongStep,
-    hasWrongDigests: listing?.verdict === "mismatch",
-  };
-}
-
-/** Limits the failing runs that an exam searches: their count, and their total {@link sizeOf} without the first. */
-const SEARCHED_RUNS = { count: 12, size: 20_000 };
-/** The same for the runs that follow if those leave a wrong timer unexplained. */
-const TIMER_RUNS = { count: 12, size: 60_000 };
-
-/** The failing runs that an exam looks into. Digests show more than a short run does. A small budget allows only one. */
-export function searchedRuns<Run extends WrongRun>(
-  wrong: readonly Run[],
-  runContext: RunContext | undefined,
-  max = SEARCHED_RUNS,
-): Run[] {
-  const count = runContext?.diagnosis_work === undefined ? max.count : 1;
-  let size = 0;
-  return wrong
-    .filter(({ scenario }) => scenario.steps > 0)
-    .sort(
-      (a, b) =>
-        Number(!a.hasWrongDigests) - Number(!b.hasWrongDigests) ||
-        a.scenario.steps - b.scenario.steps ||
-        sizeOf(a.scenario) - sizeOf(b.scenario),
-    )
-    .slice(0, count)
-    .filter(({ scenario }, i) => {
-      size += i === 0 ? 0 : sizeOf(scenario);
-      return size <= max.size;
-    });
-}
+import { searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 /** A run with its first wrong event, and the first step with a wrong digest. */
 interface ObservedRun extends WrongRun {
@@ -179,6 +110,9 @@ export class DivergenceFinder {
           Number(b.is_foundation ?? false) - Number(a.is_foundation ?? false) ||
           // A wrong layout spoils every state.
           Number(b.layoutPlaces !== undefined) - Number(a.layoutPlaces !== undefined) ||
+          // A wrong state or event may be what makes a digest look wrong. A run with few changes can't show a shift.
+          Number(a.is_digest ?? false) - Number(b.is_digest ?? false) ||
+          Number(b.digest_shift !== undefined) - Number(a.digest_shift !== undefined) ||
           Number(a.isFinal ?? false) - Number(b.isFinal ?? false) ||
           Number(b.first.size > 0) - Number(a.first.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
@@ -204,6 +138,7 @@ export class DivergenceFinder {
         command: found.command,
         is_foundation: found.is_foundation ?? false,
         ...(found.is_digest && { is_digest: found.is_digest }),
+        ...(found.digest_shift && { digest_shift: found.digest_shift }),
         scenarios: found.seen.size,
         ...(i === 0 && this.broken && { broken: this.broken }),
         ...(found.name !== undefined && { case: found.name }),
@@ -293,9 +228,13 @@ export class DivergenceFinder {
     wrong: readonly WrongRun[],
     onNew?: (sentence: string) => void,
   ): Promise<void> {
-    if ([...this.found.values()].some(({ isFinal }) => !isFinal)) return;
+    const located = [...this.found.values()].filter(({ isFinal }) => !isFinal);
+    if (located.some(({ is_digest }) => !is_digest)) return;
+    // If the digests are miscomputed, only a wrong dump shows that a state is wrong too.
+    const searched = wrong.filter(({ hasWrongDump }) => located.length === 0 || hasWrongDump);
+    if (located.length > 0 && searched.length === 0) return;
     const failing: Scenario[] = [];
-    for (const { scenario, report, firstWrongStep } of wrong) {
+    for (const { scenario, report, firstWrongStep } of searched) {
       const hasHealed = report?.verdict === "match";
       const run = hasHealed ? endedInStep(scenario, await firstWrongStep(), this.offers) : scenario;
       if (run !== null) failing.push(run);
@@ -360,7 +299,7 @@ export class DivergenceFinder {
     const state =
       step === null && report?.first_divergence
         ? this.finalState(scenario, report)
-        : await this.wrongState(scenario, step);
+        : await this.wrongState(run);
     return state === null ? shown : [state, ...shown];
   }
 
@@ -386,10 +325,8 @@ export class DivergenceFinder {
     return divergence && { divergence, command };
   }
 
-  private async wrongState(
-    scenario: Scenario,
-    step: number | null,
-  ): Promise<ReproducibleDivergence | null> {
+  private async wrongState(run: ObservedRun): Promise<ReproducibleDivergence | null> {
+    const { scenario, step } = run;
     if (lacks(this.offers, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
@@ -404,15 +341,21 @@ export class DivergenceFinder {
       );
       if (found !== null) return found;
     }
-    return this.wrongDigest(scenario, step);
+    const digest = await this.wrongDigest(run, step);
+    return digest && run.hasWrongDump ? this.checkDump(scenario, "--dump", "") : digest;
   }
 
-  /** A wrong digest of a correct dump. Of several dumps in one digest, the program may not have shown all. */
-  private wrongDigest(scenario: Scenario, step: number): ReproducibleDivergence | null {
-    const isCorrect = this.correct.has(`${scenario.flags} --dump-after ${step}`);
-    if (!isCorrect || scenario.start().digestParts().length > 1) return null;
+  /** A wrong digest of a correct dump. */
+  private async wrongDigest(
+    { scenario, findShift }: WrongRun,
+    step: number,
+  ): Promise<ReproducibleDivergence | null> {
+    if (!this.correct.has(`${scenario.flags} --dump-after ${step}`)) return null;
+    const shift = await findShift?.();
+    // Of several dumps in one digest, the program may not have shown all.
+    if (shift === undefined && scenario.start().digestParts().length > 1) return null;
     const command = `${this.probe.program} ${scenario.flags} --digests`;
-    return { divergence: digestDivergence(scenario.lab, step), command };
+    return { divergence: digestDivergence(scenario.lab, step, shift), command };
   }
 
   /** The first wrong field of a dump; or, with `field`, the first that passes this test. */

@@ -81,7 +81,7 @@ function hasPassed({ result: { outcome } }: ExaminedScenario): boolean {
   return outcome === "passed" || outcome === "unexpectedly-passed";
 }
 
-function showsWrongDump({ report, dump_fault, cross }: Case): boolean {
+export function showsWrongDump({ report, dump_fault, cross }: Case): boolean {
   if (cross !== undefined) return cross.differences.some((one) => one.report !== null);
   return report !== null && report.verdict !== "match" && dump_fault !== "unsupported";
 }

@@ -86,7 +86,9 @@ export function asVersion02(response: Members): Members {
   const { part, reproduce, first_divergence: first } = rest;
   // 0.2.0 knows `shift` in reports on digests, so strip it only from reports on dumps.
   const laterInFirst =
-    "alignment" in rest ? ["published_row", "underlying_row", "other_leader", "shift"] : [];
+    "alignment" in rest
+      ? ["published_row", "underlying_row", "other_leader", "shift"]
+      : ["last_differing_step"];
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),

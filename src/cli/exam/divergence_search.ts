@@ -1,8 +1,9 @@
 import { Problem } from "../../base/errors.ts";
-import { DivergenceFinder, type WrongRun } from "../../engine/divergence_finder.ts";
+import { DivergenceFinder } from "../../engine/divergence_finder.ts";
 import type { ProgramProbe } from "../../engine/program_probe.ts";
 import { isBinary } from "../../engine/verdict/answers.ts";
 import type { FlagSettings, Offers } from "../../engine/verdict/offers.ts";
+import type { WrongRun } from "../../engine/wrong_runs.ts";
 import { inParallel } from "../in_parallel.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";

@@ -1,5 +1,5 @@
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import { wrongRunOf } from "../../engine/divergence_finder.ts";
+import { wrongRunOf } from "../../engine/wrong_runs.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { block, linesOf } from "../../report/words/block.ts";

@@ -4,9 +4,9 @@ import {
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
 import { chooseCause, type Inquiry, membersOfCause } from "../../engine/choose_cause.ts";
-import { type WrongRun, wrongRunOfCase } from "../../engine/divergence_finder.ts";
 import type { Offers } from "../../engine/verdict/offers.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
+import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { isFailure } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";

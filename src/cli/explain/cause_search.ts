@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
-import { wrongRunOf } from "../../engine/divergence_finder.ts";
 import { findUnbegunRun } from "../../engine/shorter_runs/unbegun_run.ts";
+import { wrongRunOf } from "../../engine/wrong_runs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type {
   ExplainReport,

@@ -1,5 +1,5 @@
-import { wrongRunOf } from "../../engine/divergence_finder.ts";
 import { missingFlags } from "../../engine/verdict/offers.ts";
+import { wrongRunOf } from "../../engine/wrong_runs.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { contractScenario } from "./contract_scenario.ts";

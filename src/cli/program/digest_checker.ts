@@ -5,7 +5,7 @@ import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { StartResult } from "../../engine/verdict/case_starts.ts";
 import type { Output } from "../../engine/verdict/outputs.ts";
 import { checkedDigests, type Start, uncheckedOutput } from "../../engine/verdict/outputs.ts";
-import { PrintedDigests } from "../../engine/verdict/printed_digests.ts";
+import { locateWrongDigests, PrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import {
   digestsByHash,
   readFailedStart,
@@ -49,8 +49,7 @@ export class DigestChecker {
         verdict: report.verdict === "match" ? "match" : "mismatch",
         expected_sha256,
         actual_sha256: stream.sha256 as string,
-        first_step: report.first_divergence?.step ?? null,
-        agrees_again: report.first_divergence?.agrees_again ?? null,
+        ...locateWrongDigests(report),
         extra_lines: stream.digests.lines - steps,
       } as const;
       if (check.verdict === "mismatch") this.reports.set(check, report);

@@ -39,6 +39,7 @@ export interface DigestsDivergence {
   /** How many lines are wrong, including this one, and the first step that is correct again. */
   readonly differing_lines: number;
   readonly agrees_again: number | null;
+  readonly last_differing_step: number;
   /**
    * Set if all lines from this one on match the step before (-1) or after (1) their own: how many lines there are, and the
    * cause.
@@ -114,9 +115,12 @@ export class DigestsComparator {
   private stride: number;
   private lines = 0;
   private extra = 0;
-  private divergence: Omit<DigestsDivergence, "differing_lines" | "agrees_again" | "shift"> | null =
-    null;
+  private divergence: Omit<
+    DigestsDivergence,
+    "differing_lines" | "agrees_again" | "last_differing_step" | "shift"
+  > | null = null;
   private differing = 0;
+  private lastDiffering = 0;
   private agreesAgain: number | null = null;
   /** Whether all lines from the mismatch on still match the step before, or the step after. */
   private isEarlier = false;
@@ -176,6 +180,7 @@ export class DigestsComparator {
         ...this.divergence,
         differing_lines: this.differing,
         agrees_again: this.agreesAgain,
+        last_differing_step: this.lastDiffering,
         shift: this.shift(),
       },
     };
@@ -283,6 +288,7 @@ export class DigestsComparator {
     if (agrees && this.divergence !== null) this.agreesAgain ??= line.step;
     if (!agrees) {
       this.differing++;
+      this.lastDiffering = line.step;
       this.diverge(line, expected);
     }
     if (line.sha256 !== before) {

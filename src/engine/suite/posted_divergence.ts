@@ -1,15 +1,17 @@
 import { Problem } from "../../base/errors.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
-import { DivergenceFinder, searchedRuns, wrongRunOfCase } from "../divergence_finder.ts";
+import { DivergenceFinder } from "../divergence_finder.ts";
 import { firstEventOf, type ProgramProbe } from "../program_probe.ts";
 import { isBinary } from "../verdict/answers.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { lacks } from "../verdict/offers.ts";
+import { locateWrongDigests } from "../verdict/printed_digests.ts";
 import { readHash, readOptionalDump } from "../verdict/read_outputs.ts";
 import { verify } from "../verify.ts";
 import { verifyDigests } from "../verify_digests.ts";
 import { verifyEvents } from "../verify_events.ts";
+import { searchedRuns, wrongRunOfCase } from "../wrong_runs.ts";
 import { keyOf } from "./output_note.ts";
 import { asStart, commandOf, dumpRequest, requestFor, startName } from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
@@ -138,9 +140,8 @@ export async function addFirstWrongStep(
       verifyDigests(one.scenario, whole, (push) => push(digests), { runContext, diagnoses: false }),
     );
     if (checked === null) return null;
-    const { step = null, agrees_again = null } = checked.first_divergence ?? {};
     const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
-    return { first_step: step, agrees_again, extra_lines };
+    return { ...locateWrongDigests(checked), extra_lines };
   });
   if (found && !posted.isPending) result.listing = { ...listing, ...found };
 }

@@ -1,6 +1,8 @@
 import { textSha256 } from "../../base/sha256.ts";
 import { LineSplitter } from "../../base/text/line_splitter.ts";
 import { parseHashLine } from "../../labs/digests/digest_line.ts";
+import type { DigestsCheck } from "../../report/exam/exam.ts";
+import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Start } from "./outputs.ts";
 import { type ReadDigests, readFailedStart, unreadableDigests } from "./read_outputs.ts";
 
@@ -66,5 +68,18 @@ export async function readPrintedDigests(start: Start): Promise<ReadDigests> {
   return {
     output: { kind: "given", sha256: await textSha256(text), isExpected: null },
     list: { first: 0, words: text.match(/\w{64}/g) ?? [] },
+  };
+}
+
+/** What a case keeps of the report on its digests. */
+export function locateWrongDigests({
+  first_divergence: first,
+  steps,
+}: DigestsReport): Pick<DigestsCheck, "first_step" | "agrees_again" | "ends_wrong" | "shift"> {
+  return {
+    first_step: first?.step ?? null,
+    agrees_again: first?.agrees_again ?? null,
+    ...(first?.last_differing_step === steps - 1 && { ends_wrong: true }),
+    ...(first?.shift && { shift: first.shift.steps }),
   };
 }

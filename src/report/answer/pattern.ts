@@ -43,7 +43,11 @@ export function findWrongDigest(
   property?: SharedProperty,
 ): Pattern | undefined {
   if (!divergence?.is_digest) return undefined;
-  return { ...describeWrongHash(divergence.sentence, property), case: divergence.case };
+  const { sentence, digest_shift, case: name } = divergence;
+  if (digest_shift === undefined) return { ...describeWrongHash(sentence, property), case: name };
+  const fix =
+    "Check when --digests hashes the state: line N must have the hash of what --dump-after N writes.";
+  return { kind: "hash", sentences: [sentence], fix, case: name };
 }
 
 function describeWrongHash(sentence: string, property: SharedProperty | undefined): Pattern {

@@ -61,6 +61,7 @@ export interface DivergenceDescription {
   readonly is_foundation?: true;
   /** Whether the state is correct, and only its digest is wrong. */
   readonly is_digest?: true;
+  readonly digest_shift?: RunDivergence["digest_shift"];
   /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
   /** The deadline of a wrong timer, if the event log doesn't show where it went wrong. */
@@ -136,10 +137,19 @@ export function eventDivergence(
   };
 }
 
-export function digestDivergence({ step_name }: Lab, step: number): DivergenceDescription {
+export function digestDivergence(
+  { step_name }: Lab,
+  step: number,
+  shift?: -1 | 1,
+): DivergenceDescription {
+  const mistake =
+    shift === undefined
+      ? "the printed digest isn't its hash"
+      : `from there on every digest is that of the ${step_name} ${shift < 0 ? "before" : "after"}`;
   return {
-    kind: "digest",
-    sentence: `The dump after ${step_name} ${step} is correct, but the printed digest isn't its hash.`,
+    kind: `digest ${shift ?? 0}`,
+    sentence: `The dump after ${step_name} ${step} is correct, but ${mistake}.`,
+    digest_shift: shift,
     confirmed: null,
     section: null,
     rule: { paths: [] },

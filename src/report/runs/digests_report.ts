@@ -71,6 +71,9 @@ export const digestsReportSchema = z
         last_agreeing_step: step.nullable(),
         differing_lines: z.int().min(1),
         agrees_again: step.nullable().describe("The first tick after it that is correct again"),
+        last_differing_step: step
+          .optional()
+          .describe("The last wrong tick; only in a built-in lab"),
         shift: z
           .strictObject({
             steps: z
@@ -118,7 +121,11 @@ export function digestsReport(
   origin: string | null,
 ): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
-  const marks = divergence ? courseMarkOfState(scenario, divergence.step) : {};
+  // However a run went before, the course fixes how it ends after a heal.
+  const endsWrong = divergence?.last_differing_step === scenario.steps - 1;
+  const marks = divergence
+    ? courseMarkOfState(scenario, endsWrong ? scenario.steps - 1 : divergence.step)
+    : {};
   const query = `${queryOf(scenario)}${partQuery(scenario, part)}`;
   const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}`;
   return {
