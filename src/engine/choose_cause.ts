@@ -64,9 +64,14 @@ export function membersOfCause(
   lab: Lab,
   cases: readonly Case[],
   { diagnosis, divergence, isPublishedExam, ...found }: Cause,
+  isHealTested = false,
 ): Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">> {
   if (diagnosis === undefined) return found;
-  const conclusion = conclusionOf(lab, cases, diagnosis, { divergence, isPublishedExam });
+  const conclusion = conclusionOf(lab, cases, diagnosis, {
+    divergence,
+    isPublishedExam,
+    isHealTested,
+  });
   return { ...found, conclusion };
 }
 

@@ -28,6 +28,8 @@ export interface ExamContext {
   readonly offers: Offers;
   readonly jobs: number;
   readonly interruption: Interruption;
+  /** Whether followers were compared at the moment of a heal. */
+  readonly isHealTested?: boolean;
 }
 
 export type Results = readonly ExaminedCase<SuiteCase>[];
@@ -52,6 +54,7 @@ export async function findCause(
     lab,
     results.map(({ result }) => result),
     cause,
+    context.isHealTested,
   );
 }
 

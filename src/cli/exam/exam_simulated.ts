@@ -70,18 +70,19 @@ export async function simulatedExam(
         return {
           ...(batched ?? examinerOf(examination)),
           async conclude(results, _, tally) {
+            const found = findingsOfCases(
+              lab,
+              results.map(({ one, result }) => [one, result]),
+              tally.opening,
+            );
             const context = {
               lab,
               examination: batched?.examination() ?? examination,
               offers: knownOffers(tally),
               jobs,
               interruption,
+              isHealTested: found.untested_heal === undefined,
             };
-            const found = findingsOfCases(
-              lab,
-              results.map(({ one, result }) => [one, result]),
-              tally.opening,
-            );
             if (auto === null)
               return {
                 ...(await concludeExam(context, results, namedSuite(lab, suite))),

@@ -12,6 +12,7 @@ import { isReadable } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import { isHealedFollower } from "../../labs/healed.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
+import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import {
   type DifferenceShape,
   detectKeyReordering,
@@ -19,6 +20,7 @@ import {
   detectWrongParameter,
   shapeOf,
 } from "../dump/difference_shape.ts";
+import { isExplainedOutsideCatchUp } from "../dump/lagging_follower.ts";
 import { type Diagnosis, isReproducing } from "../findings.ts";
 import { findOtherLeader, type OtherLeader } from "./other_leader.ts";
 import {
@@ -266,5 +268,14 @@ async function addDiagnosis(
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
   const violations = isForeign ? [] : findings.violations;
-  return { ...findings, violations, stage, diagnosis };
+  const diagnosed = { ...findings, violations, stage, diagnosis };
+  if (
+    row?.id !== CATCH_UP_ROW ||
+    !isExplainedOutsideCatchUp(diagnosis.findings, expected, comparison)
+  )
+    return diagnosed;
+  // The catch-up has worked, so this follower gets the rows that its leader would get.
+  const { lab } = expected.scenario;
+  const context = { actual: bytes, kinds: differencesByKind(lab, expected.dump, bytes) };
+  return { ...diagnosed, ...findRunbookRows(lab, expected.dump, comparison, context) };
 }

@@ -189,7 +189,7 @@ class DumpDiagnoser {
       findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
     }
     const { bytes } = this.mismatch;
-    const weighed = weighForLaggingFollower(findings, this.lab, this.mismatch);
+    const weighed = weighForLaggingFollower(findings, this.expected, this.mismatch);
     const diagnosis = await this.buildDiagnosis(weighed, classes);
     const { field_map } = this.lab;
     const isBroken = this.isUnexplained && bytes !== null && !isWellFormed(field_map, bytes);

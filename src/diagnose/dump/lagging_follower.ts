@@ -1,7 +1,10 @@
 import type { Comparison } from "../../dumps/compare/comparator.ts";
-import type { Lab, RunbookRow } from "../../labs/lab.ts";
-import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
-import type { Finding } from "../findings.ts";
+import { readDump } from "../../dumps/layout/read_dump.ts";
+import type { Expected } from "../../labs/expected.ts";
+import { healBefore } from "../../labs/healed.ts";
+import type { RunbookRow } from "../../labs/lab.ts";
+import { CATCH_UP_ROW, type CatchUp } from "../../labs/parts/catch_up.ts";
+import { type Finding, isReproducing } from "../findings.ts";
 
 interface Place {
   readonly row: RunbookRow | null;
@@ -14,10 +17,12 @@ interface Place {
  */
 export function weighForLaggingFollower(
   findings: readonly Finding[],
-  { catch_up: catchUp }: Lab,
-  { row, comparison }: Place,
+  expected: Expected,
+  { row, comparison = null }: Place,
 ): readonly Finding[] {
+  const { catch_up: catchUp } = expected.scenario.lab;
   if (catchUp === undefined || row?.id !== CATCH_UP_ROW) return findings;
+  if (isExplainedOutsideCatchUp(findings, expected, comparison)) return findings;
   const isBehind = comparison?.first?.leaf?.kind === catchUp.progress;
   const isByChance = ({ certainty, bugs, changes }: Finding): boolean =>
     certainty !== "likely" &&
@@ -25,4 +30,34 @@ export function weighForLaggingFollower(
     bugs.every(({ id, kind }) => isBehind && kind === "protocol" && !catchUp.bugs.includes(id));
   const [weak, strong] = [findings.filter(isByChance), findings.filter((one) => !isByChance(one))];
   return [...strong, ...weak.map((one): Finding => ({ ...one, isWeak: true }))];
+}
+
+/** Whether a follower has committed past the heal, and the known bugs that reproduce its dump all lie outside the catch-up. */
+export function isExplainedOutsideCatchUp(
+  findings: readonly Finding[],
+  expected: Expected,
+  comparison: Comparison | null,
+): boolean {
+  const { catch_up: catchUp } = expected.scenario.lab;
+  const heal = healBefore(expected.scenario);
+  if (catchUp === undefined || heal === null) return false;
+  const bugs = findings
+    .filter(isReproducing)
+    .flatMap((finding) => finding.bugs)
+    .filter(({ kind }) => kind !== "transport");
+  if (bugs.length === 0 || bugs.some(({ id }) => catchUp.bugs.includes(id))) return false;
+  // Each step before the heal adds one entry, so a replay alone can't commit more.
+  return readProgress(catchUp, expected, comparison) > heal.step;
+}
+
+/** The follower's progress. That field precedes the state, so it is either the first wrong one, or as expected. */
+function readProgress(
+  { progress }: CatchUp,
+  { scenario, dump }: Expected,
+  comparison: Comparison | null,
+): number {
+  const first = comparison?.first;
+  const bytes = new Uint8Array(dump);
+  if (first?.leaf?.kind === progress) bytes.set(first.actual, first.field_offset);
+  return Number(readDump(scenario.lab.layout, bytes)?.[progress] ?? 0);
 }

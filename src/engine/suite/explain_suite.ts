@@ -60,7 +60,8 @@ export async function explainSuite(
   const { diagnosis, divergence } = found;
   // The further observations that it suggests are those of a proof, which only `assay exam` makes.
   const unproven = { ...found, diagnosis: diagnosis && { ...diagnosis, next: null } };
-  const explanation = () => membersOfCause(lab, exam.cases, unproven);
+  const explanation = () =>
+    membersOfCause(lab, exam.cases, unproven, exam.untested_heal === undefined);
 
   const draft = { ...exam, ...explanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
@@ -73,6 +74,10 @@ export async function explainSuite(
   if (diagnoses && isDigestsFailure(shown.result)) {
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
     await addFirstWrongStep(shown, shown.result, context);
+  }
+  if (mayBeExcused && lab.catch_up !== undefined) {
+    const { compareHealedDigests } = await import("./posted_divergence.ts");
+    await compareHealedDigests(failed, context);
   }
   posted.deliverFindings();
   if (posted.isPending) return {};

@@ -1,6 +1,8 @@
 import { Problem } from "../../base/errors.ts";
+import { healBefore } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { DivergenceFinder } from "../divergence_finder.ts";
 import { firstEventOf, type ProgramProbe } from "../program_probe.ts";
 import { isBinary } from "../verdict/answers.ts";
@@ -40,6 +42,18 @@ export async function findDivergence(
   const finder = new DivergenceFinder(probeOf(results, offers, context), offers);
   await finder.searchSuite(wrong, context);
   return finder;
+}
+
+/** Compares the digests of healed runs with a correct final dump, because their last line shows whether all replicas converged. */
+export async function compareHealedDigests(
+  failed: readonly ScenarioResult[],
+  context: SimulatedContext,
+): Promise<void> {
+  const healed = failed
+    .filter(({ scenario, result }) => isDigestsFailure(result) && healBefore(scenario) !== null)
+    .map((failure) => ({ ...wrongRunOfCase(failure.scenario, failure.result), failure }));
+  for (const { failure } of searchedRuns(healed, context.runContext))
+    await addFirstWrongStep(failure, failure.result, context);
 }
 
 function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null {

@@ -6,10 +6,12 @@ export interface CatchUp {
   readonly parameters: { readonly replica: string; readonly stop: string };
   /** The kind of field that says how far a replica has come. */
   readonly progress: string;
-  /** The ids of the known bugs that leave only followers behind. */
+  /** The ids of the known bugs in the catch-up, which change only followers. */
   readonly bugs: readonly string[];
   /** What to check if a follower hasn't converged. */
   readonly advice: string;
+  /** What to check if a follower is correct when the procedure returns, and wrong later. */
+  readonly laterAdvice: string;
   /** What to check if the leader is wrong only in runs that end when the procedure returns. */
   readonly stopAdvice: string;
   /** `parameters` are those of a scenario, as JSON. null for a run that never heals. */

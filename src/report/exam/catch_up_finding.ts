@@ -1,5 +1,4 @@
 import { capitalise } from "../../base/text/sentences.ts";
-import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { CatchUp, Heal } from "../../labs/parts/catch_up.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
@@ -9,7 +8,9 @@ import type { Case, CatchUpFinding } from "./exam.ts";
 /** Finds a mistake in the catch-up by which cases fail. It needs only hashes, and no further run. */
 
 export interface ComparedCase extends Pick<Case, "name" | "listing"> {
-  readonly report: Pick<Report, "verdict" | "parameters"> | null;
+  readonly report:
+    | (Pick<Report, "verdict" | "parameters"> & Partial<Pick<Report, "actual">>)
+    | null;
 }
 
 interface HealedCase extends Heal {
@@ -17,33 +18,70 @@ interface HealedCase extends Heal {
   /** The parameters without the replica. */
   readonly run: string;
   readonly isWrong: boolean;
+  readonly sha256: string | undefined;
   readonly listing: Case["listing"];
 }
 
-/** null if a run without a heal fails, or if nothing points to the heal. */
+/**
+ * null if a run without a heal fails, or if nothing points to the heal. `isHealTested` says that the program is known to have
+ * printed followers when the heal returned, and not its leader in their place.
+ */
 export function findCatchUpMistake(
   lab: Lab,
   cases: readonly ComparedCase[],
+  isHealTested = false,
 ): CatchUpFinding | null {
   const { catch_up: catchUp } = lab;
   if (catchUp === undefined) return null;
-  const healed: HealedCase[] = [];
-  for (const { name, report, listing } of cases) {
-    if (report === null) continue;
-    const { parameters, verdict } = report;
-    const heal = healBefore({ lab, parameters, after: null });
-    const isWrong = verdict !== "match";
-    if (heal === null && (isWrong || listing?.verdict === "mismatch")) return null;
-    const run = JSON.stringify({ ...parameters, [catchUp.parameters.replica]: undefined });
-    if (heal !== null) healed.push({ ...heal, name, run, isWrong, listing });
-  }
+  const failsWithoutHeal = ({ report, listing }: ComparedCase) =>
+    report !== null &&
+    (report.verdict !== "match" || listing?.verdict === "mismatch") &&
+    catchUp.healOf(report.parameters) === null;
+  if (cases.some(failsWithoutHeal)) return null;
+  const healed = listHealedCases(catchUp, cases);
   // A run that stops at the heal leaves the fewest suspects, and a short one is easiest to read.
   healed.sort((a, b) => Number(b.stops) - Number(a.stops) || a.step - b.step);
   return (
     findWrongStop(lab, catchUp, healed) ??
     findWrongFollower(lab, catchUp, healed) ??
-    findWrongDigests(lab, catchUp, healed)
+    findWrongDigests(lab, catchUp, healed, isHealTested)
   );
+}
+
+/** Whether a follower ends a healed run different from its leader, which is wrong by any rules, whatever else fails. */
+export function hasDivergedFollower(
+  { catch_up: catchUp }: Lab,
+  cases: readonly ComparedCase[],
+): boolean {
+  if (catchUp === undefined) return false;
+  const healed = listHealedCases(catchUp, cases);
+  // The last digest covers all replicas. If it is wrong although the dumped one is correct, another one differs.
+  if (healed.some(({ isWrong, listing }) => !isWrong && listing?.ends_wrong)) return true;
+  return [...Map.groupBy(healed, ({ run }) => run).values()].some(
+    (replicas) => new Set(replicas.map(({ sha256, isWrong }) => sha256 ?? isWrong)).size > 1,
+  );
+}
+
+function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): HealedCase[] {
+  return cases.flatMap(({ name, report, listing }) => {
+    const heal = report && catchUp.healOf(report.parameters);
+    if (report === null || heal === null) return [];
+    const { parameters, verdict, actual } = report;
+    const run = JSON.stringify({ ...parameters, [catchUp.parameters.replica]: undefined });
+    return { ...heal, name, run, isWrong: verdict !== "match", sha256: actual?.sha256, listing };
+  });
+}
+
+/** Blames the heal, unless the follower `wasSeenAtHeal`, and every case that ends there passed. */
+function describeLag(
+  { procedure, advice, laterAdvice }: CatchUp,
+  healed: readonly HealedCase[],
+  { who, evidence, wasSeenAtHeal }: { who: string; evidence: string; wasSeenAtHeal: boolean },
+): Pick<CatchUpFinding, "message" | "fix"> {
+  if (!wasSeenAtHeal || healed.some(({ stops, isWrong }) => stops && isWrong))
+    return { message: `${who} hasn't converged after ${procedure}: ${evidence}.`, fix: advice };
+  const message = `${who} is correct in every case that ends when ${procedure} returns, and wrong later: ${evidence}.`;
+  return { message, fix: laterAdvice };
 }
 
 function findWrongStop(
@@ -63,7 +101,7 @@ function findWrongStop(
 
 function findWrongFollower(
   lab: Lab,
-  { procedure, advice }: CatchUp,
+  catchUp: CatchUp,
   healed: readonly HealedCase[],
 ): CatchUpFinding | null {
   const leaders = healed.filter(({ follower }) => follower === null);
@@ -74,15 +112,21 @@ function findWrongFollower(
   if (first === undefined) return null;
   const who = capitalise(`${lab.scope.row_name} ${first.follower}`);
   const where = paired ? "in the same run" : "wherever it was compared";
-  const message = `${who} hasn't converged after ${procedure}: its snapshot in ${idInLab(lab, first.name)} is wrong, but the leader's is correct ${where}.`;
-  return { kind: "follower", case: first.name, message, fix: advice };
+  const evidence = `its snapshot in ${idInLab(lab, first.name)} is wrong, but the leader's is correct ${where}`;
+  const wasSeenAtHeal = healed.some(({ stops, follower }) => stops && follower === first.follower);
+  return {
+    kind: "follower",
+    case: first.name,
+    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal }),
+  };
 }
 
 /** Digests that turn wrong before the heal may only show that the program cuts off other replicas. */
 function findWrongDigests(
   lab: Lab,
-  { procedure, advice }: CatchUp,
+  catchUp: CatchUp,
   healed: readonly HealedCase[],
+  wasSeenAtHeal: boolean,
 ): CatchUpFinding | null {
   const located = healed.flatMap(({ name, step, listing }) =>
     listing?.first_step == null ? [] : { name, step, wrongStep: listing.first_step },
@@ -91,6 +135,11 @@ function findWrongDigests(
   if (first === undefined || healed.some(({ isWrong }) => isWrong)) return null;
   if (located.some(({ step, wrongStep }) => wrongStep < step)) return null;
   const { scope, step_name } = lab;
-  const message = `A ${scope.row_name} hasn't converged after ${procedure}: ${idInLab(lab, first.name)} heals in ${step_name} ${first.step}, and its first wrong digest is that of ${step_name} ${first.wrongStep}.`;
-  return { kind: "digests", case: first.name, message, fix: advice };
+  const who = `A ${scope.row_name}`;
+  const evidence = `${idInLab(lab, first.name)} heals in ${step_name} ${first.step}, and its first wrong digest is that of ${step_name} ${first.wrongStep}`;
+  return {
+    kind: "digests",
+    case: first.name,
+    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal }),
+  };
 }
