@@ -1,3 +1,4 @@
+import { lacks } from "../../engine/verdict/offers.ts";
 import type { Case, Exam, GroupDifference, Split } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";
@@ -33,15 +34,31 @@ export async function explainCross<One extends NamedCase>(
     if (compared.note) notes.push(compared.note);
     for (const name of compared.lacking) lacking.add(name);
   }
+  const lacks_dump = findProgramsWithoutDump(examiner, pairs);
   const cross = {
     ...found?.cross,
     ...(logs.length > 0 && { logs }),
+    ...(lacks_dump.length > 0 && { lacks_dump }),
     ...(lacking.size > 0 && { lacks_events: [...lacking] }),
   };
   return { ...found, notes, cross };
 }
 
 type CrossMembers = NonNullable<Exam["cross"]>;
+
+/** The programs that need --dump before two differing final states can be compared. */
+function findProgramsWithoutDump<One extends NamedCase>(
+  { lab, programs }: CrossExaminer<One>,
+  pairs: readonly DifferingPair<One>[],
+): string[] {
+  if (lab.settings.without.includes("dump")) return [];
+  const differing = pairs
+    .filter(({ cases }) => cases.some(({ hasOtherHash }) => hasOtherHash))
+    .flatMap(({ from, name }) => [from, name]);
+  return programs
+    .filter(({ name, tally }) => differing.includes(name) && lacks(tally.offers, "dump"))
+    .map(({ name }) => name);
+}
 
 /** A published scenario if they differ in one, because that was asked for. Else the shortest run that is known to differ. */
 function runToLog<One extends NamedCase>(

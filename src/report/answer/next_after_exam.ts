@@ -6,13 +6,13 @@ import {
   largerSuiteBlocks,
   nondeterminismAdvice,
   suggestMoreOutput,
+  suggestNextOutput,
 } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
-import { suggestEventLogs } from "../exam/cross_conclusion.ts";
+import { suggestDumps, suggestEventLogs } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
   nextStepAfterMatch,
-  suggestEvents,
   suggestExplain,
   suggestFoundation,
   suggestRandomRuns,
@@ -39,7 +39,11 @@ export function nextAfterExam(
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
   if (step === "fix") return [];
   if (step === "fix-first") return nextBlocks(suggestFoundation(lead));
-  if (cases[0]?.cross) return [...nextBlocks(suggestEventLogs(exam)), ...largerSuiteBlocks([exam])];
+  if (cases[0]?.cross)
+    return [
+      ...nextBlocks(suggestDumps(exam) ?? suggestEventLogs(exam)),
+      ...largerSuiteBlocks([exam]),
+    ];
   if (step === "find-variation" && differing_runs !== undefined) {
     // In a user's own lab, a timestamp is as likely a cause as a hash map's order.
     const isOpen = folder === undefined && lead.causes.length === 0;
@@ -70,8 +74,8 @@ function nextAfterFailure(
   const dump = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
   if (dump && failure && hasWrongPublishedHash(failure)) return nextBlocks(dump);
   if (ways !== null) return ways;
-  const events = without?.includes("--events") ? null : suggestEvents(lead);
-  if (events !== null || failure === undefined) return blocksOf(events);
+  const output = suggestNextOutput(lead, dump !== null, without);
+  if (output !== null || failure === undefined) return blocksOf(output);
   if (dump !== null || program === "") return blocksOf(dump);
   // A scenario that no suite has is named by its parameters.
   const { report } = failure;

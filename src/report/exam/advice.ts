@@ -4,6 +4,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport } from "../cause.ts";
 import { autoCommand, crossCommand, waysOn } from "../course/ways_on.ts";
 import { describeShiftCause } from "../diagnosis/shift_words.ts";
+import { suggestEvents, textStep } from "../next_step.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -24,6 +25,18 @@ export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): 
     ({ dump_fault, report }) =>
       dump_fault === "unsupported" && report?.expected.size_bytes !== null,
   );
+}
+
+/** The output to add after a wrong state. --dump is far less work than --events, so it comes first if the wrong field is unknown. */
+export function suggestNextOutput(
+  summary: ReportSummary,
+  isHashOnly: boolean,
+  without: readonly string[] = [],
+): SuggestedStep | null {
+  const events = without.includes("--events") ? null : suggestEvents(summary);
+  const shorter = summary.wrong?.shorter_runs;
+  const isFieldUnknown = shorter !== undefined && shorter.report === undefined;
+  return isHashOnly && isFieldUnknown && !without.includes("--dump") ? textStep(ADD_DUMP) : events;
 }
 
 /** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */

@@ -67,6 +67,15 @@ export function baselineBlocks(exam: Exam): Block[] {
   ];
 }
 
+/** The step for programs of a built-in lab whose hashes differ, if neither a field nor a line of their logs shows how; else null. */
+export function suggestDumps(exam: Exam): SuggestedStep | null {
+  const { lacks_dump: lacking, splits = [], logs = [] } = exam.cross ?? {};
+  if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
+  if (splits[0]?.difference.report || logs.some(({ line }) => line !== null)) return null;
+  const text = `Add --dump to ${joinList(lacking)}, and Assay names the first field in which the programs differ.`;
+  return { text, command: null };
+}
+
 /** The step for programs of a built-in lab that have no logs to compare; null for others. */
 export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   const lacking = exam.cross?.lacks_events;
