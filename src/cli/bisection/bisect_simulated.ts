@@ -1,8 +1,11 @@
+import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
+import { PrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
@@ -148,14 +151,20 @@ export class SimulatedSteps implements SteppedCase {
     const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
     if (target.without.includes("digests")) return null;
+    const printed = new PrintedDigests();
+    const hash = createHash("sha256");
+    const feed: Feed = (push) =>
+      streamOutput(
+        target,
+        `${flags} --digests`,
+      )((chunk) => {
+        hash.update(printed.push(chunk));
+        return push(chunk);
+      });
     let report: DigestsReport;
     try {
       this.runs++;
-      report = await target.oracle.onDigests(
-        scenario,
-        streamOutput(target, `${flags} --digests`),
-        true,
-      );
+      report = await target.oracle.onDigests(scenario, feed, true);
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (await lacksFlag(target, flags, "--digests", error.start)) return null;
@@ -183,7 +192,8 @@ export class SimulatedSteps implements SteppedCase {
       );
     }
     // A nondeterministic program may reach the same final state through different intermediate ones.
-    const differing = await findDifferingDigests(target, scenario);
+    const digests = hash.update(printed.finish()).digest("hex");
+    const differing = await findDifferingDigests(target, scenario, { digests });
     if (differing !== null) refuse(differing.message);
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
     const { step, actual_sha256: sha256, agrees_again, shift } = first;

@@ -1,3 +1,4 @@
+import { sha256Hex } from "../../base/sha256.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
 import { askingFor, printedHashOf } from "../../recorded/case_output.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
@@ -42,6 +43,12 @@ export async function detectNondeterminism(
         output === "hash" ? "the hash" : changed.what,
         suspect.dumpCommand(askingFor(output, one)),
       );
+    if (suspect === program && (await hasTurnedCorrect(result, printedHashOf(one, dump) ?? dump)))
+      return describeNondeterminism(
+        who,
+        `the ${output}`,
+        suspect.dumpCommand(askingFor(output, one)),
+      );
     if (!isDigestsFailure(result) && !result.cross?.differences.some(({ digests }) => digests))
       continue;
     const digests = await digestsOfProgram(suspect, one);
@@ -52,6 +59,16 @@ export async function detectNondeterminism(
       return describeNondeterminism(who, `the digest of step ${step}`, suspect.digestsCommand(one));
   }
   return null;
+}
+
+/** Whether a rerun has the expected dump or hash, which the failed run didn't have. Other changes may lie in ignored fields. */
+async function hasTurnedCorrect(
+  { report, cross, dump_fault }: Case,
+  rerun: Uint8Array | string,
+): Promise<boolean> {
+  if (report === null || report.verdict === "match" || cross || dump_fault === "other-hash")
+    return false;
+  return (typeof rerun === "string" ? rerun : await sha256Hex(rerun)) === report.expected.sha256;
 }
 
 /** Bytes that the lab ignores may be uninitialised. */

@@ -1,5 +1,6 @@
 import { listedScenarios } from "../../labs/define.ts";
 import type { StateKind } from "../../labs/digests/search.ts";
+import { healBefore } from "../../labs/healed.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type CourseMarks, courseMarksOfProgram, isBeyondCourse } from "../../labs/parts/course.ts";
 
@@ -49,6 +50,7 @@ export interface ObservedState extends ObservedHash {
 
 /** How a program's final dumps stand to the course. */
 export function courseMarksOf({ lab, cases }: Evidence): CourseMarks {
+  if (cases.some(endsWrongAfterHeal)) return {};
   const results = cases.flatMap(({ scenario, final }) =>
     final === null
       ? []
@@ -59,6 +61,12 @@ export function courseMarksOf({ lab, cases }: Evidence): CourseMarks {
         },
   );
   return courseMarksOfProgram(lab, results);
+}
+
+/** The course fixes the final states of all replicas in a run that heals. */
+function endsWrongAfterHeal({ scenario, states }: CaseEvidence): boolean {
+  const last = states.at(-1);
+  return last?.step === scenario.steps - 1 && !last.agrees && healBefore(scenario) !== null;
 }
 
 /** A case of which only hashes are known: that of the final dump, and perhaps that of the digests. */
