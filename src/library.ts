@@ -1,3 +1,4 @@
+import { upgradeCommands } from "./report/upgrade_commands.ts";
 /**
  * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here in full, so that the package's
  * declarations need no other package. The report's types are generated from its schema.
@@ -96,7 +97,7 @@ export async function diff(
 
 /** Formats a report as `assay verify` and `assay diff` print it, with a final newline. `details` includes all findings. */
 export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
-  return renderText(report, undefined, options.details);
+  return renderText(upgradeCommands(report), undefined, options.details);
 }
 
 async function scenarioOf({

@@ -42,7 +42,12 @@ export type FindingEvidence =
       readonly total: number;
     }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
-  | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
+  | {
+      readonly kind: "evidence";
+      readonly extent: EvidenceExtent;
+      readonly seen: number;
+      readonly hasShorterRuns: boolean;
+    }
   /** The bug gives the final dumps of all scenarios. Its digests weren't compared. */
   | { readonly kind: "final-dumps"; readonly scenarios: number }
   /** The bug reproduces the digests or event log before step `until`; null means every line. `isCutShort`: the rest wasn't compared. */

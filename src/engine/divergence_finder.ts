@@ -89,7 +89,10 @@ export class DivergenceFinder {
         return report;
       },
       onRun: (scenario, sha256, agrees) =>
-        this.compared.set(scenario.flags, caseEvidence(scenario, sha256, agrees)),
+        this.compared.set(scenario.flags, {
+          ...caseEvidence(scenario, sha256, agrees),
+          isShorterRun: true,
+        }),
     };
     this.offers = offers;
   }
@@ -139,6 +142,7 @@ export class DivergenceFinder {
         is_foundation: found.is_foundation ?? false,
         ...(found.is_digest && { is_digest: found.is_digest }),
         ...(found.digest_shift && { digest_shift: found.digest_shift }),
+        ...(found.isFinal && { is_final: true as const }),
         scenarios: found.seen.size,
         ...(i === 0 && this.broken && { broken: this.broken }),
         ...(found.name !== undefined && { case: found.name }),

@@ -31,14 +31,16 @@ export function findUntestedHeal(
     opening[flag] === undefined
       ? !examined.some(({ scenario }) => scenario.query.some(([given]) => given === name))
       : opening[flag] !== "offered";
-  const stop = `--${flags.stop} ${lab.parameters[parameters.stop]?.example}`;
-  const needs_flags = [
-    ...(isMissing(parameters.replica, flags.replica) ? [`--${flags.replica}`] : []),
-    ...(isMissing(parameters.stop, flags.stop) ? [stop] : []),
-  ];
+  const flag_names = (["replica", "stop"] as const)
+    .filter((name) => isMissing(parameters[name], flags[name]))
+    .map((name) => `--${flags[name]}`);
+  const stop = lab.parameters[parameters.stop];
+  const needs_flags = flag_names.map((flag) =>
+    flag === stop?.flag ? `${flag} ${stop.example}` : flag,
+  );
   const isSeenLater = followers.length > 0 || healed.some((one) => one.hasDigests);
   const followers_seen = isStopped ? "unknown" : isSeenLater ? "later" : "never";
-  return { untested_heal: { procedure, followers_seen, needs_flags } };
+  return { untested_heal: { procedure, followers_seen, flag_names, needs_flags } };
 }
 
 /** A digest covers every replica. */

@@ -48,7 +48,7 @@ function isPartial({ certainty, findings }: Cause): boolean {
 }
 
 export function isSure(cause: Cause): boolean {
-  return /^(proven|found)$/.test(certaintyLabel(cause));
+  return ["proven", "found"].includes(certaintyLabel(cause));
 }
 
 /**

@@ -6,6 +6,7 @@ import { IF_SPECIFICATION } from "./course/course_words.ts";
 import { describeNeededFlags } from "./course/needed_flags.ts";
 import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
+import { YOUR_PROGRAM } from "./dump/unknown_program.ts";
 import {
   closestCauses,
   describeUntried,
@@ -90,10 +91,6 @@ export interface ProgramUnderTest extends RunSettings {
 
 type Options = Parameters<typeof parameterOptions>[0];
 
-function programIn(command: string): string {
-  return command.split(" --")[0] ?? command;
-}
-
 /** The `assay NAME` command for a program in a built-in lab. `options` have quoted values, and `more` follows the program. */
 export function commandOf(
   name: ProgramCommand,
@@ -158,7 +155,7 @@ export function summarizeDiagnosis(
 interface RunLogReport extends CourseMarks {
   readonly lab: string;
   readonly diagnosis: DiagnosisDocument | null;
-  readonly reproduce: { readonly program: string; readonly curl: string | null };
+  readonly reproduce: { readonly curl: string | null };
 }
 
 /** Summarizes a report on digests or an event log. May suggest a next step even if no cause was found. */
@@ -166,7 +163,7 @@ export function summarizeRunLog(
   { lab, diagnosis, reproduce, beyond_course }: RunLogReport,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
-  examined: ProgramUnderTest = { lab, program: programIn(reproduce.program) },
+  examined: ProgramUnderTest = { lab, program: YOUR_PROGRAM },
 ): ReportSummary {
   const summary = withWhoseRule(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,

@@ -38,6 +38,8 @@ export interface ReportSummary {
 export interface SuggestedStep {
   readonly text: string;
   readonly command: string | null;
+  /** How to fill in the command. */
+  readonly note?: string | null;
   /** The scenario to run, if that is the step. */
   readonly scenario?: string;
 }

@@ -1,5 +1,6 @@
 import { isObject } from "../base/text/input_text.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
+import { upgradeCommands } from "./upgrade_commands.ts";
 
 /**
  * Upgrades older responses to the current schema, and downgrades current ones for version 0.2.0, whose command line rejects unknown
@@ -11,7 +12,9 @@ type Members = Readonly<Record<string, unknown>>;
 /** Adds the members that an older response lacks. Returns any other value unchanged. */
 export function upgradeResponse(response: unknown): unknown {
   if (!isObject(response) || !("versions" in response)) return response;
-  const upgraded = "schema_version" in response ? response : upgradeFrom02(response);
+  const upgraded = upgradeCommands(
+    "schema_version" in response ? response : upgradeFrom02(response),
+  );
   const { diagnosis, actual, first_divergence: first } = upgraded;
   if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return upgraded;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
@@ -93,7 +96,7 @@ export function asVersion02(response: Members): Members {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
     ...(isObject(first) && { first_divergence: without(first, ...laterInFirst) }),
-    ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
+    ...(isObject(reproduce) && { reproduce: without(reproduce, "command", "origin", "arguments") }),
     // In 0.2.0, only reports on dumps have a diagnosis.
     ...("alignment" in rest && {
       diagnosis: isObject(diagnosis) ? downgradeDiagnosis(diagnosis) : null,

@@ -1,9 +1,6 @@
 import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
-import { withSectionLink } from "../../report/diagnosis/section_link.ts";
 import { visible, visibleJson } from "../../report/words/visible.ts";
-import type { AppContext } from "./app_env.ts";
 import { apiResponse } from "./headers.ts";
-import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** How many bytes to make or send at a time. */
@@ -63,26 +60,15 @@ export function verdictStatus({ verdict }: { readonly verdict: string }, fail = 
   };
 }
 
-/** Responds with a report as text, which links to this oracle's specification. */
-export function logResponse(
-  c: AppContext,
-  log: string,
-  status: number,
-  headers: Readonly<Record<string, string>>,
-): Response {
-  return textResponse(withSectionLink(log, originOf(c.req.url)), status, headers);
-}
-
 /** Responds with a report: `value` as JSON, or `text()`. By default, the response isn't cacheable. */
 export function jsonOrText(
-  c: AppContext,
   format: "json" | "text",
   value: unknown,
   text: () => string,
   { status = 200, headers = NO_STORE_HEADERS } = {},
 ): Response {
   return format === "text"
-    ? logResponse(c, text(), status, headers)
+    ? textResponse(text(), status, headers)
     : jsonResponse(value, status, headers);
 }
 

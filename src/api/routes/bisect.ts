@@ -151,7 +151,7 @@ export const bisect = defineEndpoint({
     // Few requests need this code, so the Worker starts without it.
     const { bisect: bisectStates } = await import("../../engine/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { runContext, origin });
-    return jsonOrText(c, query.format, answer, () =>
+    return jsonOrText(query.format, answer, () =>
       renderBisectResponse(scenario, answer, query.details === true),
     );
   },

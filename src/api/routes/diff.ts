@@ -28,6 +28,6 @@ export const diff = defineEndpoint({
     const { compareUploads } = await import("./diff_report.ts");
     const { report, isDetailed } = await compareUploads(c, registry, origin, runContext);
     const name = `${report.lab}/diff`;
-    return reportResponse(c, report, query, [name, report.reproduce.program], isDetailed);
+    return reportResponse(report, query, [name, report.reproduce.program], isDetailed);
   },
 });

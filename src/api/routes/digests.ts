@@ -109,10 +109,9 @@ export const verifyDigests = defineEndpoint({
     json(digestsReportSchema, "text/plain"),
     "`match`, `mismatch`, `truncated`, `partial` or `trailing-lines`",
   ),
-  async handle({ c, scenario, query }) {
+  async handle({ scenario, query }) {
     const { report, text } = await scenario.checkDigests(query, query.diagnosis !== false);
     return jsonOrText(
-      c,
       query.format,
       report,
       () => text(query.details === true),

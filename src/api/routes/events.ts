@@ -86,6 +86,6 @@ export const verifyEvents = defineEndpoint({
     );
     const { renderEventsReport } = await import("../../report/runs/events_report.ts");
     const text = () => renderEventsReport(scenario, report, query.details === true);
-    return jsonOrText(c, query.format, report, text, verdictStatus(report, query.fail));
+    return jsonOrText(query.format, report, text, verdictStatus(report, query.fail));
   },
 });

@@ -106,9 +106,15 @@ export const explainProgram = defineEndpoint({
       origin,
     );
     if (format !== "markdown")
-      return jsonOrText(c, format, answer, () => renderResponseText(lab, answer, details === true));
+      return jsonOrText(format, answer, () =>
+        renderResponseText(lab, answer, details === true, origin),
+      );
     const headers = { ...NO_STORE_HEADERS, "Content-Type": "text/markdown; charset=utf-8" };
-    return textResponse(renderResponseMarkdown(lab, answer, details === true), 200, headers);
+    return textResponse(
+      renderResponseMarkdown(lab, answer, details === true, origin),
+      200,
+      headers,
+    );
   },
 });
 

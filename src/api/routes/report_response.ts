@@ -4,10 +4,9 @@ import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import { withAnswer } from "../../report/with_answer.ts";
-import type { AppContext } from "../http/app_env.ts";
 import type { Offer } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
-import { jsonResponse, logResponse, textResponse, verdictStatus } from "../http/respond.ts";
+import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
@@ -44,7 +43,6 @@ export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
 
 /** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */
 export async function reportResponse(
-  c: AppContext,
   report: Report,
   { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
   [name, command]: readonly [name: string, command: string],
@@ -53,8 +51,7 @@ export async function reportResponse(
   const { status, headers } = verdictStatus(report, fail);
   if (format === "json") return jsonResponse(withAnswer(report), status, headers);
   if (format === "text") {
-    return logResponse(
-      c,
+    return textResponse(
       renderText(report, undefined, isDetailed || details === true),
       status,
       headers,

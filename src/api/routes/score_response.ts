@@ -27,6 +27,7 @@ import { labelled } from "../../report/words/labelled.ts";
 import { parseJson, pointerTo } from "../http/json_body.ts";
 import { membersOf, recordOf, sentHash } from "../http/json_shape.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
+import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
 import { findSuite } from "../labs/documents.ts";
@@ -66,8 +67,8 @@ export async function scoreResponse({
   const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
   const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
   const status = query.fail === true && !isPassed ? 422 : 200;
-  const text = () => renderScored(answer, isPassed, latest);
-  return jsonOrText(c, query.format, answer, text, { status });
+  const text = () => renderScored(answer, isPassed, latest, originOf(c.req.url));
+  return jsonOrText(query.format, answer, text, { status });
 }
 
 /** Scores the hashes and diagnoses the wrong ones. */
@@ -118,6 +119,7 @@ function renderScored(
   { lab, scenarios, score, conclusion, versions }: ScoredSuite,
   isPassed: boolean,
   latest: Suite,
+  origin: string,
 ): string {
   const { suite } = score;
   const newer = latest.scenarios.slice(scenarios.length).map(({ id }) => id);
@@ -125,7 +127,7 @@ function renderScored(
   const answer = chooseAnswer(examOf(facts, [], [], { score, conclusion }));
   const lines = [
     `${isPassed ? "PASSED" : "FAILED"}  ${lab}`,
-    ...answerTexts([answer]).flat(),
+    ...answerTexts([answer], { origin }).flat(),
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const onlyDigestsDiffer = verdict === "failed" && actual === expected;
       const what = onlyDigestsDiffer

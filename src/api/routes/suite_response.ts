@@ -19,7 +19,7 @@ import { isJobForm, readJobForm } from "../http/job_form.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { readParts } from "../http/multipart.ts";
 import { originOf } from "../http/origin.ts";
-import { logResponse, textResponse, verdictStatus } from "../http/respond.ts";
+import { textResponse, verdictStatus } from "../http/respond.ts";
 import { readSuiteForm } from "../http/suite_form.ts";
 import { readSuiteJson } from "../http/suite_json.ts";
 import { readWholeBody } from "../http/whole_body.ts";
@@ -101,7 +101,11 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   if (replaced.length > 0) exam.notes = [...replaced, ...(exam.notes ?? [])];
   const { status, headers } = verdictStatus({ verdict: VERDICTS[examOutcome(exam)] }, query.fail);
   return query.format === "text"
-    ? logResponse(c, renderExamText(exam, { isDetailed: query.details }), status, headers)
+    ? textResponse(
+        renderExamText(exam, { isDetailed: query.details, origin: originOf(c.req.url) }),
+        status,
+        headers,
+      )
     : examResponse(exam, query.format, status, headers);
 }
 

@@ -92,7 +92,7 @@ export const verify = defineEndpoint({
     const depth = { until, isBrief: query.format === "text" && query.details !== true };
     const { report, command, cacheableDump } = await scenario.check(posted, depth);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
-    const response = await reportResponse(c, report, query, [name, command]);
+    const response = await reportResponse(report, query, [name, command]);
     // The cache compares whole bodies with the dump.
     const isRaw = typeof posted !== "string" && posted.isRaw;
     if (isRaw && cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
@@ -124,7 +124,7 @@ export const verifyAny = defineEndpoint({
       const { verifyInServedLabs } = await import("./verify_served.ts");
       const own = await verifyInServedLabs(c, registry, served, submission, runContext);
       return (
-        own && reportResponse(c, own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program])
+        own && reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program])
       );
     };
     let given: Uint8Array | string;
@@ -157,7 +157,7 @@ export const verifyAny = defineEndpoint({
       origin,
     });
     const name = `${lab.id}/${report.scenario}`;
-    return reportResponse(c, withGuess(report, guess), query, [name, scenario.command]);
+    return reportResponse(withGuess(report, guess), query, [name, scenario.command]);
   },
 });
 

@@ -70,6 +70,7 @@ function compareFiles(
       from: from.name,
       name: odd.name,
       commands: [from, odd].map(({ program }) => program.commandWith(one, FLAG)),
+      flags: one.flags,
       line: found?.line ?? null,
       before: found?.before ?? [],
       lines: found?.sides ?? [],

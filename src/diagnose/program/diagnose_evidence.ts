@@ -13,6 +13,7 @@ import type { EventsMatch } from "./certainty.ts";
 import { certaintyOf } from "./certainty.ts";
 import {
   allRunsOf,
+  type CaseEvidence,
   coversAllSuites,
   type Evidence,
   extentOf,
@@ -47,7 +48,7 @@ export async function diagnoseEvidence(
     messages,
     hasUncheckedDigests,
   } = await reproduceEvidence(all, options);
-  const seen = allRunsOf(all).length;
+  const seen = allRunsOf(all);
   const classes = groupHypotheses(found);
   if (messages === "other") return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen });
   const candidates = classes.map((one): Candidate => {
@@ -89,7 +90,11 @@ export async function diagnoseEvidence(
 async function stateOnlyDiagnosis(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],
-  { tried, left_out, seen }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: number },
+  {
+    tried,
+    left_out,
+    seen,
+  }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: readonly CaseEvidence[] },
 ): Promise<EvidenceDiagnosis> {
   const named = classes.filter(({ bugs }) => bugs.length > 0);
   return {
@@ -109,9 +114,15 @@ function findingsOf(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],
   certainty: Certainty,
-  seen: number,
+  seen: readonly CaseEvidence[],
 ): Promise<Finding[]> {
-  const support = { kind: "evidence", extent: extentOf(evidence), seen } as const;
+  const hasShorterRuns = seen.some(({ isShorterRun }) => isShorterRun);
+  const support = {
+    kind: "evidence",
+    extent: extentOf(evidence),
+    seen: seen.length,
+    hasShorterRuns,
+  } as const;
   return findingsOfClasses(evidence.lab, classes, certainty, support, seenScenarios(evidence));
 }
 

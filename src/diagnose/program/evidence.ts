@@ -29,6 +29,8 @@ export interface CaseEvidence {
   readonly states: readonly ObservedState[];
   /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
   readonly events?: string | null;
+  /** Whether Assay made this run to find a wrong step, so that it is no case of the exam. */
+  readonly isShorterRun?: true;
 }
 
 /** A program's SHA-256 in lower case, and whether it is correct. */

@@ -11,6 +11,7 @@ import { stateDivergence } from "../../report/exam/divergence_words.ts";
 import {
   describeActions,
   describeReorderedHash,
+  findFirstRule,
   hashDivergence,
 } from "../../report/exam/shorter_run_words.ts";
 import type { Report } from "../../report/schema.ts";
@@ -70,6 +71,7 @@ async function describeStep(
     `${probe.program} ${flags}${lacks(offers, "hash") ? " --dump" : ""}`;
   // Other causes fit one short dump by chance.
   const diagnosis = reordered && diagnoseOrder(wrong, step.after, reordered);
+  const event_rule = steps === 0 ? null : findFirstRule(lab, step, node);
   const shorter_runs = {
     step: steps === 0 ? null : steps - 1,
     step_name: lab.step_name,
@@ -78,6 +80,7 @@ async function describeStep(
     wrong: commandOf(wrong),
     expected_sha256: await sha256Hex(step.after),
     events: steps === 0 ? [] : describeActions(lab, step, node),
+    ...(event_rule && { event_rule }),
     ...(ofField && report && { report: { ...report, diagnosis } }),
   };
   const divergence = {

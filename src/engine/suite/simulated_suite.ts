@@ -4,12 +4,11 @@ import type { Lab } from "../../labs/lab.ts";
 import { AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { ENGINE_VERSION, suiteSha256, type Versions, versionsOf } from "../../labs/version.ts";
-import { queryOf } from "../../report/build.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
-import { postCommand } from "../../report/words/curl_command.ts";
+import { buildDumpCommands } from "../../report/words/dump_commands.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type AutoSuite, describeChoice, suiteOfChoice } from "../auto_suite.ts";
 import { findingsOfCases } from "../case_findings.ts";
@@ -120,16 +119,13 @@ function withReports(
   { posted, origin }: SimulatedContext,
 ): CaseOutputs {
   const { listed, scenario } = one;
-  const { lab } = scenario;
-  const curl = postCommand("dump.bin", `${origin}/v1/labs/${lab.id}/verify?${queryOf(scenario)}`);
   const subject = {
     ...subjectOfScenario(scenario),
     versions,
     reproduce: {
+      ...buildDumpCommands(scenario, origin),
       ...programLines(commandOf(posted, one), null),
-      curl,
       expected_dump: null,
-      page: null,
     },
   } as const;
   const reported = (output: Output | undefined) =>

@@ -92,8 +92,9 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
 
 /** A verdict as reports have it. */
 export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
-  const { shownBy: _, outcome, ...findings } = verdict;
-  return { name, outcome, command, ...findings, seconds: null };
+  const { shownBy, outcome, ...findings } = verdict;
+  const output = findings.trouble && shownBy && { trouble_in: shownBy };
+  return { name, outcome, command, ...findings, ...output, seconds: null };
 }
 
 /** The command that shows a verdict in a built-in lab. A mismatch keeps the plain one, to which reports add the flag. */

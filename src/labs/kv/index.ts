@@ -56,6 +56,7 @@ export const kv = defineLab({
   specification: "kv-1",
   step_name: "operation",
   program: "kvctl",
+  course_command: "clusterctl workload",
   parameters: declaration,
   resolve,
   normalize,

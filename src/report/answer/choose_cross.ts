@@ -46,7 +46,7 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answ
   if (next !== "investigate") return { ...answer, next: plain.failure ? [] : plain.next };
 
   const isLogged = ({ cross, outcome }: Case) =>
-    outcome === "failed" && log?.commands[0]?.endsWith(` ${cross?.flags} --events`);
+    outcome === "failed" && log !== undefined && log.flags === cross?.flags;
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
   // The logs of a published case say more than the states of another run.
   const split = published && hasLines ? undefined : pairSplit;

@@ -71,10 +71,12 @@ export function classifyFailure(
   }
   if (first !== undefined) {
     const kind = first.bug === null ? "change" : "bug";
+    const [finding] = first.findings;
+    const name = finding?.with ? `${finding.bug}+${finding.with}` : nameOf(first);
     const advice =
       first.difference && report.beyond_course ? describeDifference(first.difference) : first.fix;
     return {
-      id: `${lab}/${kind}/${nameOf(first).replace(" with ", "+")}`,
+      id: `${lab}/${kind}/${name}`,
       short: first.bug === null ? `Likely cause: ${first.title}` : first.title,
       full: [first.explanation, advice].filter((text) => text !== null).join(" "),
     };

@@ -241,9 +241,7 @@ function hasRule({ section, rule, state_only }: RunDivergence): boolean {
 
 /** The first wrong state, unless it is a final dump, which would only repeat the first line of a case. */
 function findWrongState({ summary: { wrong } }: LeadFacts): RunDivergence | null {
-  if (wrong === null || wrong.section !== null) return null;
-  const isFinal = wrong.rule === null && !wrong.shorter_runs && wrong.command.endsWith(" --dump");
-  return isFinal ? null : wrong;
+  return wrong === null || wrong.section !== null || wrong.is_final ? null : wrong;
 }
 
 /** Whether the first wrong state is in the run that breaks the invariant. */

@@ -23,7 +23,7 @@ export function rankFailures(
   // In order of weight.
   const merits: ((one: Case) => boolean)[] = [
     hasWrongPublishedHash,
-    ({ command }) => ignored_flags.some((flag) => command.includes(` ${flag} `)),
+    ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === conclusion?.catch_up?.case,
     ({ report }) => summarizeDumpCause(report) !== null,
     ({ dump_fault }) => dump_fault === "other-hash" && conclusion?.beyond_course === true,

@@ -359,14 +359,18 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
 type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
 /** `reproduces your final dumps in 6 scenarios, 5 of them failing`. A program may print more than was compared, such as another hash. */
-function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
+function describeExtent(
+  { extent, seen, hasShorterRuns }: EvidenceSupport,
+  stepName: string,
+): string {
   const { scenarios, wrong_scenarios, whole, states, wrong_states } = extent;
   const dumps = scenarios === 1 ? "final dump" : "final dumps";
   const what = `reproduces your ${whole + states > 0 ? "states" : dumps}`;
   const failing = `${wrong_scenarios} of them failing`;
+  const unit = hasShorterRuns ? "runs" : "scenarios";
   if (scenarios < seen)
-    return `${what} in the ${scenarios} of ${seen} scenarios it was tried in, ${failing}`;
-  if (scenarios > 1) return `${what} in ${scenarios} scenarios, ${failing}`;
+    return `${what} in the ${scenarios} of ${seen} ${unit} it was tried in, ${failing}`;
+  if (scenarios > 1) return `${what} in ${scenarios} ${unit}, ${failing}`;
   return states > 1
     ? `${what} after each of ${states} ${stepName}s, ${wrong_states} of them wrong`
     : what;

@@ -62,6 +62,7 @@ export function quoteOf(
   const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
   const unseen = inputsOf(path, [...calling, ...own.map(({ id }) => id), ...others]);
   return {
+    id: last.id,
     section: last.section,
     place: names.length === 0 ? first.section : `${first.section}: ${names.join(" -> ")}`,
     path: [first.section, ...names],

@@ -1,5 +1,4 @@
 import { type RuleId, readReference } from "../../labs/parts/rule_id.ts";
-import type { Rule } from "../../labs/parts/rule_steps.ts";
 
 /** The folder where the specification is served: as pages, and as plain text with `.txt` at the end. */
 export const SPECIFICATION = "/specification";
@@ -22,26 +21,14 @@ export function ruleAddress(id: RuleId): string {
   return `${SPECIFICATION}/${id}`;
 }
 
-/** A rule on the oracle at `origin`. Without one, its section in the checkout or the package. */
-export function ruleLink({ id, section }: Rule, origin: string | undefined): string {
+/** A rule's URL on the oracle at `origin`. Without an oracle, the path of its `section` in the checkout or package, or else null. */
+export function linkToRule(id: RuleId, origin: string | undefined, section = ""): string | null {
   if (origin !== undefined) return origin + ruleAddress(id);
-  const { page, section: title = "" } = readReference(section) ?? {};
-  return `docs/specification/${page}.md#${anchorOfHeading(title)}`;
+  const heading = readReference(section);
+  return heading && `docs/specification/${heading.page}.md#${anchorOfHeading(heading.section)}`;
 }
 
-/** Like {@link ruleLink}, for the contract's section on --events. */
+/** Like {@link linkToRule}, for the contract's section on --events. */
 export function eventsLink(origin: string | undefined): string {
   return `${origin === undefined ? "conformance/README.md" : origin + specificationOf("contract")}#events`;
-}
-
-/** The absolute URLs of rules. `link` is any URL of the oracle; without it the result is empty. */
-export function ruleAddresses(rules: readonly (RuleId | null)[], link: string | null): string[] {
-  const origin = originOf(link);
-  if (origin === undefined) return [];
-  return [...new Set(rules)].flatMap((id) => (id === null ? [] : origin + ruleAddress(id)));
-}
-
-/** The oracle's origin in a URL, or in a command that has one. */
-export function originOf(link: string | null): string | undefined {
-  return /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
 }

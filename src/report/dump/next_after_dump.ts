@@ -1,13 +1,12 @@
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_words.ts";
-import { originOf } from "../diagnosis/specification_address.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import { commandOf, type ProgramUnderTest, suggestExplain, textStep } from "../next_step.ts";
 import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { givenParameters } from "../words/local_commands.ts";
-import { flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
+import { describePlaceholder, flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
 /** The one next step after a wrong dump or hash. Assay hasn't seen the program's flags, so the step needs only the published ones. */
 
@@ -67,12 +66,13 @@ function suggestCheckingRun(report: Report): SuggestedStep {
 
 function suggestDefaultExam({ lab, reproduce }: Report, { isWeb }: Reader): SuggestedStep {
   const what = "It compares all published scenarios, and uses whatever else your program offers:";
-  const origin = isWeb ? undefined : originOf(reproduce.curl);
+  const origin = isWeb ? undefined : reproduce.origin;
+  const { assay, course_command } = reproduce.arguments ?? {};
+  const note = describePlaceholder(course_command);
   if (origin !== undefined) {
     const command = `ORACLE=${origin} LAB=${lab} PROGRAM=${YOUR_PROGRAM} bash post_dumps.sh`;
-    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${what}`, command };
+    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${what}`, command, note };
   }
-  const assay = reproduce.assay?.split(" verify --lab ")[0];
   const command = commandOf("exam", { assay, lab, program: YOUR_PROGRAM }, []);
-  return { text: `Run an exam. ${what}`, command };
+  return { text: `Run an exam. ${what}`, command, note };
 }

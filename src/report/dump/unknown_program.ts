@@ -1,5 +1,6 @@
 import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import type { Report } from "../schema.ts";
+import { curlVerifyCommand, localVerifyCommand } from "../words/dump_commands.ts";
 
 /** A submitted dump doesn't say which program wrote it. `reproduce` has the lab's usual name, which a report must not pass off as the user's. */
 
@@ -10,16 +11,27 @@ export function isOfBuiltInLab({ provenance }: Pick<Report, "provenance">): bool
   return provenance === "published" || provenance === "computed";
 }
 
-/** The scenario's flags; null if the report has no command line. */
-export function flagsOf({ reproduce: { command } }: Report): string | null {
-  return /--.*/.exec(command ?? "")?.[0] ?? null;
+/** The scenario's flags; null outside a built-in lab. */
+export function flagsOf({ reproduce }: Report): string | null {
+  return reproduce.arguments?.flags.join(" ") ?? null;
+}
+
+/** The line below a command with the placeholder; null unless the course's program takes a subcommand. */
+export function describePlaceholder(courseCommand: string | undefined): string | null {
+  return courseCommand === undefined
+    ? null
+    : `${YOUR_PROGRAM} includes any subcommand, as in ./${courseCommand}. Quote it after --program or PROGRAM=.`;
 }
 
 /** The command that checks a new dump. It is a pipe, so that pasting it with the placeholder empties no file. */
-export function rerunWithPlaceholder(report: Report): string | null {
-  const { curl, assay } = report.reproduce;
-  const flags = flagsOf(report);
-  const check = curl?.replace("@dump.bin", "@-") ?? assay?.replace(/ dump\.bin$/, " -");
-  if (flags === null || check === undefined) return null;
-  return `${dumpCommand(`${YOUR_PROGRAM} ${flags}`, report.after)} | ${check}`;
+export function rerunWithPlaceholder({ lab, after, reproduce }: Report): string | null {
+  if (reproduce.arguments === undefined) return null;
+  const { flags, query, assay = "assay" } = reproduce.arguments;
+  const { origin } = reproduce;
+  const check =
+    origin === undefined
+      ? localVerifyCommand(assay, lab, query, "-")
+      : curlVerifyCommand(origin, lab, query, "-");
+  const dump = dumpCommand([YOUR_PROGRAM, ...flags].join(" "), after);
+  return `${dump} | ${check}`;
 }

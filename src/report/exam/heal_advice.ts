@@ -25,7 +25,7 @@ export function suggestHealTest(exams: readonly Exam[]): string | null {
   const [first] = open;
   if (first?.untested_heal === undefined) return null;
   const flags = [...new Set(open.flatMap(({ untested_heal }) => untested_heal?.needs_flags ?? []))];
-  if (flags.some((flag) => first.without?.includes(flag.split(" ")[0] as string))) return null;
+  if (first.untested_heal.flag_names?.some((flag) => first.without?.includes(flag))) return null;
 
   const programs =
     first.cross?.programs.map(({ command }) => command) ?? open.map(({ program }) => program);

@@ -3,6 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { ObservedStep, StepAction } from "../../diagnose/events/observed_step.ts";
 import { pathsToEffect } from "../../diagnose/rules/suspect.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { describeEventBriefly } from "../runs/event_words.ts";
 import type { DivergenceDescription } from "./divergence_words.ts";
 import { sectionOfProcedure } from "./state_only_words.ts";
@@ -38,6 +39,16 @@ export function hashDivergence(
 /** The evidence for an unsorted map, from a run of this many steps. */
 export function describeReorderedHash({ step_name }: Lab, steps: number): string {
   return `after ${plural(steps, step_name)}, your hash is that of the correct dump with its keys in another order`;
+}
+
+/** The rule in the first line of {@link describeActions}; null if no rule runs. */
+export function findFirstRule(
+  lab: Lab,
+  { procedures: [procedure], actions }: ObservedStep,
+  node: number | null,
+): RuleId | null {
+  const first = actions.find((action) => action.node === node) ?? actions[0];
+  return ruleOfSection((procedure ? sectionOfProcedure(lab, procedure) : first?.section) ?? "");
 }
 
 /** A line for each rule that runs in a step, with its first event. Those of the wrong node come first. */

@@ -5,9 +5,10 @@ import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
+import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { describeHidden } from "../blocks.ts";
 import { namesOfRules, quoteOf } from "../diagnosis/rule_quote.ts";
-import { eventsLink, ruleLink } from "../diagnosis/specification_address.ts";
+import { eventsLink, linkToRule } from "../diagnosis/specification_address.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import { describeDeadline, messageTypes } from "../runs/event_cause_words.ts";
 
@@ -26,6 +27,16 @@ export interface StateOnly {
   readonly hasEvents?: boolean;
   /** Whether the wrong event is a timer. Events show all that its step reads, except the deadline. */
   readonly isOfTimer?: boolean;
+}
+
+/** Something that may have gone wrong earlier, and the section of the specification that its text cites. */
+interface Suspect {
+  readonly text: string;
+  readonly section?: string | undefined;
+}
+
+function citing(text: string, section: string | undefined): Suspect {
+  return { text: `${text} (${section})`, section };
 }
 
 interface Suspected {
@@ -47,19 +58,23 @@ export function describeStateOnly(
   );
   const hidden = quoted?.unseen;
   const inputs = hasEvents
-    ? [`how the flags are read (${lab.id}.md, "Parameters")`]
+    ? [citing("how the flags are read", `${lab.id}.md, "Parameters"`)]
     : describeInputs(lab, causes);
-  const suspects = [
-    rule && rivals.length > 0 ? `${joinList(rivals, "or")}, in the same ${lab.step_name}` : null,
+  const suspects: Suspect[] = [
+    rule && rivals.length > 0
+      ? { text: `${joinList(rivals, "or")}, in the same ${lab.step_name}` }
+      : null,
     ...procedures.map((one) => describeProcedure(lab, one)),
-    deadline && describeDeadline(lab, deadline),
-    hidden && describeHidden(hidden),
+    deadline && { text: describeDeadline(lab, deadline) },
+    hidden && { text: describeHidden(hidden) },
     ...(isOfTimer ? [] : inputs),
-  ].filter((text) => typeof text === "string");
+  ].filter((suspect) => suspect != null);
+  const [suspected_rule] = suspects.flatMap(({ section = "" }) => ruleOfSection(section) ?? []);
   return {
     place: rule ? quoted.place + describeCalls(path) : null,
-    link: rule ? ruleLink(rule, origin) : null,
-    suspects,
+    link: rule ? linkToRule(rule.id, origin, rule.section) : null,
+    suspects: suspects.map(({ text }) => text),
+    ...(suspected_rule && { suspected_rule }),
     events_link: hasEvents ? null : eventsLink(origin),
   };
 }
@@ -70,9 +85,9 @@ export function sectionOfProcedure(lab: Lab, { name }: SilentProcedure): string 
 }
 
 /** `heal or truncate_and_replay (kv.md, "Operations")` */
-function describeProcedure(lab: Lab, procedure: SilentProcedure): string {
+function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
   const names = namesOfRules(ruleStepsOf(lab).events?.[procedure.name] ?? []);
-  return `${joinList(names, "or")} (${sectionOfProcedure(lab, procedure)})`;
+  return citing(joinList(names, "or"), sectionOfProcedure(lab, procedure));
 }
 
 /** The procedures that the suspected steps call. */
@@ -82,22 +97,22 @@ function describeCalls({ rules, steps }: RulePath): string {
 }
 
 /** The messages, commands or draws that reach the node. */
-function describeInputs(lab: Lab, causes: readonly EventCause[] | null): string[] {
+function describeInputs(lab: Lab, causes: readonly EventCause[] | null): Suspect[] {
   const { event_rules, events, scope, step_name } = lab;
   const section = `${lab.id}.md, "${events.find(({ begins }) => begins)?.section}"`;
   if (scope.message_types.length === 0)
-    return [`the draws of this ${step_name} or an earlier one (${section})`];
-  if (causes === null) return ["a message, a deadline or a value that no dump shows"];
-  const schedule = `the schedule of commands (${section})`;
+    return [citing(`the draws of this ${step_name} or an earlier one`, section)];
+  if (causes === null) return [{ text: "a message, a deadline or a value that no dump shows" }];
+  const schedule = citing("the schedule of commands", section);
   if (causes.length === 0) {
     const message = `a message that a correct run doesn't deliver to this ${scope.row_name} now`;
-    return [`${message}: its sender, or its delay (${event_rules.arrival})`, schedule];
+    return [citing(`${message}: its sender, or its delay`, event_rules.arrival), schedule];
   }
   const types = messageTypes(causes);
   const senders = namesOfRules(types.flatMap((type) => ruleStepsOf(lab).sends?.[type] ?? []));
   const messages = `the sender of ${joinList(types, "or")} (${senders.join(", ")}), the delay, or the order of arrival`;
   return [
-    ...(types.length > 0 ? [messages] : []),
+    ...(types.length > 0 ? [{ text: messages }] : []),
     ...(causes.some(({ by }) => by === "command") ? [schedule] : []),
   ];
 }

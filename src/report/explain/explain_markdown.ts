@@ -16,8 +16,9 @@ export function renderResponseMarkdown(
   lab: Lab,
   answer: ExplainResponse,
   isDetailed = false,
+  origin?: string,
 ): string {
-  return markdown(responseScreen(lab, answer), isDetailed);
+  return markdown(responseScreen(lab, answer, origin), isDetailed);
 }
 
 /** Puts the body in a code fence, so that a program's output is never read as markup. */

@@ -17,6 +17,7 @@ import { isExplained } from "../report_summary.ts";
 import {
   beyondCourseSchema,
   diagnosisSchema,
+  originSchema,
   schemaVersion,
   sentHashSchema,
   sha256Schema,
@@ -89,6 +90,7 @@ export const bisectResponseSchema = z
       ),
     versions: versionsSchema,
     reproduce: z.strictObject({
+      origin: originSchema,
       program: z.string().nullable().describe("The command that prints the wrong state"),
       curl: z.string().nullable().describe("Compares that state field by field, if it is a dump"),
     }),
@@ -134,6 +136,7 @@ export function bisectResponse(
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
     versions,
     reproduce: {
+      ...(origin !== null && { origin }),
       program: found && stateCommand(scenario, found.step, of),
       curl:
         found && of === "dump" && origin !== null
@@ -214,6 +217,6 @@ export function renderBisectResponse(
       block("versions", first && describeVersions(versions)),
     ]),
   ];
-  const below = textOf(groups, { isDetailed });
+  const below = textOf(groups, { isDetailed, origin: reproduce.origin });
   return `${status.toUpperCase()}  ${describeSubject(found)}: ${message}\n${below}`;
 }

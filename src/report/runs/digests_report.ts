@@ -10,13 +10,13 @@ import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
-import { ruleAddresses } from "../diagnosis/specification_address.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { summarizeRunLog } from "../next_step.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import {
   beyondCourseSchema,
   diagnosisSchema,
+  originSchema,
   schemaVersion,
   sha256Schema,
   stepSchema as step,
@@ -106,6 +106,7 @@ export const digestsReportSchema = z
       ),
     versions: versionsSchema,
     reproduce: z.strictObject({
+      origin: originSchema,
       program: z.string(),
       curl: z.string().nullable().describe("null if no oracle was asked over HTTP"),
     }),
@@ -145,6 +146,7 @@ export function digestsReport(
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
     versions,
     reproduce: {
+      ...(origin !== null && { origin }),
       program: `${scenario.command} --digests${partFilter(scenario, part)} > digests.txt`,
       curl: origin === null ? null : postCommand("digests.txt", url),
     },
@@ -184,7 +186,13 @@ export function renderDigestsReport(
   summary = summarizeRunLog(report, "digests"),
 ): string {
   const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${digestsVerdict(scenario.lab, report)}\n`;
-  return head + textOf(digestsBlocks(scenario, report, summary), { isDetailed });
+  return (
+    head +
+    textOf(digestsBlocks(scenario, report, summary), {
+      isDetailed,
+      origin: report.reproduce.origin,
+    })
+  );
 }
 
 /** The paragraphs below the verdict. */
@@ -210,13 +218,6 @@ export function digestsBlocks(
       block("lines", describeExtent(lab, report)),
       block("tried", diagnosis && describeTried(diagnosis)),
       block("versions", describeVersions(report.versions)),
-      block(
-        "rules",
-        ...ruleAddresses(
-          summary.causes.map(({ rule }) => rule),
-          reproduce.curl,
-        ),
-      ),
     ]),
   ];
 }

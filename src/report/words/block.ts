@@ -1,3 +1,5 @@
+import type { RuleId } from "../../labs/parts/rule_id.ts";
+import { linkToRule } from "../diagnosis/specification_address.ts";
 import { labelled, type Paint, paragraphs, UNPAINTED } from "./labelled.ts";
 import { visible } from "./visible.ts";
 
@@ -5,6 +7,8 @@ import { visible } from "./visible.ts";
 export interface Block {
   readonly label: string;
   readonly lines: readonly string[];
+  /** The rule of Assay's specification that these lines cite. An oracle's log links to it, as its reader has no checkout. */
+  readonly cites?: RuleId | null | undefined;
   /** Shown only with `--details`. */
   readonly isDetail?: boolean;
   /** A short form of detail blocks, so `--details` leaves it out. */
@@ -17,6 +21,8 @@ export interface Block {
 
 export interface RenderOptions {
   readonly paint?: Paint;
+  /** The address of the oracle, for links to the rules that blocks cite. */
+  readonly origin?: string | undefined;
   readonly isDetailed?: boolean | undefined;
   /** Whether a case stands beside a lead. Its bytes and most advice of the runbook then need `--details`. */
   readonly isBesideLead?: boolean;
@@ -54,13 +60,14 @@ export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block
 /** Blocks as lines of text. They may quote a user's program, so control characters are made visible. */
 export function linesOf(
   blocks: readonly Block[],
-  { paint = UNPAINTED, isDetailed }: RenderOptions = {},
+  { paint = UNPAINTED, isDetailed, origin }: RenderOptions = {},
 ): string[] {
-  return shownBlocks(blocks, isDetailed).flatMap(({ label, lines, painted }) =>
-    labelled(label, ...lines.map(visible)).map((line, i) =>
+  return shownBlocks(blocks, isDetailed).flatMap(({ label, lines, cites, painted }) => {
+    const link = cites ? linkToRule(cites, origin) : null;
+    return labelled(label, ...lines.map(visible), link && visible(link)).map((line, i) =>
       i === painted?.[0] ? paint(painted[1], line) : line,
-    ),
-  );
+    );
+  });
 }
 
 /** Groups of blocks as the indented paragraphs below a verdict. */

@@ -1,5 +1,4 @@
 import { shellWord } from "../../base/text/shell_word.ts";
-import type { Scenario } from "../../labs/lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -26,33 +25,9 @@ export function parameterOptions(parameters: readonly (readonly [string, string]
   return parameters.map(([name, text]) => `--${parameterOption(name)} ${text}`).join(" ");
 }
 
-/** The options for a scenario, which every command takes: its id, or its parameters if no suite has it. */
-function optionsOf({ lab, listed, query, after }: Scenario): string {
-  const pairs = listed === null ? query : [["scenario", listed.id] as const];
-  const all = [["lab", lab.id] as const, ...pairs];
-  if (after !== null) all.push(["after", String(after)]);
-  return parameterOptions(all);
-}
-
 /** The members `program` and `command` of a report's `reproduce`. */
 export function programLines(command: string, after: number | null) {
   return { program: dumpToFileCommand(command, after), command };
-}
-
-/** The commands that reproduce a local report. Without a server there is no link to the web UI. */
-export function localReproduceCommands(
-  assay: string,
-  scenario: Scenario,
-  own: ReturnType<typeof programLines>,
-): Report["reproduce"] {
-  const options = optionsOf(scenario);
-  return {
-    ...own,
-    curl: null,
-    assay: `${assay} verify ${options} dump.bin`,
-    expected_dump: `${assay} expected ${options} --format dump --output expected.bin`,
-    page: null,
-  };
 }
 
 /** The members of a report that say how its program was run. */
@@ -81,14 +56,12 @@ export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSet
 /** The flags to require if one case runs alone. There, a program may decline an output that its other cases showed it to have. */
 export function requiredInRerun(
   { required = [], compared, folder }: Exam,
-  { trouble, command }: Case,
+  { trouble_in }: Case,
 ): string[] {
   // Most labs in folders require the dump anyway.
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
-  const declined = optional.filter(
-    (name) => trouble && compared?.[name] && command.endsWith(` --${name}`),
-  );
+  const declined = optional.filter((name) => name === trouble_in && compared?.[name]);
   return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
 }
 

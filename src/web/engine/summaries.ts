@@ -18,6 +18,7 @@ export async function labSummary(lab: Lab) {
     id,
     name,
     program,
+    course_command: lab.course_command,
     step_name,
     scope,
     /** What the lab calls the id of a log entry; null if it has no log. */

@@ -1,5 +1,6 @@
 import type { ComponentChild } from "preact";
 import { dumpCommand } from "../../../labs/parts/dump_command.ts";
+import { describePlaceholder } from "../../../report/dump/unknown_program.ts";
 import type { SuggestedStep } from "../../../report/report_summary.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { fileOfScenario, withPlaceholder } from "../../model/dump_script.ts";
@@ -17,6 +18,7 @@ export function NextStep({
 }) {
   if (next === null && !children) return null;
   const command = next?.command ?? scenarioCommand(lab, next?.scenario);
+  const note = command === null ? null : describePlaceholder(lab.course_command);
   return (
     <div class="next next-step">
       {next !== null && (
@@ -25,6 +27,7 @@ export function NextStep({
         </p>
       )}
       {command !== null && <CopyLine text={command} label="the command" />}
+      {note !== null && <p class="hint">{note}</p>}
       {children}
     </div>
   );
