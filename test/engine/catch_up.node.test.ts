@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kv } from "../../src/labs/kv/index.ts";
 import { asText, expected as expectedDump, verify } from "../../src/library.ts";
-import { runStore, SLIPS } from "../support/simple_store.ts";
+import { runStore, SLIPS, WRONG_REPLAYS } from "../support/simple_store.ts";
 import { AUTO, examineStore } from "./store_job.ts";
 
 const BOTH = ["replica", "stop"];
@@ -86,6 +86,40 @@ describe("a wrong store", () => {
     expect(log).not.toMatch(EXCUSES);
   });
 
+  test.each([
+    ["proposals stop at a quorum", BOTH, "laterAdvice"],
+    ["the cut isn't cleared", BOTH, "laterAdvice"],
+    ["the cut isn't cleared", ["replica"], "advice"],
+    ...Object.keys(WRONG_REPLAYS).map((slip) => [slip, BOTH, "advice"]),
+  ])(
+    "has more suspects than heal() only if that was seen to work: %s, %j",
+    async (slip, has, advice) => {
+      const { log } = await examine({ has, slip });
+      expect(log).toContain(kv.catch_up[advice]);
+      expect(log.includes("is correct in every case that ends when heal() returns")).toBe(
+        advice === "laterAdvice",
+      );
+    },
+  );
+
+  test.each([
+    [{ slip: "proposals stop at a quorum" }, undefined],
+    [OTHER_CUT, true],
+  ])(
+    "with digests that differ before the heal is excused only if they end correctly: %j",
+    async (store, isExcused) => {
+      const basic = kv.suites.find(({ id }) => id === "basic");
+      const scenarios = basic.scenarios.filter(
+        ({ parameters }) => Number(parameters.ops) >= 8 && Number(parameters.ops) <= 100,
+      );
+      const { exam } = await examine({ has: ["digests"], ...store }, { ...basic, scenarios });
+      expect([exam.conclusion.beyond_course, exam.conclusion.catch_up]).toEqual([
+        isExcused,
+        undefined,
+      ]);
+    },
+  );
+
   test("that stops too late is told where the run must end", async () => {
     const { exam, log } = await examine({ has: BOTH, slip: "the stop comes after the proposal" });
     expect(exam.conclusion.catch_up.kind).toBe("stop");
@@ -98,6 +132,19 @@ test("digests that show only another cut keep the line on the course", async () 
   const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
   expect(exam.conclusion.catch_up).toBeUndefined();
   expect(log).toContain("may be correct by the course");
+});
+
+test.each([
+  ...Object.keys(WRONG_REPLAYS).map((slip) => [slip, { stop: "heal" }]),
+  ["applies nothing", {}],
+  ["skips deletes", {}],
+])("the dump after a replay that %s keeps the catch-up advice, with %j", async (slip, stop) => {
+  const run = { seed: 7, ops: 80, keys: 32, scenario: "partition", replica: 4, ...stop };
+  const flags = Object.entries(run).map(([name, value]) => `--${name} ${value}`);
+  const { stdout } = runStore({ has: [...BOTH, "dump"], slip }, `${flags.join(" ")} --dump`);
+  expect(asText(await verify({ lab: "kv", parameters: run }, stdout))).toContain(
+    kv.catch_up.advice,
+  );
 });
 
 describe("one dump of scenario B", () => {

@@ -14,31 +14,30 @@ import { playJob } from "./verdict/played_job.ts";
 
 export const AUTO = await loadAutoSuite(kv);
 
-/** The job's report and log on a store. `without` is a part of `auto` to leave out. */
-export async function examineStore(
-  store: SimpleStore,
-  { suite = AUTO, options = {}, without = "" } = {},
-) {
-  const settings = readFlagSettings((name) => options[name], kv);
-  const cases = suite.cases?.filter(({ part }) => part !== without) ?? casesOf(kv, suite);
-  const request = await requestSuite(kv, suite.cases ? suite : null, cases, settings);
-  const { result: exam } = await playJob(
-    (line) => runStore(store, line),
-    (posted) =>
-      verifySimulatedSuite(kv, suite, request, {
-        ...settings,
-        posted,
-        located: 1,
-        diagnoses: true,
-        origin: "http://127.0.0.1:8787",
-        registry: REGISTRY,
-        expectedOf: expected,
-        runContext: {
-          counter: new YieldCounter(),
-          pause: async () => undefined,
-          diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
-        },
-      }),
+export function examineStore(store: SimpleStore, job = {}) {
+  return examineProgram(kv, (line) => runStore(store, line), { suite: AUTO, ...job });
+}
+
+/** The job's report and log on a program. `without` is a part of `auto` to leave out. */
+export async function examineProgram(lab, program, { suite, options = {}, without = "" }) {
+  const settings = readFlagSettings((name) => options[name], lab);
+  const cases = suite.cases?.filter(({ part }) => part !== without) ?? casesOf(lab, suite);
+  const request = await requestSuite(lab, suite.cases ? suite : null, cases, settings);
+  const { result: exam } = await playJob(program, (posted) =>
+    verifySimulatedSuite(lab, suite, request, {
+      ...settings,
+      posted,
+      located: 1,
+      diagnoses: true,
+      origin: "http://127.0.0.1:8787",
+      registry: REGISTRY,
+      expectedOf: expected,
+      runContext: {
+        counter: new YieldCounter(),
+        pause: async () => undefined,
+        diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
+      },
+    }),
   );
   return { exam, log: renderExamText(exam) };
 }

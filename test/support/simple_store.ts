@@ -11,7 +11,12 @@ export interface SimpleStore {
   readonly cut?: readonly number[];
   /** The cut begins at ops divided by this. */
   readonly cutDivisor?: number;
-  readonly slip?: keyof typeof SLIPS | "the stop comes after the proposal";
+  readonly slip?:
+    | keyof typeof SLIPS
+    | keyof typeof WRONG_REPLAYS
+    | "the stop comes after the proposal"
+    | "the cut isn't cleared"
+    | "proposals stop at a quorum";
   readonly porting?: Porting;
 }
 
@@ -47,6 +52,22 @@ export const SLIPS = {
   "the states are merged": (healed, { log, commit, state }) => {
     for (const one of healed)
       Object.assign(one, { log: [...log], commit, state: new Map([...one.state, ...state]) });
+  },
+};
+
+/** Mistakes within the replay, in the same form. */
+export const WRONG_REPLAYS = {
+  "applies nothing": (healed, { log, commit }) => {
+    for (const replica of healed)
+      Object.assign(replica, { log: [...log], commit, state: new Map() });
+  },
+  "skips deletes": (healed, { log, commit }) => {
+    const puts = log.filter(([, value]) => value !== null);
+    for (const replica of healed)
+      Object.assign(replica, { log: [...log], commit, state: new Map(puts) });
+  },
+  "appends to the log": (healed, { log, commit }) => {
+    for (const replica of healed) replay(replica, { log: [...replica.log, ...log], commit });
   },
 };
 
@@ -94,9 +115,10 @@ export function runStore(store: SimpleStore, line: string) {
     if (isCut && i === Math.floor(ops / cutDivisor)) away = cut.map((id) => replicas[id]);
     const heals = isCut && i === Math.floor((ops * 3) / 4);
     if (heals) {
-      if (slip in SLIPS) SLIPS[slip](away, leader);
+      const wrongHeal = SLIPS[slip] ?? WRONG_REPLAYS[slip];
+      if (wrongHeal) wrongHeal(away, leader);
       else for (const one of away) replay(one, leader);
-      away = [];
+      if (slip !== "the cut isn't cleared") away = [];
       if (flags.stop && slip !== "the stop comes after the proposal") break;
     }
     const [kind, key, value] = [
@@ -106,6 +128,7 @@ export function runStore(store: SimpleStore, line: string) {
     ];
     leader.log.push([`k${key}`, kind === 3n ? null : value]);
     const connected = replicas.filter((one) => !away.includes(one));
+    if (slip === "proposals stop at a quorum") connected.length = 3;
     for (const one of connected.slice(1)) {
       if (one.log.length === leader.log.length - 1) one.log.push(leader.log.at(-1));
       else replay(one, leader);

@@ -20,7 +20,7 @@ export function flagsOf({ reproduce }: Report): string | null {
 export function describePlaceholder(courseCommand: string | undefined): string | null {
   return courseCommand === undefined
     ? null
-    : `${YOUR_PROGRAM} includes any subcommand, as in ./${courseCommand}. Quote it after --program or PROGRAM=.`;
+    : `${YOUR_PROGRAM} includes any subcommand, such as ./${courseCommand}. Quote it unless it starts the command.`;
 }
 
 /** The command that checks a new dump. It is a pipe, so that pasting it with the placeholder empties no file. */
