@@ -109,9 +109,7 @@ describe("a wrong store", () => {
     "with digests that differ before the heal is excused only if they end correctly: %j",
     async (store, isExcused) => {
       const basic = kv.suites.find(({ id }) => id === "basic");
-      const scenarios = basic.scenarios.filter(
-        ({ parameters }) => Number(parameters.ops) >= 8 && Number(parameters.ops) <= 100,
-      );
+      const scenarios = basic.scenarios.filter(({ id }) => id === "B04");
       const { exam } = await examine({ has: ["digests"], ...store }, { ...basic, scenarios });
       expect([exam.conclusion.beyond_course, exam.conclusion.catch_up]).toEqual([
         isExcused,

@@ -97,3 +97,12 @@ test.each([
   expect(log).toMatch(line);
   expect(EXCUSE.test(log)).toBe(isExcused);
 });
+
+test.each([
+  [[], /^Add --dump /],
+  [["dump"], /^Add --events /],
+])("a hash whose wrong field is unknown, without %j, gets the step %s", async (without, step) => {
+  const sha256 = (dump) => hash("sha256", dump.length % 64 === 55 ? "x" : dump);
+  const { log } = await examineStore({ has: [], porting: { sha256 } }, { options: { without } });
+  expect(linesOf(log, "next")).toEqual([expect.stringMatching(step)]);
+});

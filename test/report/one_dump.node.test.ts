@@ -138,3 +138,14 @@ test("a mutation of all fields has a plain check", async () => {
   const { report } = await reportOn(scenario, simulate(changed.scenario));
   expect(report.cause.fix).toMatch(/^Check all fields against/);
 });
+
+test("of several broken invariants, the report shows one that the course can't excuse", async () => {
+  const scenario = published(zab, "A");
+  const dump = simulate(scenario).slice();
+  const { report, text } = await reportOn(scenario, dump.fill(0x30, dump.length - 1));
+  const [first] = report.violations;
+  const inexcusable = report.violations.find(({ course_may_break }) => !course_may_break);
+  expect(first.course_may_break).toBe(true);
+  expect(text).toContain(inexcusable.invariant);
+  expect(text).not.toContain("course");
+});

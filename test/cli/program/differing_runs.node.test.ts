@@ -25,3 +25,24 @@ testRows(1, [["exam"], ["random", "--count", "3"]])(
     });
   },
 );
+
+testRows(2, [
+  ["digests", `*--digests) first && ${shuffled} && exit`],
+  ["hashes", `*--d* | *--events) exit 2 ;; *) first && printf %064d 0 && exit`],
+  ["dumps", `*--dump) first && ${right} | tr k j && exit`],
+])("an exam sees %s that are wrong only in the run that failed", async (output, branches) => {
+  const folder = temporaryFolder();
+  const body = `first() { mkdir '${folder}/ran' 2>/dev/null; }; case "$*" in ${branches} ;; esac; exec ${right}`;
+  const program = script(folder, "flaky.sh", body);
+  const { code, stdout } = await runCli([
+    "exam",
+    "--lab",
+    "kv",
+    "--scenario",
+    "A",
+    "--program",
+    program,
+  ]);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(new RegExp(`nondeterministic: .* different ${output}\\n`));
+});

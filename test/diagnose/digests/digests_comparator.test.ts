@@ -173,6 +173,7 @@ describe("a digest list with a wrong line", () => {
     expect(divergence).toEqual({
       step: wrong,
       line: wrong + 1,
+      last_differing_step: wrong,
       expected_sha256: OF_D[wrong],
       actual_sha256: NOBODY,
       last_agreeing_step: wrong === 0 ? null : wrong - 1,

@@ -1,5 +1,9 @@
 import type { ComponentChildren } from "preact";
-import { isOfBuiltInLab, rerunWithPlaceholder } from "../../../report/dump/unknown_program.ts";
+import {
+  describePlaceholder,
+  isOfBuiltInLab,
+  rerunWithPlaceholder,
+} from "../../../report/dump/unknown_program.ts";
 import type { Report } from "../../../report/schema.ts";
 import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
@@ -80,6 +84,7 @@ export function ResultDetails({
   const { program, curl, assay, expected_dump } = report.reproduce;
   const rerun = isOfBuiltInLab(report) ? [rerunWithPlaceholder(report)] : [program, curl ?? assay];
   const commands = [...rerun, expected_dump];
+  const placeholder = describePlaceholder(report.reproduce.arguments?.course_command);
   return (
     <details class="folded">
       <summary>Files, commands and background</summary>
@@ -97,6 +102,7 @@ export function ResultDetails({
       {commands.map(
         (line) => line != null && <CopyLine key={line} text={line} label="the command" />,
       )}
+      {placeholder !== null && <p class="hint">{placeholder}</p>}
     </details>
   );
 }
