@@ -35,10 +35,10 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
 /**
  * Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also
  * `notes`) or the web UI. shift.test.ts covers `shift`, entry.test.ts `entry`, with_answer.test.ts `answer` and `cause`,
- * runbook_row.test.ts `underlying_row`, and one_dump.node.test.ts `other_leader`.
+ * runbook_row.test.ts `underlying_row`, commands_and_links.test.ts the rarer `arguments`, and one_dump.node.test.ts `other_leader`.
  */
 const ELSEWHERE =
-  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.assay$|^(answer|cause|files|guess|notes)\b/;
+  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes)\b/;
 
 test("the golden reports have a value for every member of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

@@ -134,7 +134,7 @@ async function differingRunsIn(
   // to agree by chance.
   const unconfirmed = sorted.findLast(({ dump_fault }) => dump_fault !== undefined);
   if (unconfirmed === undefined) return null;
-  const { scenario, dump_fault, report } = unconfirmed;
-  const output = dump_fault === "unsupported" ? "hash" : "dump";
+  const { scenario, report } = unconfirmed;
+  const output = report?.actual.size_bytes === null ? "hash" : "dump";
   return findDifferingStates(examination, scenario, { [output]: report?.actual.sha256 });
 }

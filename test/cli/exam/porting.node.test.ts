@@ -37,3 +37,23 @@ test("explain gives the course as no excuse for a dump with a newline after it",
     false,
   ]);
 });
+
+test("a cross exam asks for --dump before --events, and only of the program that lacks it", async () => {
+  const body = `case "$*" in *--d* | *--events) exit 2 ;; esac; printf %064d 0`;
+  const programs = [
+    "--program",
+    CORRECT,
+    "--program",
+    script(folder, "hashing", body),
+    "--names",
+    "full,bare",
+  ];
+  const { code, stdout } = await runCli(
+    ["exam", "--lab", "kv", "--scenario", "A", "--cross", ...programs],
+    { effort: BRIEF },
+  );
+  expect([code, stdout.match(/^next .*/gm)], stdout).toEqual([
+    1,
+    ["next      Add --dump to bare, and Assay names the first field in which the programs differ."],
+  ]);
+});
