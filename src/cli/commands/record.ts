@@ -1,5 +1,4 @@
 import { plural } from "../../base/text/plural.ts";
-import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
@@ -7,6 +6,7 @@ import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";
 import { linesOf } from "../../report/words/block.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
+import { visible } from "../../report/words/visible.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
@@ -18,6 +18,7 @@ import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import { recordCases } from "../lab_folder/record_cases.ts";
 import type { Recording } from "../lab_folder/recording.ts";
 import { recordingRows } from "../lab_folder/recording_rows.ts";
+import { rejectBareUpdate, updateCommand } from "../lab_folder/update_command.ts";
 import {
   type CommandLine,
   jobsOf,
@@ -71,6 +72,7 @@ const OUTCOMES = {
 export const hasProgress = true;
 
 export async function run(call: Invocation): Promise<number> {
+  rejectBareUpdate(call);
   const line = readCommandLine(call, [
     ...([...PROGRAM_OPTIONS, "lab", "update", "force", "scenario", "jobs"] as const),
     ...REPORT_OPTIONS,
@@ -82,10 +84,15 @@ export async function run(call: Invocation): Promise<number> {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
   const command = programOf(line);
-  return withFolderLock(folder, () => recordIn(folder, line, command));
+  return withFolderLock(folder, () => recordIn(folder, line, command, call));
 }
 
-async function recordIn(folder: string, line: CommandLine, command: string): Promise<number> {
+async function recordIn(
+  folder: string,
+  line: CommandLine,
+  command: string,
+  call: Invocation,
+): Promise<number> {
   const lab = await openLabFolder(folder);
   if (!lab.cases.some(needsRecording)) {
     throw new UsageError(
@@ -99,7 +106,7 @@ async function recordIn(folder: string, line: CommandLine, command: string): Pro
   const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (one: RecordedCase) => updated.has(one.name);
-  const recorder = { context, golden, program, mayChange, isForced: line.has("force") };
+  const recorder = { context, golden, program, mayChange, call, isForced: line.has("force") };
   const selected = select(all, { scenario: line.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
@@ -118,6 +125,9 @@ async function recordIn(folder: string, line: CommandLine, command: string): Pro
     cases,
     notes.length > 0 ? { notes } : {},
   );
+  const changed = selected
+    .filter((_, i) => recordings[i]?.kind === "changed")
+    .map((testCase) => testCase.one.name);
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
     renderRecordingText(
@@ -126,7 +136,7 @@ async function recordIn(folder: string, line: CommandLine, command: string): Pro
         ...linesOf(remarkBlocks(exam)),
         ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),
       ],
-      isWritten ? [adviceOnCommit(folder, recordings)] : [],
+      [adviceOnUpdate(call, changed), isWritten ? [adviceOnCommit(folder, recordings)] : []],
       paint,
       isDetailed,
     ),
@@ -168,6 +178,16 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
 }
 
+function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[]): string[] {
+  if (first === undefined) return [];
+  const commandLine = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
+  return [
+    `What was recorded stays. To replace ${shownName(first)}:`,
+    commandLine(first),
+    ...(others.length > 0 ? ["To replace all changed cases:", commandLine("*")] : []),
+  ];
+}
+
 function adviceOnCommit(folder: string, recordings: readonly Recording[]): string {
   const unrecorded = recordings.filter(({ kind }) => OUTCOMES[kind] !== "passed").length;
   const misfits = recordings.filter((one) => "fitsLayout" in one && !one.fitsLayout).length;
@@ -180,7 +200,7 @@ function adviceOnCommit(folder: string, recordings: readonly Recording[]): strin
 function renderRecordingText(
   recorded: readonly RecordingResult[],
   remarks: readonly string[],
-  end: readonly string[],
+  advice: readonly (readonly string[])[],
   paint: Paint,
   isDetailed = false,
 ): string {
@@ -197,17 +217,5 @@ function renderRecordingText(
   if (bad.length > FULL_REPORTS) {
     blocks.push([`and ${bad.length - FULL_REPORTS} more: --format json has all of them`]);
   }
-  const changed = recorded.filter(({ recording }) => recording.kind === "changed");
-  const [first, ...others] = changed.map(({ name }) =>
-    shellWord(name.slice(name.indexOf("/") + 1)),
-  );
-  const next =
-    first === undefined
-      ? []
-      : [
-          others.length === 0
-            ? `What was recorded stays. To replace it: --update ${first}`
-            : `What was recorded stays. To replace all of it: --update '*'. To replace one: --update ${first}`,
-        ];
-  return paragraphs([rows, ...blocks, remarks, next, end]);
+  return paragraphs([rows, ...blocks, remarks, ...advice]);
 }

@@ -2,7 +2,6 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
-import { shellWord } from "../../base/text/shell_word.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { compareDigests, digestText, readDigests } from "../../recorded/digest_list.ts";
@@ -18,6 +17,7 @@ import {
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
+import { updateCommand } from "./update_command.ts";
 
 /** Compares a program's outputs with those that a lab has stored, and says which to keep. Writes nothing. */
 
@@ -46,7 +46,7 @@ export async function chooseDump(
 }
 
 async function compareWithStored(
-  { golden: { lab }, context, mayChange }: Recorder,
+  { golden: { lab }, context, mayChange, call }: Recorder,
   one: RecordedCase,
   dump: Uint8Array,
 ): Promise<DumpChoice | FailedRecording> {
@@ -62,7 +62,7 @@ async function compareWithStored(
     const isOtherHash = known !== undefined && known.sha256 !== (await sha256Hex(dump));
     if (!isOtherHash || mayChange(one)) return take("new");
     return recordingFailure(
-      `the dump doesn't have the recorded hash. To replace that: --update ${shellWord(one.name)}`,
+      `the dump doesn't have the recorded hash. To replace that: ${updateCommand(call, one.name)}`,
     );
   }
   if (one.printsHash) {
@@ -83,7 +83,7 @@ async function compareWithStored(
   if (mayChange(one)) return take("updated");
   if (isLfsPointer(stored))
     return recordingFailure(`${file} is a Git LFS pointer, not the dump; run git lfs pull`);
-  return isDamaged ? damageFailure(file, one) : take("changed", "", stored);
+  return isDamaged ? damageFailure(file, one, call) : take("changed", "", stored);
 }
 
 interface DigestsNotes {
@@ -119,7 +119,8 @@ export async function chooseDigests(
   if (hash === recordedHash && text === stored) return { kind: "unchanged", kept: text, ...notes };
   const updated = { kind: "updated", kept: text, ...notes } as const;
   if (mayReplace || hash === recordedHash || recordedHash === null) return updated;
-  if (stored === null || storedHash !== recordedHash) return damageFailure(file, one);
+  if (stored === null || storedHash !== recordedHash)
+    return damageFailure(file, one, recorder.call);
   const before = readDigests(stored);
   if ("parseError" in before) return updated;
   if (digests !== null && text !== null)
@@ -155,8 +156,12 @@ async function usableDigests(
   return { text: null, note: "no digests: they changed between two runs" };
 }
 
-function damageFailure(file: string, { name }: RecordedCase): FailedRecording {
+function damageFailure(
+  file: string,
+  { name }: RecordedCase,
+  call: Recorder["call"],
+): FailedRecording {
   return recordingFailure(
-    `${file} isn't what was recorded; restore it, or give --update ${shellWord(name)}`,
+    `${file} isn't what was recorded; restore it, or run ${updateCommand(call, name)}`,
   );
 }

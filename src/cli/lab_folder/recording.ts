@@ -4,6 +4,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import type { UserProgram } from "../program/user_program.ts";
+import type { Invocation } from "../usage.ts";
 import type { CaseChange, GoldenFolder } from "./golden_folder.ts";
 import type { RecordedLabContext } from "./lab_context.ts";
 
@@ -13,6 +14,8 @@ export interface Recorder {
   readonly program: UserProgram;
   /** Whether what was recorded may be replaced. */
   readonly mayChange: (one: RecordedCase) => boolean;
+  /** The `assay record` command that makes this recording, for advice to add `--update`. */
+  readonly call: Pick<Invocation, "assay" | "args">;
   /** Whether to record a dump that the layout doesn't fit. */
   readonly isForced?: boolean;
 }

@@ -44,7 +44,9 @@ export async function addCases(
   checkCases(lab.cases, [...addition.oldCases, ...addition.newCases]);
   const golden = new GoldenFolder(context.folder, lab);
   try {
-    const recorder = { context, golden, program: reference, mayChange: () => false };
+    const args = ["--lab", context.folder, "--program", reference.command];
+    const call = { assay: context.line.assay, args };
+    const recorder = { call, context, golden, program: reference, mayChange: () => false };
     const { recordings } = await runCases(recorder, lab.cases.slice(addition.oldCases.length), 1);
     // This throws after a signal, which may have cut a run short.
     await runContext.pause();

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { splitWords } from "../../../src/base/text/split_words.ts";
 import { withFolderLock } from "../../../src/cli/lab_folder/folder_lock.ts";
 import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
 import { BIN_COMMAND, run, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -68,12 +69,14 @@ test("a recorded dump changes only if --update names it", async () => {
   expect(shown.stdout).toContain(
     "MISMATCH  changing spring, byte 6: trees[0].height is 16, expected 15\n",
   );
-  expect(shown.stdout).toContain(
-    "To replace all of it: --update '*'. To replace one: --update spr",
-  );
+  const bare = await record(lab, other, "--update");
+  expect(bare.code).toBe(2);
   expect(contents(lab)).toEqual(before);
+  const [forSpring = "", forAll = ""] = shown.stdout.match(/record --lab .*/g) ?? [];
+  expect(splitWords(forAll)).toEqual(["record", "--lab", lab, "--program", other, "--update", "*"]);
+  expect(bare.stderr).toContain(forAll);
 
-  const updated = await record(lab, other, "--update", "spring");
+  const updated = await runCli(splitWords(forSpring));
   expect(updated.code).toBe(1);
   const after = contents(lab);
   expect(after["spring.txt"]).toContain("trees[0].height = 16\n");
@@ -194,9 +197,7 @@ test("a damaged dump is restored", async () => {
   write(join(lab, "golden"), "spring.bin", "ORC1");
   const { code, stdout } = await record(lab, reference);
   expect(code).toBe(2);
-  expect(stdout).toContain(
-    "golden/spring.bin isn't what was recorded; restore it, or give --update",
-  );
+  expect(stdout).toContain("golden/spring.bin isn't what was recorded; restore it, or run ");
   const updated = await record(lab, reference, "--update", "s*");
   expect(updated.code).toBe(0);
   expect(contents(lab)["spring.bin"]).toHaveLength(11);

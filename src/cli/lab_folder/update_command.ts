@@ -1,0 +1,23 @@
+import { shellWord } from "../../base/text/shell_word.ts";
+import { type Invocation, UsageError } from "../usage.ts";
+
+/** The user's `assay record` command, extended to replace the cases that match `glob`. */
+export function updateCommand(
+  { assay, args }: Pick<Invocation, "assay" | "args">,
+  glob: string,
+): string {
+  return [assay, "record", ...[...args, "--update", glob].map(shellWord)].join(" ");
+}
+
+/** Rejects `--update` without a case. Assuming all cases could overwrite dumps that the user wants to keep. */
+export function rejectBareUpdate(call: Invocation): void {
+  const args = call.args.filter((word, i) => {
+    const hasValue = call.args[i + 1]?.startsWith("--") === false;
+    return word !== "--update" || hasValue;
+  });
+  if (args.length === call.args.length) return;
+  const command = updateCommand({ ...call, args }, "*");
+  throw new UsageError(
+    `--update needs a case's name or a pattern. To replace all cases: ${command}`,
+  );
+}
