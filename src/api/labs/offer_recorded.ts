@@ -88,7 +88,7 @@ export async function offerRecorded(
     simulation: null,
     recorded: lab,
     withCaching: (facts, make) => withCaching(c, lab, facts, make),
-    document: () => withLabFileErrors(id, recordedLabDocument(lab)),
+    document: async () => recordedLabDocument(lab),
     scenarios: () => allScenarios(lab),
     scenario: async (name) =>
       findOrThrow(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),

@@ -4,9 +4,9 @@ import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../engine/check_recorded.ts";
 import { commandOf } from "../../engine/check_served.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
-import { readDump } from "../../files/formats/kaitai/read_dump.ts";
+import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";
 import { inputHref, queryValue } from "../../recorded/input_cases.ts";
-import { expectationOf, type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
+import { expectationOf, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
   LabDocument,
@@ -87,9 +87,18 @@ export function recordedSuites(lab: LabWithSource): SuiteDocument[] {
   return id === SUITE_ID ? [all] : [all, alias];
 }
 
-export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument> {
+export function recordedLabDocument(lab: RecordedLab): LabDocument {
   const { id, title, summary, kind } = recordedSummary(lab);
-  const leaves = await leavesOf(lab);
+  const fields = lab.layout === null ? [] : listDeclaredFields(lab.layout);
+  const layout = fields.map(({ path, type, doc }) => ({
+    field: path,
+    type,
+    size: "",
+    note: doc ?? "",
+  }));
+  const runbook = fields.flatMap(({ path, culprit }) =>
+    culprit === null ? [] : { id: path, where: path, culprit, source: "published" as const },
+  );
   const suite = recordedSuite(lab);
   const options = givenValues(lab.options).map(([{ name }, value]) => ({ name, value }));
   return {
@@ -101,29 +110,18 @@ export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument
     parameters: [],
     scenarios: recordedScenarios(lab),
     suites: [{ id: suite.id, title: suite.title, href: suite.href }],
-    layout: leaves.map(({ kind: field, label, type, size, doc }) => ({
-      field,
-      type: label ?? type,
-      size: String(size ?? ""),
-      note: doc ?? "",
-    })),
+    layout: withoutDuplicates(layout),
     layout_files: [...new Set([...(lab.layout?.files.values() ?? [])].map(({ file }) => file))],
     ...(options.length > 0 && { options }),
     scope: { row_name: "", columns: [] },
-    runbook: leaves.flatMap(({ kind: where, culprit }) =>
-      culprit === null ? [] : { id: where, where, culprit, source: "published" as const },
-    ),
+    runbook: withoutDuplicates(runbook),
     invariants: [],
     not_pinned: [],
     versions: recordedVersions(lab),
   };
 }
 
-/** The kinds of fields in the first recorded dump; empty without a layout. */
-async function leavesOf(lab: RecordedLab) {
-  const first = recordedScenarios(lab).find(({ size_bytes }) => size_bytes !== null);
-  const one = lab.cases.find(({ name }) => name === first?.id);
-  if (lab.layout === null || one === undefined) return [];
-  const { dump } = await readGoldenDump(lab, one);
-  return readDump(lab.layout, dump).kinds.leaves.slice(1);
+/** Several cases of a switch may give the same row. */
+function withoutDuplicates<Row>(rows: readonly Row[]): Row[] {
+  return [...new Map(rows.map((row) => [JSON.stringify(row), row])).values()];
 }

@@ -70,6 +70,13 @@ export type FieldType =
       readonly other: FieldType | null;
     };
 
+/** The types that a field may have: those of a switch's cases, or else the type itself. */
+export function possibleTypes(type: FieldType): FieldType[] {
+  if (type.kind !== "switch") return [type];
+  const choices = [...type.cases.map(([, choice]) => choice), type.other];
+  return choices.flatMap((choice) => (choice === null ? [] : possibleTypes(choice)));
+}
+
 /** A rule under `valid`. */
 export type ValidRule =
   | { readonly kind: "equals" | "at-least" | "at-most" | "holds"; readonly rule: Expression }

@@ -1,7 +1,12 @@
 import { didYouMean } from "../../../../base/text/near_names.ts";
 import { type Path, pathText, readPath, type Step, wildcardPath } from "../../../../trees/path.ts";
 import type { Rule, Selection } from "../../../../trees/selection.ts";
-import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
+import {
+  type FieldType,
+  type LayoutField,
+  type LayoutType,
+  possibleTypes,
+} from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { withUnusedBits } from "../layout/unused_bits.ts";
@@ -86,10 +91,9 @@ function typesOf(
   within: LayoutType,
   names: LayoutNames,
 ): LayoutType[] {
-  if (type.kind === "own") return [names.typeOf(type.path, within, field)];
-  if (type.kind !== "switch") return [];
-  const all = [...type.cases.map(([, one]) => one), ...(type.other === null ? [] : [type.other])];
-  return all.flatMap((one) => typesOf(one, field, within, names));
+  return possibleTypes(type).flatMap((choice) =>
+    choice.kind === "own" ? names.typeOf(choice.path, within, field) : [],
+  );
 }
 
 /** The paths of all fields, without following recursive types. */
