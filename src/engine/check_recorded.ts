@@ -1,5 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
+import { isText } from "../base/pasted/contents.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { hashInFile } from "../base/text/sent_instead.ts";
@@ -8,10 +9,12 @@ import type { CompareSettings, FilesFindings, TwoFiles } from "../files/diff/fil
 import { NothingCompared } from "../files/diff/format_diff.ts";
 import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
 import { type ExpectedDump, type ExpectedHash, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
+import type { Bug } from "../labs/parts/bug.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
+import { withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 
@@ -22,13 +25,21 @@ export function recordedVersions({ sha256 }: RecordedLab): Versions {
   return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
 }
 
-/** Compares a program's dump with the expected dump. `name` labels the dump in messages; `reproduce` has commands to rerun it. */
+/** Where a dump came from. */
+export interface DumpSource {
+  /** Labels the dump in messages. */
+  readonly name: string;
+  /** Whether a user submitted it. Otherwise Assay or the curl job took it straight from the program. */
+  readonly isSubmitted?: boolean;
+}
+
+/** Compares a program's dump with the expected dump. `reproduce` has commands to rerun it. */
 export async function checkRecorded(
   lab: RecordedLab,
   testCase: RecordedCase,
   expected: ExpectedDump & { readonly name?: string },
   dump: Uint8Array,
-  name: string,
+  source: DumpSource,
   reproduce: Report["reproduce"],
   runContext?: RunContext,
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
@@ -60,13 +71,13 @@ export async function checkRecorded(
   );
   const names = {
     expected: expected.name ?? expectedDumpName(testCase, expected),
-    actual: name,
+    actual: source.name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
   const report = reportOfFiles(findings, names, reproduce.program);
-  if (report.verdict !== "match") await noteWrapping(report, expected.dump, dump);
+  const damage = report.verdict === "match" ? null : await findDamage(findings, source);
   return {
-    ...report,
+    ...withRunbookAndDamage(report, findings, damage),
     lab: lab.id,
     scenario: testCase.name,
     after: expected.after ?? null,
@@ -76,15 +87,22 @@ export async function checkRecorded(
   };
 }
 
-/** Names the encoding if the dump is the expected one, wrapped by an HTTP client. */
-async function noteWrapping(report: Report, expected: Uint8Array, dump: Uint8Array): Promise<void> {
-  // Every such encoding makes a dump longer. Large dumps are skipped, because each attempt copies them.
-  const isPossible =
-    dump.length > expected.length && dump.length <= 4 * LIMITS.diagnosed_dump_bytes;
-  if (!isPossible) return;
-  const { findWrapping } = await import("../diagnose/transport/damage.ts");
-  const bug = await findWrapping(expected, dump);
-  if (bug !== null) report.files?.notes.unshift(`${bug.title}. ${bug.fix}`);
+/** The damage in transit that turns the expected dump into exactly the actual one; null if there is none. */
+async function findDamage(
+  findings: FilesFindings,
+  { isSubmitted = false }: DumpSource,
+): Promise<Bug | null> {
+  const [expected, actual] = [findings.expected.bytes, findings.actual.bytes];
+  // Damage changes a dump's size, and an empty dump is no evidence of it.
+  if (actual.length === expected.length || actual.length === 0) return null;
+  // Each attempt copies the dump.
+  if (Math.max(expected.length, actual.length) > 4 * LIMITS.diagnosed_dump_bytes) return null;
+  const { findTransportBug, findWrapping } = await import("../diagnose/transport/damage.ts");
+  const isBinary = !isText(expected);
+  // The comparison of texts reports line ends and encodings itself.
+  if (!isBinary && findings.layout === null) return findWrapping(expected, actual);
+  // In a text, a forgotten newline would look like curl -d.
+  return findTransportBug(expected, actual, { mayBePosted: isSubmitted && isBinary });
 }
 
 /** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */

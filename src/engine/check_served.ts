@@ -44,7 +44,7 @@ export async function checkServed(
     one,
     expected,
     submission,
-    "dump.bin",
+    { name: "dump.bin", isSubmitted: true },
     reproduce,
     runContext,
     settings,

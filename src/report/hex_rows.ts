@@ -1,3 +1,4 @@
+import { hasCustomLayout } from "./files/custom_lab.ts";
 import type { Report } from "./schema.ts";
 import { type Block, block } from "./words/block.ts";
 
@@ -18,8 +19,9 @@ const GAP = "--";
 /** A block for each row of bytes, labelled with its offset. Without --details, only the first wrong row and `neighbours` more are shown. */
 export function hexBlocks(report: Report, neighbours = 1): Block[] {
   const { first_divergence: first, files } = report;
-  // In a reordered list, the rows would compare unrelated elements.
-  if (first === null || (files?.order && files.read_as === "layout")) return [];
+  // In a reordered list, the rows would compare unrelated elements. A lab shows them anyway, to locate its runbook row.
+  const isReordered = files?.order && files.read_as === "layout";
+  if (first === null || (isReordered && !hasCustomLayout(report))) return [];
   const columns = alignColumns(report, first);
   const rows = [...Map.groupBy(columns, (_, i) => Math.floor(i / ROW_BYTES)).values()].filter(
     (row) => row[0]?.actual !== "",

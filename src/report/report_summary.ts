@@ -169,13 +169,24 @@ export function describeUntried(diagnosis: DiagnosisDocument | null): string | u
   return isFound ? undefined : describeLeftOut(diagnosis);
 }
 
+/** Damage in transit and a mistake in writing can give the same bytes: without its zeros, a small integer looks narrower. */
+function causesInUserFiles(report: Report): Cause[] {
+  const causes: Cause[] = [];
+  if (report.files?.damage !== undefined) {
+    const { bug, title, fix } = report.files.damage;
+    const evidence = "This reproduces your dump exactly";
+    causes.push({ ...plainCause(bug, title, "reproduces"), bug, kind: "transport", evidence, fix });
+  }
+  const mistake = causeOfFiles(report);
+  if (mistake !== null) causes.push(plainCause("files", mistake, "reproduces"));
+  return causes.map((cause) => ({ ...cause, isOnly: causes.length === 1 }));
+}
+
 function causesOfDump(report: Report): Cause[] {
   const { diagnosis, first_divergence: first } = report;
   const closest = closestCauses(diagnosis);
   if (first === null || isExplained({ causes: closest })) return closest;
-  const filesCause = causeOfFiles(report);
-  if (filesCause !== null) return [plainCause("files", filesCause, "reproduces")];
-  if (comparesUserFiles(report)) return [];
+  if (comparesUserFiles(report)) return causesInUserFiles(report);
   const { shapes, culprit } = likelyCauses(report);
   if (first.shift !== undefined) {
     const words = first.entry ? describeMiscount(first.entry) : describeShiftCause(first.shift);

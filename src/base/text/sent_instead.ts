@@ -1,4 +1,5 @@
 import { hashInText } from "../hash_text.ts";
+import { hex } from "../hex.ts";
 import { InputText } from "./input_text.ts";
 
 /** Recognises what users send instead of a dump: its hash, or its file name. */
@@ -22,6 +23,8 @@ export function hashInsteadOf(
   file: Uint8Array,
 ): string | null {
   const hash = hashInFile(file);
+  // A dump of 32 bytes, printed in hex, looks like a hash.
+  if (hash?.length === 2 * expected.dump.length && hash === hex(expected.dump)) return null;
   return !expected.isHash && /[0-9a-f]{16}/i.test(beginningOf(expected.dump)) ? null : hash;
 }
 

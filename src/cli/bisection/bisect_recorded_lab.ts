@@ -102,7 +102,9 @@ async function bisectByDigests(
     ...(isFinalDumpCorrect ? ["the final dump is correct"] : []),
   ];
   const text: BisectResult["text"] = (paint, isDetailed, exam) => {
-    const shown = isFinalDumpCorrect ? [] : [renderText(report, paint, isDetailed).trimEnd()];
+    const shown = isFinalDumpCorrect
+      ? []
+      : [renderText(report, paint, isDetailed, { bisected: exam }).trimEnd()];
     const advice = adviceOnStates(exam, folderInfoOf(context), one.name);
     return paragraphs([[sentence.join("; ")], shown, advice]);
   };

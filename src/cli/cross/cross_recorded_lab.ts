@@ -55,7 +55,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
         one,
         side,
         dumpOf(actual),
-        actual.name,
+        { name: actual.name },
         reproduce,
         undefined,
         settings,

@@ -29,10 +29,12 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
     ...lab.ignored,
     ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),
   ];
+  const [file] = line.positionals;
+  const source = { ...(file && { name: file }), isSubmitted: true };
   const report =
     "sha256" in input
       ? checkRecordedHash({ ...lab, ignored }, one, expected, input.sha256, reproduce)
-      : await checkRecordedDump(context, program, one, expected, input.dump, line.positionals[0]);
+      : await checkRecordedDump(context, program, one, expected, input.dump, source);
   const name = `${lab.id}/${one.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
 }

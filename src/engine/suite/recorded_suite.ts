@@ -212,7 +212,7 @@ class CaseReader {
       askingFor("dump", one),
       expected,
       dump,
-      "dump.bin",
+      { name: "dump.bin" },
       this.reproduce(one, "dump"),
       runContext,
       settings,

@@ -1,11 +1,10 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
-import { isOfBuiltInLab } from "../dump/unknown_program.ts";
 import { describeGroups } from "../exam/cross_words.ts";
 import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { caseLines, type SummarizedCase, shownName } from "../exam/summary.ts";
-import { renderText } from "../text.ts";
+import { hasLabForm, renderText } from "../text.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { UNPAINTED } from "../words/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
@@ -33,7 +32,7 @@ export function rowLines(row: CaseRow): string[] {
 }
 
 function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean): string[] | null {
-  if (!isSubmission || report === null || !isOfBuiltInLab(report)) return null;
+  if (!isSubmission || report === null || !hasLabForm(report)) return null;
   return renderText(report, UNPAINTED, isDetailed).trimEnd().split("\n");
 }
 
@@ -52,6 +51,8 @@ export function isRepeatOf(a: Case, b: Case): boolean {
   if (a === b) return true;
   if (a.outcome !== b.outcome) return false;
   if (a.cross && b.cross && describeGroups(a.cross) !== describeGroups(b.cross)) return false;
+  const damage = a.report?.files?.damage;
+  if (damage) return damage.bug === b.report?.files?.damage?.bug;
   const [cause, other] = [a.report?.files?.cause, b.report?.files?.cause];
   if (cause) return cause.kind === other?.kind && `${cause.fields}` === `${other.fields}`;
   if (a.trouble === null || b.trouble === null) return false;

@@ -114,7 +114,8 @@ function nextForRecordedLab(exam: Exam, folder: NonNullable<Exam["folder"]>): Su
   const { cases, differing_runs } = exam;
   // A known cause needs no search.
   const failed = cases.find(
-    ({ outcome, report }) => outcome === "failed" && !report?.files?.cause,
+    ({ outcome, report }) =>
+      outcome === "failed" && !report?.files?.cause && !report?.files?.damage,
   )?.report;
   const reference = referenceToBisect(exam, folder);
   if (failed == null || reference === null || differing_runs !== undefined) return null;

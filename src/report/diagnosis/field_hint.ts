@@ -1,5 +1,6 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
+import { hasCustomLayout } from "../files/custom_lab.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { unwrapped, visible } from "../words/visible.ts";
@@ -15,7 +16,10 @@ export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
 }
 
-type HintSource = Pick<Report, "first_divergence" | "files" | "versions" | "alignment">;
+type HintSource = Pick<
+  Report,
+  "first_divergence" | "files" | "versions" | "alignment" | "provenance"
+>;
 
 /** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
 export function comparesUserFiles({ files, versions }: HintSource): boolean {
@@ -38,6 +42,7 @@ interface RunbookOptions {
  * of the most specific row that fits the bytes.
  */
 export function describeRunbook(report: HintSource, options: RunbookOptions = {}): string | null {
+  if (hasCustomLayout(report)) return describeCustomRow(report);
   const rows = rowsOf(report);
   const [named, specific] = [rows[0], rows.at(-1)];
   if (named === undefined || specific === undefined) return null;
@@ -48,6 +53,12 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   const source =
     specific.source === "published" ? `From the row for ${specific.where}` : "Assay's advice";
   return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
+}
+
+/** A custom lab's row always gives its advice, because Assay has no simulation that could rule it out. */
+function describeCustomRow({ first_divergence: first }: HintSource): string | null {
+  const row = first?.culprit;
+  return row ? visible(`${nameOf(row)}: ${unwrapped(row.text)}`) : null;
 }
 
 /** The rows that fit the first wrong byte: the published one first, and the most specific one last. */
@@ -79,7 +90,7 @@ function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): 
 export function runbookBlocks(report: HintSource, options: RunbookOptions = {}): Block[] {
   const line = describeRunbook(report, options);
   const isSeen = !isOnlyHint(report.first_divergence?.culprit ?? null) || hasOnlyMoved(report);
-  if (isSeen || options.isBrief) return [block("runbook", line)];
+  if (isSeen || options.isBrief || hasCustomLayout(report)) return [block("runbook", line)];
   const all = rowsOf(report).map((row) => `${nameOf(row)}: ${row.text}`);
   return [
     { ...block("runbook", line), isSummary: true },
@@ -100,7 +111,7 @@ function nameOf({ source, where }: Row): string {
 /** The layout's or runbook's hint for the first wrong field. If `isBrief`, runbook rows are only named. */
 export function describeHints(report: Report, isBrief: boolean): string[] {
   const culprit = report.first_divergence?.culprit ?? null;
-  if (culprit === null || report.files === undefined || isBrief)
+  if (culprit === null || report.files === undefined || isBrief || hasCustomLayout(report))
     return runbookNote(report, { isBrief });
   return [`hint: ${visible(unwrapped(culprit.text))}`];
 }

@@ -1,4 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
+import { describeRunbook } from "../diagnosis/field_hint.ts";
 import { linesOf } from "../words/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand } from "../words/local_commands.ts";
@@ -82,12 +83,13 @@ function describeFailure(one: Case): string {
   return visible([describeMismatch(report), ...(report.files?.notes ?? [])].join("; "));
 }
 
-/** The layout's hint and the first wrong step, or what the program wrote to standard error. */
+/** The runbook's row, any damage and the first wrong step, or what the program wrote to standard error. */
 function caseDetailLines({ report, trouble, note }: Case): string[] {
   if (trouble !== null) return stderrLines(trouble.stderr);
-  const hint = report?.first_divergence?.culprit?.text;
+  const damage = report?.files?.damage;
   return [
-    ...(hint === undefined ? [] : labelled("hint", visible(hint))),
+    ...labelled("runbook", report && describeRunbook(report)),
+    ...(damage === undefined ? [] : labelled("cause", visible(damage.title))),
     ...(note === null ? [] : labelled("note", visible(note))),
   ];
 }

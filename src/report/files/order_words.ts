@@ -12,7 +12,10 @@ type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
 const MAX_TUPLE_LENGTH = 3;
 
 /** Describes the first difference if it is a reordering; otherwise null. */
-export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocument | null {
+export function orderDocument(
+  { moved, text, layout }: FilesFindings,
+  { givesAdvice = true } = {},
+): OrderDocument | null {
   if (text !== null) return formatOrder(text);
   const { cause = null, keyed } = layout ?? {};
   switch (moved?.of) {
@@ -22,7 +25,8 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
       const { key, expected } = cause;
       const [list = ""] = cause.fields;
       const isSorted = expected === "numbers" || expected === "UTF-8";
-      const description = `${list} has the same elements ${IN_ANOTHER_ORDER}${adviceOf(key, isSorted, cause)}`;
+      const advice = givesAdvice ? adviceOf(key, isSorted, cause) : "";
+      const description = `${list} has the same elements ${IN_ANOTHER_ORDER}${advice}`;
       return { of: list, count: null, description };
     }
     case "bytes": {
@@ -42,7 +46,7 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
       return {
         of: path,
         count,
-        description: what + (mayBeTuple ? "" : adviceOf(key, isSorted, cause)),
+        description: what + (mayBeTuple || !givesAdvice ? "" : adviceOf(key, isSorted, cause)),
       };
     }
   }

@@ -27,6 +27,8 @@ export interface WrongField {
   /** The layout's documentation for the field, and its hint at the cause. */
   readonly doc: string | null;
   readonly culprit: string | null;
+  /** The layout's `-assay-culprit` for the field, even where `culprit` replaces or omits it. */
+  readonly runbookRow: string | null;
 }
 
 /** How many bytes without a name are shown. */
@@ -86,7 +88,7 @@ export function describeWrongField(
   };
   const isPair = one.leaf !== null && other.leaf !== null;
   const culprit = (isPair ? leftoverHint(leaf, expected, actual) : null) ?? leaf.culprit;
-  const about = { kind: leaf.kind, doc: leaf.doc, culprit };
+  const about = { kind: leaf.kind, doc: leaf.doc, culprit, runbookRow: leaf.culprit };
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return describeWrongBlock(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
@@ -110,7 +112,7 @@ function describeWrongBlock(
   place: Omit<Divergence, "leaf" | "expected" | "actual"> & { readonly leaf: Leaf },
   run: DifferingRun,
   blocks: readonly [Uint8Array, Uint8Array],
-  about: Pick<WrongField, "kind" | "doc" | "culprit">,
+  about: Pick<WrongField, "kind" | "doc" | "culprit" | "runbookRow">,
 ): FieldDivergence {
   const { leaf, path, field_offset } = place;
   const [expected, actual] = blocks.map((one) => one.subarray(run.from, run.until)) as [

@@ -47,6 +47,7 @@ export function* findWrongInstance(
     },
     wrong: {
       ...{ kind: path.replace(/\[\d+\]/g, "[]"), type: inExpected.type.label, doc, culprit },
+      runbookRow: culprit,
       expected: formatParsedField(inExpected),
       actual: inActual === null ? null : formatParsedField(inActual),
     },

@@ -1,0 +1,32 @@
+import type { FilesFindings } from "../../files/diff/files_findings.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import type { Report } from "../schema.ts";
+import { isDamaged } from "./custom_lab.ts";
+import { orderDocument } from "./order_words.ts";
+
+/**
+ * Adapts the report on two files to a custom lab. The team knows its program better than Assay does, so its runbook row replaces
+ * Assay's generic advice. Only damage in transit hides the row.
+ */
+export function withRunbookAndDamage(
+  report: Report,
+  findings: FilesFindings,
+  damage: Bug | null,
+): Report {
+  const { first_divergence: first } = report;
+  if (first === null || report.files === undefined) return report;
+  const { kind = "", runbookRow = null, culprit: hint = null } = findings.layout?.wrong ?? {};
+  const files = {
+    ...report.files,
+    ...(damage && { damage: { bug: damage.id, title: damage.title, fix: damage.fix } }),
+    order: orderDocument(findings, { givesAdvice: runbookRow === null }),
+    // Assay's hint about the field's bytes must not pass for a row that the team wrote.
+    notes:
+      hint === null || hint === runbookRow ? report.files.notes : [hint, ...report.files.notes],
+  };
+  const culprit =
+    runbookRow === null || isDamaged({ files })
+      ? null
+      : { id: kind, where: kind, text: runbookRow, source: "published" as const };
+  return { ...report, first_divergence: { ...first, culprit }, files };
+}

@@ -1,0 +1,201 @@
+import { expect, test } from "vitest";
+import { recordedLabDocument } from "../../src/api/labs/recorded_documents.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { hashInsteadOf } from "../../src/base/text/sent_instead.ts";
+import { checkRecorded } from "../../src/engine/check_recorded.ts";
+import { compareBytes } from "../../src/engine/files/compare_bytes.ts";
+import { openRecordedLab, recordedCase } from "../../src/recorded/recorded_lab.ts";
+import { certaintyLabel } from "../../src/report/cause.ts";
+import { shownDivergence } from "../../src/report/exam/summary.ts";
+import { summarizeReport } from "../../src/report/report_summary.ts";
+import { type Report, reportSchema } from "../../src/report/schema.ts";
+import { renderText, reportBlocks } from "../../src/report/text.ts";
+import { shownBlocks } from "../../src/report/words/block.ts";
+
+const META = "meta: {id: book, endian: le}\n";
+const BOOK = `
+seq:
+  - {id: num_bids, type: u2, -assay-culprit: Remove filled bids.}
+  - {id: bids, type: bid, repeat: expr, repeat-expr: num_bids}
+types:
+  bid:
+    seq:
+      - {id: price, type: u2, -assay-culprit: The best bid comes first.}
+      - {id: lots, type: u2}
+`;
+const listLayout = (type: string) =>
+  `seq: [{id: lots, type: ${type}, repeat: eos, -assay-culprit: Count every lot.}]`;
+
+const words = (...values: number[]) => Buffer.from(Uint16Array.from(values).buffer);
+const CORRECT = words(4, 900, 10, 700, 2, 500, 3, 300, 4);
+const REVERSED = words(4, 300, 4, 500, 3, 700, 2, 900, 10);
+const EXTRA_BID = words(5, 900, 10, 700, 2, 500, 3, 300, 4, 100, 1);
+const STRIPPED = CORRECT.filter((byte) => ![0, 10, 13].includes(byte));
+
+function openLab(layout: string | null) {
+  const files = new Map([["cases.tsv", Buffer.from("--orders 4\tsmall\n")]]);
+  if (layout !== null) files.set("layout.ksy", Buffer.from(META + layout));
+  return openRecordedLab("book", { read: async (path) => files.get(path) ?? null });
+}
+
+interface Setup {
+  readonly layout?: string | null;
+  readonly correct?: Uint8Array;
+  readonly isSubmitted?: boolean;
+}
+
+async function check(
+  dump: Uint8Array,
+  { layout = BOOK, correct = CORRECT, isSubmitted = true }: Setup = {},
+): Promise<Report> {
+  const lab = await openLab(layout);
+  const report = await checkRecorded(
+    lab,
+    recordedCase(lab, "small"),
+    { dump: correct, sha256: await sha256Hex(correct), provenance: "recorded" },
+    dump,
+    { name: "dump.bin", isSubmitted },
+    { program: "PROGRAM > dump.bin", curl: null, expected_dump: null, page: null },
+  );
+  return reportSchema.parse(report);
+}
+
+test("a submission shows the bytes, the team's row and the cause, without generic advice", async () => {
+  const report = await check(REVERSED);
+  expect(renderText(report)).toMatchInlineSnapshot(`
+    "MISMATCH  book small, byte 2: bids has the same 4 elements in another order
+
+      00000000  - 04 00 84 03 0a 00 bc 02 02 00 f4 01 03 00 2c 01
+                + 04 00 2c 01 04 00 f4 01 03 00 bc 02 02 00 84 03
+                        ^^ ^^ ^^    ^^ ^^ ^^    ^^ ^^ ^^    ^^ ^^
+
+      runbook   Row "bids[].price": The best bid comes first.
+      cause     found: sorting bids by price as numbers instead of backwards reproduces these bytes exactly
+    "
+  `);
+  expect(renderText(report, undefined, true)).toContain("PROGRAM");
+});
+
+test("a case of an exam has the same blocks, and its command", async () => {
+  const report = await check(REVERSED);
+  const blocks = shownBlocks(reportBlocks(report, summarizeReport(report)).flat());
+  expect(blocks.map(({ label }) => label)).toEqual(["00000000", "runbook", "cause", "rerun"]);
+});
+
+test("a field without a row keeps the generic advice", async () => {
+  const layout = BOOK.replace(", -assay-culprit: The best bid comes first.", "");
+  expect(renderText(await check(REVERSED, { layout }))).toContain("both look sorted");
+});
+
+test("the text is about the first wrong byte, even if that is a count", async () => {
+  const report = await check(EXTRA_BID);
+  expect(shownDivergence(report)).toMatchObject({ offset: "0x00 (byte 0)", field: "num_bids" });
+  expect(renderText(report)).toMatch(/byte 0: num_bids is 5, expected 4\n.*besides +bids\[4\]/s);
+});
+
+test("assay diff still leads with the extra element, and calls the row a hint", async () => {
+  const { report } = await compareBytes({
+    names: ["a", "b"],
+    dumps: [CORRECT, EXTRA_BID],
+    layout: (await openLab(BOOK)).layout,
+    settings: { ignoredPaths: [], spans: [] },
+    command: "assay diff a b",
+  });
+  expect(renderText(report)).toMatch(/byte 18: bids\[4\].*\n +hint +Remove filled bids/);
+});
+
+test("a missing element keeps its row", async () => {
+  const setup = { layout: listLayout("u2"), correct: words(1, 2, 3, 4, 5) };
+  expect(renderText(await check(words(1, 3, 4, 5), setup))).toContain("Count every lot.");
+});
+
+test("Assay's hint about bytes after a terminator doesn't replace the row", async () => {
+  const layout = "seq: [{id: name, size: 4, terminator: 0, -assay-culprit: Pad with zeros.}]";
+  const report = await check(Buffer.from("a\0xx"), { layout, correct: Buffer.from("a\0\0\0") });
+  expect(report.first_divergence?.culprit?.text).toBe("Pad with zeros.");
+  expect(report.files?.notes).toEqual([expect.stringContaining("terminator")]);
+});
+
+test.for([
+  ["newline-translated", Buffer.from(CORRECT.toString("latin1").replace("\n", "\r\n"), "latin1")],
+  ["utf8-replaced", Buffer.from(CORRECT.toString())],
+  ["hex-text", Buffer.from(CORRECT.toString("hex"))],
+  ["base64-text", Buffer.from(CORRECT.toString("base64"))],
+  ["form-data", STRIPPED],
+] as const)("damage in transit is the cause, and hides the row: %s", async ([bug, dump]) => {
+  for (const layout of [BOOK, null]) {
+    const report = await check(dump, { layout });
+    expect(report.first_divergence?.culprit).toBeNull();
+    expect(summarizeReport(report).causes).toMatchObject([{ bug, isOnly: true }]);
+  }
+});
+
+test.for<[string, Uint8Array, Setup]>([
+  ["output that nobody posted", STRIPPED, { isSubmitted: false }],
+  ["an empty dump", words(), { correct: words(0) }],
+  [
+    "text without its newline",
+    Buffer.from("ab"),
+    { layout: listLayout("u1"), correct: Buffer.from("ab\n") },
+  ],
+])("%s isn't blamed on damage", async ([, dump, setup]) => {
+  const report = await check(dump, setup);
+  expect(report.verdict).not.toBe("match");
+  expect(report.files?.damage).toBeUndefined();
+});
+
+test("if narrower integers give the same bytes as curl -d, neither is certain and the row stays", async () => {
+  const report = await check(Buffer.of(1, 2, 3), {
+    layout: listLayout("u2"),
+    correct: words(1, 2, 3),
+  });
+  expect(summarizeReport(report).causes.map(certaintyLabel)).toEqual(["likely", "likely"]);
+  expect(report.first_divergence?.culprit?.id).toBe("lots[]");
+});
+
+test("a dump of 32 bytes in hex isn't taken for a hash", () => {
+  const [dump, hash] = [Buffer.alloc(32, 1), "02".repeat(32)];
+  expect(hashInsteadOf({ dump }, Buffer.from(dump.toString("hex")))).toBeNull();
+  expect(hashInsteadOf({ dump }, Buffer.from(hash))).toBe(hash);
+});
+
+test("a lab lists every field and row, whatever its dumps contain", async () => {
+  const lab = await openLab(`
+seq:
+  - {id: tag, type: u1}
+  - {id: fee, type: u2, if: tag == 9, -assay-culprit: Fee}
+  - id: orders
+    type: {switch-on: tag, cases: {1: limit, 2: limit, _: basket}}
+    repeat: eos
+    -assay-culprit: Order
+instances:
+  footer: {pos: 40, type: u1, -assay-culprit: Footer}
+types:
+  limit: {seq: [{id: price, type: u2, -assay-culprit: Price}, {id: lots, type: u2}]}
+  basket: {seq: [{id: parts, type: basket, repeat: eos}]}
+`);
+  const { layout, runbook } = recordedLabDocument(lab);
+  expect(runbook.map(({ where, culprit }) => [where, culprit])).toEqual([
+    ["fee", "Fee"],
+    ["orders[].price", "Price"],
+    ["orders[].lots", "Order"],
+    ["orders[].parts[]", "Order"],
+    ["footer", "Footer"],
+  ]);
+  expect(layout.map(({ field }) => field)).toEqual(["tag", ...runbook.map(({ where }) => where)]);
+});
+
+test("a layout with a billion paths has a bounded list that keeps its last row", async () => {
+  const types = Array.from(
+    { length: 30 },
+    (_, i) => `t${i}: {seq: [{id: a, type: t${i + 1}}, {id: b, type: t${i + 1}}]}`,
+  );
+  const lab = await openLab(`
+seq: [{id: tree, type: t0}, {id: last, type: u1, -assay-culprit: Last}]
+types: {${types.join(", ")}, t30: {seq: [{id: leaf, type: u1}]}}
+`);
+  const { layout, runbook } = recordedLabDocument(lab);
+  expect(layout.length).toBeLessThan(2 * LIMITS.declared_fields);
+  expect(runbook).toMatchObject([{ where: "last" }]);
+});
