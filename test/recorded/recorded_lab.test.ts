@@ -27,9 +27,9 @@ async function checked(dump: Uint8Array) {
 test("a dump is compared with the recorded one, without the fields that may differ", async () => {
   const wrong = await checked(orchardDump(9, 40, 11));
   expect(reportSchema.parse(wrong)).toEqual(wrong);
-  expect(renderText(wrong).split("\n").slice(0, 3)).toEqual([
+  expect(renderText(wrong).match(/^(MISMATCH| {2}[a-z]).*/gm)).toEqual([
     "MISMATCH  orchard spring, byte 9: trees[1].height is 11, expected 12",
-    "  hint      The tree grows before the frost.",
+    '  runbook   Row "trees[].height": The tree grows before the frost.',
     "  ignored   saved_at differs (the host's clock)",
   ]);
   const right = await checked(orchardDump(9, 40, 12));

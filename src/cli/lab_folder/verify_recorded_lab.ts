@@ -2,6 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { checkRecordedHash } from "../../engine/check_recorded.ts";
 import { ignoredBy } from "../../recorded/recorded_lab.ts";
+import { REPORT_OPTIONS } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { readDumpOrHash } from "../recognised_scenario.ts";
@@ -12,7 +13,7 @@ import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_
 
 /** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
-  const optionNames = ["after", "sha256", ...DUMP_OPTIONS, "format", "output", "color"] as const;
+  const optionNames = ["after", "sha256", ...DUMP_OPTIONS, ...REPORT_OPTIONS] as const;
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
   const { line, lab, expectedDumps } = context;
   await checkOutputs(call, line);

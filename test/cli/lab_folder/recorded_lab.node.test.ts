@@ -24,7 +24,8 @@ const FIRST = "MISMATCH  orchard spring, byte 6: trees[0].height is 16, expected
 
 describe("verify", () => {
   test("compares a dump with the recorded one", async () => {
-    const { code, stdout } = await runCli(["verify", "--lab", lab, "--scenario", "spring", wrong]);
+    const args = ["verify", "--lab", lab, "--scenario", "spring", wrong];
+    const { code, stdout } = await runCli([...args, "--details"]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining(FIRST) });
     expect(stdout).toContain(`assay verify --lab ${lab} --scenario spring dump.bin\n`);
     const golden = join(lab, "golden/spring.bin");
@@ -38,7 +39,7 @@ describe("verify", () => {
 
   test("asks a reference program for any flags, and any step", async () => {
     const options = ["verify", "--lab", lab, "--reference", reference];
-    const given = await runCli([...options, wrong, "--", "--days", "30"]);
+    const given = await runCli([...options, "--details", wrong, "--", "--days", "30"]);
     expect(given.stdout).toContain(FIRST.replace("spring", "--days 30"));
     expect(given.stdout).toContain("dump.bin -- --days 30\n");
     const after = await runCli([...options, "--scenario", "spring", "--after", "3", wrong]);
