@@ -23,9 +23,13 @@ export function hashInsteadOf(
   file: Uint8Array,
 ): string | null {
   const hash = hashInFile(file);
-  // A dump of 32 bytes, printed in hex, looks like a hash.
-  if (hash?.length === 2 * expected.dump.length && hash === hex(expected.dump)) return null;
+  if (hash === null || isDumpInHex(hash, expected.dump)) return null;
   return !expected.isHash && /[0-9a-f]{16}/i.test(beginningOf(expected.dump)) ? null : hash;
+}
+
+/** A dump of 32 bytes, printed in hex, looks like a hash. */
+export function isDumpInHex(hash: string, dump: Uint8Array): boolean {
+  return hash.length === 2 * dump.length && hash === hex(dump);
 }
 
 /** A name with an extension or a folder, or `-` for standard input. */

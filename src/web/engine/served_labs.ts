@@ -1,3 +1,5 @@
+import { isDumpInHex } from "../../base/text/sent_instead.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
@@ -39,10 +41,13 @@ export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSou
 }
 
 async function check(lab: RecordedLab, one: RecordedCase, submission: Submission): Promise<Report> {
+  const expected = await readGoldenDump(lab, one);
+  // The page takes any 64 hex digits for a hash, before it knows the expected dump.
+  const isHexText = typeof submission === "string" && isDumpInHex(submission, expected.dump);
   return checkServed(
     { origin: location.origin, lab, one },
-    await readGoldenDump(lab, one),
-    submission,
+    expected,
+    isHexText ? utf8Bytes(submission) : submission,
   );
 }
 
