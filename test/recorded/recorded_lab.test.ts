@@ -21,7 +21,7 @@ async function checked(dump: Uint8Array) {
   const lab = await open(orchardFiles());
   const one = recordedCase(lab, "orchard/spring");
   const right = await readGoldenDump(lab, one);
-  return checkRecorded(lab, one, right, dump, "dump.bin", REPRODUCE);
+  return checkRecorded(lab, one, right, dump, { name: "dump.bin" }, REPRODUCE);
 }
 
 test("a dump is compared with the recorded one, without the fields that may differ", async () => {
