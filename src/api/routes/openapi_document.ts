@@ -228,12 +228,16 @@ function openSchema(schema: object): Json {
 }
 
 /**
- * Rewrites a schema into an equivalent form that generated Rust clients can use. They treat a constant `number` as a string, and a
+ * Rewrites a schema into a form that generated Rust clients can use. They treat a constant `number` or `boolean` as a string, and a
  * list of types as an empty struct. Python's generator refuses `items: false`.
  */
 function adaptForClientGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
     if (Number.isInteger(value?.const)) return { ...value, type: "integer" };
+    if (typeof value?.const === "boolean") {
+      const { const: _constant, ...rest } = value as Json;
+      return rest;
+    }
     if (value?.items === false) {
       const { prefixItems, ...rest } = value as { prefixItems: Json[] };
       const { length } = prefixItems;

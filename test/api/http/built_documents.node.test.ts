@@ -31,6 +31,13 @@ test("schemas allow additional members in responses, but not in requests", async
   );
 });
 
+test("no boolean is a constant, which a generated Rust client would read as a string", async () => {
+  const document = (await builtDocuments(LABS)).get("/openapi.json") as string;
+  expect(document).not.toMatch(/"(const|enum)":[\s[]*(true|false)/);
+  const { Report } = JSON.parse(document).components.schemas;
+  expect(Report.properties.beyond_course.type).toBe("boolean");
+});
+
 test("no documented header is one that OpenAPI tools ignore", async () => {
   const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   type Operation = { parameters?: { in: string; name: string }[] };
