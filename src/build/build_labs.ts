@@ -7,7 +7,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
 import { LABS } from "../labs/index.ts";
 import { fileListText, filesOfCases } from "../recorded/input_cases.ts";
@@ -26,41 +26,72 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../recorded/recorded_lab.ts";
+import { describeUnrecordedCases } from "../recorded/unrecorded_cases.ts";
 import { folderFiles } from "./folder_files.ts";
 
 type Check = (lab: RecordedLab) => Promise<unknown>;
 
+interface BuiltLabs {
+  readonly ids: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** The files that make a folder a lab. A folder without them may hold layouts that several labs share. */
+const LAB_MARKERS = "{cases.tsv,lab.yaml}";
+
 /**
  * Copies each lab folder under `labs` into the built web UI at `page`, with only the files that the server reads. Throws an Error
- * that names the first invalid file. `check` may throw to reject a lab. Returns warnings.
+ * that names the first invalid file. `check` may throw to reject a lab.
  */
-export async function buildLabs(labs: string, page: string, check?: Check): Promise<string[]> {
+export async function buildLabs(labs: string, page: string, check?: Check): Promise<BuiltLabs> {
   const built = join(page, "labs");
   // Another oracle may be reading the current files.
   const fresh = join(page, `labs.${process.pid}`);
   const served: ServedLab[] = [];
   const warnings: string[] = [];
   try {
-    // A folder without cases may hold layouts that several labs share.
-    const ids = globSync("*/{cases.tsv,lab.yaml}", { cwd: labs }).toSorted().map(dirname);
+    const ids = findLabIds(labs);
     let assets = ids.length === 0 ? 0 : countFiles(page) - countFiles(built) + 1;
-    for (const id of new Set(ids)) {
+    for (const id of ids) {
       const folder = join(labs, id);
       const lab = await copyLab(folder, fresh, check);
       served.push({ id, version: lab.sha256 });
       const own = countFiles(join(fresh, id));
       assets += own;
-      warnings.push(...lab.warnings.map((warning) => `${folder}: ${warning}`));
+      warnings.push(...findWarnings(folder, lab).map((warning) => `${folder}: ${warning}`));
       warnings.push(...checkAssetCount(folder, own, assets));
     }
     rmSync(built, { recursive: true, force: true });
-    if (served.length === 0) return [];
+    if (served.length === 0) return { ids, warnings };
     writeFileSync(join(fresh, basename(LAB_INDEX)), indexText(served));
     renameSync(fresh, built);
-    return warnings;
+    return { ids, warnings };
   } finally {
     rmSync(fresh, { recursive: true, force: true });
   }
+}
+
+/** Throws an Error for a lab at another depth, which would silently be left out. */
+function findLabIds(labs: string): string[] {
+  const ids = [...new Set(globSync(`*/${LAB_MARKERS}`, { cwd: labs }).toSorted().map(dirname))];
+  const misplaced = globSync(`**/${LAB_MARKERS}`, { cwd: labs })
+    .toSorted()
+    .find((path) => !ids.some((id) => path.startsWith(id + sep)));
+  if (misplaced === undefined) return ids;
+  throw new Error(
+    `${join(labs, misplaced)}: this lab is misplaced; move its files to ${join(labs, "NAME")}, where NAME is the lab's name`,
+  );
+}
+
+function findWarnings(folder: string, lab: RecordedLab): string[] {
+  const warnings = [...lab.warnings];
+  const unrecorded = describeUnrecordedCases(lab);
+  if (unrecorded !== null) warnings.push(unrecorded);
+  // Repeating `cp -r NAME labs/NAME` puts the new version inside the old one.
+  if (globSync(`${lab.id}/${LAB_MARKERS}`, { cwd: folder }).length > 0) {
+    warnings.push(`the copy in its subfolder ${lab.id} is not deployed; move it up if it is newer`);
+  }
+  return warnings;
 }
 
 function countFiles(folder: string): number {

@@ -1,6 +1,5 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { plural } from "../../base/text/plural.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../engine/check_recorded.ts";
@@ -8,17 +7,16 @@ import { caseUrl, checkServed, commandOf } from "../../engine/check_served.ts";
 import { recordedDigestsReport } from "../../engine/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import { CONFIG_FILE, LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
-  CASES_FILE,
   createAnnotator,
-  inputError,
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
   recordedCase,
 } from "../../recorded/recorded_lab.ts";
+import { describeCases, describeUnrecordedCases } from "../../recorded/unrecorded_cases.ts";
 import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
@@ -105,25 +103,10 @@ export async function offerRecorded(
   };
 }
 
-/** How many cases an error message names. */
-const SHOWN_CASES = 12;
-
-function describeCases(cases: readonly RecordedCase[]): string {
-  const names = cases.slice(0, SHOWN_CASES).map(({ name }) => name);
-  return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
-}
-
 /** Throws a Problem unless every case is recorded. Otherwise a CI job could pass without running the missing cases. */
 function allScenarios(lab: RecordedLab): ScenarioDocument[] {
-  const scenarios = recordedScenarios(lab);
-  const recorded = new Set(scenarios.map(({ id }) => id));
-  const missing = lab.cases.filter(({ name, isRejected }) => !isRejected && !recorded.has(name));
-  if (missing.length === 0) return scenarios;
-  const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
-  const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES_FILE, "flags"];
-  const issue =
-    missing.map((one) => inputError(lab, one)).find((text) => text !== null) ??
-    `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;
+  const issue = describeUnrecordedCases(lab);
+  if (issue === null) return recordedScenarios(lab);
   const detail = `${lab.id}/${issue}`;
   throw new Problem("lab-file", [{ detail }]);
 }

@@ -42,6 +42,30 @@ test("only files that the oracle reads are deployed, including shared layouts", 
   expect(readdirSync(page)).toEqual([]);
 });
 
+test.each([".", "team/orchard"])("a lab at labs/%s is rejected", async (path) => {
+  const labs = temporaryFolder();
+  writeOrchard(join(labs, path));
+  await expect(buildLabs(labs, temporaryFolder())).rejects.toThrow(
+    `${join(labs, path, "cases.tsv")}: this lab is misplaced`,
+  );
+});
+
+test("the build lists its labs, and warns about unrecorded cases and a nested copy", async () => {
+  const labs = temporaryFolder();
+  const recorded = orchardFiles().set("cases.tsv", "--days 90\tspring\n");
+  for (const path of ["complete", "complete/old", "nested", "nested/nested"]) {
+    writeOrchard(join(labs, path), recorded);
+  }
+  writeOrchard(join(labs, "partial"));
+  expect(await buildLabs(labs, temporaryFolder())).toEqual({
+    ids: ["complete", "nested", "partial"],
+    warnings: [
+      expect.stringContaining("nested: the copy in its subfolder nested is not deployed"),
+      expect.stringMatching(/partial: .* 1 of 2 cases \(bare\)/),
+    ],
+  });
+});
+
 test("an error names a file that can't be served", async () => {
   const [labs, page] = [temporaryFolder(), temporaryFolder()];
   const pointer = "version https://git-lfs.github.com/spec/v1\n";

@@ -1,0 +1,26 @@
+import { plural } from "../base/text/plural.ts";
+import { CONFIG_FILE } from "./lab_files.ts";
+import type { RecordedCase } from "./read_cases.ts";
+import { CASES_FILE, expectationOf, inputError, type RecordedLab } from "./recorded_lab.ts";
+
+/** How many cases an error message names. */
+const SHOWN_CASES = 12;
+
+export function describeCases(cases: readonly RecordedCase[]): string {
+  const names = cases.slice(0, SHOWN_CASES).map(({ name }) => name);
+  return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
+}
+
+/** Says which cases must be recorded before an oracle can serve the lab's suite; null if there are none. */
+export function describeUnrecordedCases(lab: RecordedLab): string | null {
+  const missing = lab.cases.filter(
+    (testCase) => !testCase.isRejected && expectationOf(lab, testCase) === undefined,
+  );
+  if (missing.length === 0) return null;
+  const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
+  const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES_FILE, "flags"];
+  return (
+    missing.map((testCase) => inputError(lab, testCase)).find((text) => text !== null) ??
+    `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`
+  );
+}
