@@ -9,10 +9,9 @@ import { hashInText } from "./base/hash_text.ts";
 import { checkedFile, checkedOptions, invalidArgument } from "./engine/checked_arguments.ts";
 import type { OptionsBy } from "./engine/files/compare_options.ts";
 import * as assay from "./index.ts";
-import { afterStep } from "./labs/define.ts";
-import type { Scenario } from "./labs/lab.ts";
+import type { Lab, Scenario } from "./labs/lab.ts";
 import { findLabIn } from "./labs/lab_entry.ts";
-import { conflictsWithName, findScenario } from "./labs/named_scenarios.ts";
+import { lookUpScenario, resolveScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
@@ -35,6 +34,10 @@ export interface ScenarioRequest {
    * comma-separated text.
    */
   readonly parameters?: Readonly<Record<string, string | number | bigint>>;
+  /** Whose snapshot is dumped, in a lab with this parameter. It can be combined with `scenario`. */
+  readonly replica?: string | number | bigint;
+  /** `heal` ends the run when heal() returns, in a lab with this parameter. It can be combined with `scenario`. */
+  readonly stop?: string;
   /** Asks for the state after this step (tick, operation), from 0, instead of the final state. */
   readonly after?: number;
 }
@@ -100,31 +103,40 @@ export function asText(report: Report, options: { readonly details?: boolean } =
   return renderText(upgradeCommands(report), undefined, options.details);
 }
 
-async function scenarioOf({
-  lab: id,
-  scenario,
-  parameters,
-  after,
-}: ScenarioRequest): Promise<Scenario> {
+async function scenarioOf(request: ScenarioRequest): Promise<Scenario> {
+  const { scenario, after } = request;
   // Loaded on first use: `require` refuses a module that awaits at its top level.
-  const lab = await findLabIn(REGISTRY, String(id)).load();
-  if (scenario !== undefined && conflictsWithName(lab, Object.keys(parameters ?? {})).length > 0) {
-    throw invalidArgument("parameters", parameters, "either scenario or parameters");
-  }
-  const given = textsOf(parameters ?? {});
-  const whole =
-    scenario === undefined ? lab.scenario(given) : await findScenario(lab, scenario, given);
-  return after === undefined ? whole : afterStep(whole, String(after));
+  const lab = await findLabIn(REGISTRY, String(request.lab)).load();
+  return resolveScenario(lab, {
+    scenario,
+    parameters: await collectParameters(lab, request),
+    after: after === undefined ? null : String(after),
+  });
 }
 
-function textsOf(parameters: NonNullable<ScenarioRequest["parameters"]>): Map<string, string> {
-  return new Map(
-    Object.entries(parameters).map(([name, value]) => {
-      const isText = typeof value === "string" || typeof value === "bigint";
-      if (isText || Number.isSafeInteger(value)) return [name, String(value)];
-      throw invalidArgument(name, value, "a safe integer, a bigint or a string");
-    }),
-  );
+/** Merges `parameters` with the lab's parameters at the top level of a request. Other top-level keys are the caller's business. */
+async function collectParameters(lab: Lab, request: ScenarioRequest): Promise<Map<string, string>> {
+  const texts = new Map<string, string>();
+  for (const [name, value] of Object.entries(request.parameters ?? {})) {
+    texts.set(name, formatParameter(name, value));
+  }
+  const named = request.scenario == null ? null : await lookUpScenario(lab, request.scenario);
+  for (const [name, value] of Object.entries(request)) {
+    if (!Object.hasOwn(lab.parameters, name) || value == null) continue;
+    const text = formatParameter(name, value);
+    if (texts.has(name) && texts.get(name) !== text) {
+      throw invalidArgument(name, value, `the same value as parameters.${name}`);
+    }
+    // A row of a caller's test table may repeat its scenario's values.
+    if (text !== named?.parameters[name]) texts.set(name, text);
+  }
+  return texts;
+}
+
+function formatParameter(name: string, value: unknown): string {
+  const isText = typeof value === "string" || typeof value === "bigint";
+  if (isText || Number.isSafeInteger(value)) return String(value);
+  throw invalidArgument(name, value, "a safe integer, a bigint or a string");
 }
 
 function hashOf(text: string): string {

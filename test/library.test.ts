@@ -64,14 +64,20 @@ describe("verify", () => {
   });
 });
 
+test("a request may have unrelated keys, and repeat its scenario's values", async () => {
+  const row = { ...D, title: "one node", options: {}, nodes: 1, seed: undefined };
+  expect(await expected(row)).toEqual(await expected(D));
+});
+
 test.each([
   ["an unknown lab", { lab: "x" }, "not-found", 'there is no lab "x"; expected one of '],
   ["an unknown scenario", { lab: "zab", scenario: "Z" }, "invalid-parameters", 'scenario is "Z"'],
+  ["both ways", { ...D, parameters: { seed: 1 } }, "invalid-parameters", "seed can't be combined"],
   [
-    "both ways",
-    { ...D, parameters: { seed: 1 } },
+    "two values",
+    { lab: "kv", scenario: "B", replica: 3, parameters: { replica: 4 } },
     "invalid-parameters",
-    "either scenario or parameters",
+    "the same value as parameters.replica",
   ],
   ["no parameters", { lab: "zab" }, "invalid-parameters", "seed is missing"],
   ["a fraction", { lab: "zab", parameters: { seed: 1.5 } }, "invalid-parameters", "seed is 1.5"],

@@ -1,6 +1,13 @@
-import { Problem } from "../base/errors.ts";
-import { didYouMean } from "../base/text/near_names.ts";
-import { offeredScenarios, parameterOfFlag } from "./define.ts";
+import { afterStep, offeredScenarios } from "./define.ts";
+import {
+  describeNames,
+  expandScenario,
+  type FormatName,
+  LARGE,
+  type LabNames,
+  type NamedScenario,
+  SCENARIO_FLAG,
+} from "./expand_scenario.ts";
 import type { Lab, Scenario } from "./lab.ts";
 import { idInLab, type SuiteScenario } from "./parts/suite.ts";
 import { pairsOf } from "./parts/suite_data.ts";
@@ -10,11 +17,6 @@ import { AUTO_SUITES } from "./registry.ts";
  * Finds a scenario by the name that a user gives. A name means the same run for every program: the suite `auto` only chooses among
  * its cases.
  */
-
-export type NamedScenario = Pick<SuiteScenario, "id" | "parameters">;
-
-/** The name of a lab's large run. */
-export const LARGE = "large";
 
 /** Parses a scenario of data/<lab>/auto.json. */
 export function readAutoLine(line: string): SuiteScenario {
@@ -50,61 +52,62 @@ export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScena
   );
 }
 
-/** The parameters that can't be combined with a scenario's name, because they would make it another run. */
-export function conflictsWithName({ parameters }: Lab, names: Iterable<string>): string[] {
-  return [...names].filter((name) => !parameters[name]?.is_view);
+/** A scenario as a user spells it, in any front end. */
+export interface ScenarioSpelling {
+  /** A scenario's name, or a value of the program's --scenario flag. It may also be among `parameters`. */
+  readonly scenario?: string | null | undefined;
+  readonly parameters?: Iterable<readonly [name: string, text: string]>;
+  /** Selects the state after this step instead of the final one. */
+  readonly after?: string | null | undefined;
 }
 
-/**
- * Like {@link lookUpScenario}, ready to run. `view` has parameters without {@link conflictsWithName}, which replace the scenario's own.
- * Throws a Problem that lists the valid names.
- */
-export async function findScenario(
+/** Turns a user's spelling into a scenario that is ready to run. Every front end calls this. Throws a Problem that says what is invalid. */
+export async function resolveScenario(
   lab: Lab,
-  name: string,
-  view: Iterable<readonly [name: string, text: string]> = [],
+  spelling: ScenarioSpelling,
+  formatName?: FormatName,
 ): Promise<Scenario> {
-  const found = await lookUpScenario(lab, name);
-  if (found !== null) return lab.scenario(new Map([...Object.entries(found.parameters), ...view]));
-  const shown = name.slice(0, 80);
-  const detail = `scenario is ${JSON.stringify(shown)}; expected ${await describeScenarioNames(lab, shown)}`;
-  throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
+  const parameters = new Map(spelling.parameters);
+  const name = spelling.scenario ?? parameters.get("scenario");
+  if (spelling.scenario == null) parameters.delete("scenario");
+  const scenario = lab.scenario(
+    name === undefined
+      ? parameters
+      : expandScenario(await loadNames(lab, name), name, parameters, formatName),
+  );
+  return spelling.after == null ? scenario : afterStep(scenario, spelling.after);
+}
+
+/** The scenario with this name. Throws a Problem that lists the valid names. */
+export function findScenario(lab: Lab, name: string): Promise<Scenario> {
+  return resolveScenario(lab, { scenario: name });
+}
+
+/** Loads the `auto` suite only if `name` means nothing without it. */
+async function loadNames(lab: Lab, name: string): Promise<LabNames> {
+  const parameters = Object.entries(lab.parameters).map(([key, { flag, is_view, type }]) => ({
+    name: key,
+    flag,
+    is_view,
+    values: type.values,
+  }));
+  const offered = offeredScenarios(lab);
+  const isKnown =
+    parameters.some(({ flag, values }) => flag === SCENARIO_FLAG && values?.includes(name)) ||
+    offered.some(({ id }) => id === idInLab(lab, name));
+  return { id: lab.id, parameters, scenarios: isKnown ? offered : await allScenarios(lab) };
+}
+
+async function allScenarios(lab: Lab): Promise<NamedScenario[]> {
+  return [...offeredScenarios(lab), ...(await unlistedScenarios(lab))];
 }
 
 /** Every name that {@link findScenario} knows. */
 export async function scenarioNames(lab: Lab): Promise<string[]> {
-  return [...offeredScenarios(lab), ...(await unlistedScenarios(lab))].map(({ id }) => id);
+  return (await allScenarios(lab)).map(({ id }) => id);
 }
 
-/** The valid names, with numbered ones as ranges: `one of A, B, K01 .. K04`. Ends with a hint about the `unknown` name. */
+/** {@link describeNames} for all scenarios of a lab. */
 export async function describeScenarioNames(lab: Lab, unknown = ""): Promise<string> {
-  const ids = await scenarioNames(lab);
-  const ranges = [...Map.groupBy(ids, (id) => id.replace(/\d+$/, "#")).values()].flatMap((some) =>
-    some.length > 2 ? `${some[0]} .. ${some.at(-1)}` : some,
-  );
-  const names = `one of ${ranges.join(", ")} (the cases of the built-in suites, as an exam's log names them)`;
-  const hint = hintOn(idInLab(lab, unknown), ids);
-  return hint === "" ? names : `${names}; ${hint}`;
-}
-
-function hintOn(id: string, ids: readonly string[]): string {
-  // Exams give such names to random scenarios and to those of a suite file.
-  if (/^x-[0-9a-f]{8}$/.test(id)) return "no suite has this scenario, so give its parameters";
-  // A single letter is a misspelt published scenario, not a part of "large".
-  return didYouMean(id, id.length > 1 ? ids : ids.filter((one) => one !== LARGE), "");
-}
-
-/**
- * Whether `scenario=text` is meant as the program's own flag --scenario, and not as the name of a scenario. Beside other parameters, a
- * misspelt value counts too, so that the error lists the flag's values.
- */
-export async function isOwnScenarioFlag(
-  lab: Lab,
-  text: string,
-  hasOtherParameters: boolean,
-): Promise<boolean> {
-  const name = parameterOfFlag(lab, "--scenario");
-  if (name === null) return false;
-  if (lab.parameters[name]?.type.parse(text) !== null) return true;
-  return hasOtherParameters && (await lookUpScenario(lab, text)) === null;
+  return describeNames({ id: lab.id, scenarios: await allScenarios(lab) }, unknown);
 }

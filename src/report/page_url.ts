@@ -35,7 +35,7 @@ export const PAGE_PARAMETERS = [
   "follow",
 ] as const;
 
-/** Identifies a scenario in a URL: by its id in a suite, or by the lab's parameters. */
+/** Identifies a scenario in a URL: by its id in a suite, by the lab's parameters, or by both, as in a query of the API. */
 export interface Subject {
   readonly lab: string;
   readonly scenario: string | null;
@@ -47,6 +47,11 @@ export interface Subject {
 /** A subject without a scenario, which selects the lab's first one. */
 export function defaultSubject(lab: string): Subject {
   return { lab, scenario: null, parameters: {}, after: null };
+}
+
+/** Whether a subject has a scenario or any parameter. */
+export function namesRun({ scenario, parameters }: Subject): boolean {
+  return scenario !== null || Object.keys(parameters).length > 0;
 }
 
 /** Converts a scenario to its URL form, using its id if a suite has it. */
@@ -134,7 +139,7 @@ export function fragmentOf(state: PageState): string {
   const pairs: [string, string | null][] = [];
   if (subject !== null) {
     pairs.push(["lab", subject.lab], ["scenario", subject.scenario]);
-    if (subject.scenario === null) pairs.push(...Object.entries(subject.parameters));
+    pairs.push(...Object.entries(subject.parameters));
     const guess = guessIn(state);
     pairs.push(["guess", guess && [guess.id, ...guess.others].join(",")], ["after", subject.after]);
   }
@@ -203,7 +208,7 @@ export function parseFragment(fragment: string): PageState {
         : {
             lab,
             scenario,
-            parameters: scenario === null ? parameters : {},
+            parameters,
             after: given.get("after") ?? null,
           },
     guess: lab !== undefined && guessed === scenario ? { id: guessed, others } : null,

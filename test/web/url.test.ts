@@ -38,15 +38,12 @@ const text = fc.string({ unit: "binary", minLength: 1, maxLength: 20 });
 const name = text.filter((one) => !OWN.includes(one) && one !== "__proto__");
 const number = fc.option(fc.nat());
 const after = fc.option(fc.nat().map(String));
-const subject = fc.oneof(
-  fc.record({ lab: text, scenario: text, parameters: fc.constant({}), after }),
-  fc.record({
-    lab: text,
-    scenario: fc.constant(null),
-    parameters: fc.dictionary(name, text, { noNullPrototype: true }),
-    after,
-  }),
-);
+const subject = fc.record({
+  lab: text,
+  scenario: fc.option(text),
+  parameters: fc.dictionary(name, text, { noNullPrototype: true }),
+  after,
+});
 const NO_PAGE = 'there is no page "nothing"; expected one of verify, explore, compare, suites, api';
 const UNREADABLE = [
   'sha256 is "xyz"; expected 64 hex digits',

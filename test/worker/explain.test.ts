@@ -126,7 +126,7 @@ describe("explain", () => {
     [
       [{ scenario: "A", parameters: { ops: "1" }, sha256: null }],
       "/observations/0",
-      "expected one of them",
+      "ops can't be combined",
     ],
     [
       [{ scenario: "A", sha256: null, digests: [ZERO] }],

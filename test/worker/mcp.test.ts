@@ -132,7 +132,7 @@ describe("an MCP client", () => {
       "a scenario by id and by parameters",
       "expected",
       { lab: "zab", scenario: "A", parameters: { seed: "1" } },
-      /both given/,
+      /seed can't be combined/,
     ],
     ["a parameter out of bounds", "trace", { lab: "zab", parameters: { nodes: 99 } }, /nodes is/],
     ["an unknown member", "expected", { lab: "zab", scenario: "A", format: "svg" }, /format/],

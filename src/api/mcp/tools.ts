@@ -36,7 +36,7 @@ const SCENARIO = {
     type: "object",
     additionalProperties: { anyOf: [{ type: "string" }, { type: "integer" }] },
     description:
-      "Instead of scenario: the lab's parameters by name, with 64-bit numbers as strings. list_labs with lab shows them",
+      "The lab's parameters by name, with 64-bit numbers as strings. list_labs with lab shows them. Beside scenario, give only those that choose a state of its run, such as replica and stop",
   },
 } as const;
 
@@ -216,11 +216,8 @@ function pathOf(resource: string, given: Arguments, names: readonly string[]): s
 
 /** The given scenario as query parameters. */
 function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
-  if (scenario !== undefined && parameters !== undefined) {
-    throw new ArgumentError("scenario and parameters are both given; expected one of them");
-  }
-  if (scenario !== undefined) return [["scenario", String(scenario)]];
-  return textsOf(parameters);
+  const texts = textsOf(parameters);
+  return scenario === undefined ? texts : [["scenario", String(scenario)], ...texts];
 }
 
 function textsOf(parameters: unknown): [string, string][] {

@@ -2,7 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { conflictsWithName, findScenario } from "../../labs/named_scenarios.ts";
+import { resolveScenario } from "../../labs/named_scenarios.ts";
 import {
   explainRequestSchema,
   explainResponseSchema,
@@ -136,7 +136,8 @@ async function observationsOf(
   for (const [index, one] of sent.entries()) {
     const pointer = `/observations/${index}`;
     try {
-      const scenario = await scenarioOf(lab, one);
+      const parameters = Object.entries(one.parameters);
+      const scenario = await resolveScenario(lab, { scenario: one.scenario, parameters });
       if (known.has(scenario.flags)) {
         throw new Problem("invalid-body", [
           { detail: "another observation has the same scenario; expected each scenario once" },
@@ -151,18 +152,6 @@ async function observationsOf(
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
   return found;
-}
-
-async function scenarioOf(
-  lab: Lab,
-  { scenario, parameters }: SubmittedObservation,
-): Promise<Scenario> {
-  if (scenario === null) return lab.scenario(new Map(Object.entries(parameters)));
-  if (conflictsWithName(lab, Object.keys(parameters)).length === 0)
-    return findScenario(lab, scenario, Object.entries(parameters));
-  throw new Problem("invalid-body", [
-    { detail: "it has both scenario and parameters; expected one of them" },
-  ]);
 }
 
 function hashesOf(

@@ -10,7 +10,7 @@ export const PATH_DESCRIPTIONS = {
 } as const;
 
 export const SCENARIO_DESCRIPTION =
-  "The id of a scenario in any suite of the lab, such as `A`. Send either this or the lab's parameters.";
+  "The id of a scenario in any suite of the lab, such as `A`. It sets all parameters of the run, so add only those that choose a state within it.";
 
 export function describeAfter(stepName: string): string {
   return `Use the state after this ${stepName}, counted from 0. Default: the final state.`;

@@ -2,6 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { BatchCase } from "../../engine/check_batch.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { versionsOf } from "../../labs/version.ts";
 import {
   type HashedCase,
@@ -23,7 +24,7 @@ import {
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
-import { wholeScenario } from "../http/scenario_query.ts";
+import { noScenarioProblem } from "../http/scenario_query.ts";
 import { readText } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -87,12 +88,9 @@ async function scenarioOf(
 ): Promise<Scenario> {
   const query = new Map(Object.entries(parameters).map(([name, value]) => [name, String(value)]));
   const pointer = `/cases/${index}/${scenario == null ? "parameters" : "scenario"}`;
-  if (scenario != null && query.size > 0) {
-    const detail = "scenario and parameters are both given; expected one of them";
-    throw new Problem("invalid-body", [{ pointer, detail }]);
-  }
   try {
-    return await wholeScenario(lab, scenario == null ? query : query.set("scenario", scenario));
+    if (scenario == null && query.size === 0) throw await noScenarioProblem(lab);
+    return await resolveScenario(lab, { scenario, parameters: query });
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     throw new Problem(

@@ -1,16 +1,11 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import {
-  afterStep,
-  parameterOfFlag,
-  parametersOfFlags,
-  scenarioOfFlags,
-} from "../../labs/define.ts";
+import { afterStep, parametersOfFlags } from "../../labs/define.ts";
 import { digestsOf } from "../../labs/digests/digests.ts";
 import { runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
-import { conflictsWithName, findScenario } from "../../labs/named_scenarios.ts";
+import { resolveScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
 import { withLabFirst } from "../lab_folder/lab_option.ts";
@@ -69,40 +64,25 @@ export async function run({ args }: Invocation): Promise<number> {
   return EXIT.match;
 }
 
-/**
- * Reads the flags of the lab's program, or `--scenario ID` with those that a name allows. Some programs have their own --scenario,
- * but always with other flags.
- */
+/** Reads the flags of the lab's program, which may include `--scenario ID`. */
 async function scenarioIn(lab: Lab, flags: string): Promise<Scenario> {
-  const named = /(?:^| )--scenario[ =](\S+)/.exec(flags);
-  const others = flags.replace(named?.[0] ?? "", "").trim();
-  const names = (others.match(/(?<=^|\s)--\S+/g) ?? []).map(
-    (flag) => parameterOfFlag(lab, flag) ?? flag,
-  );
-  const isNamed = named !== null && conflictsWithName(lab, names).length === 0;
-  if (!isNamed) rejectMisusedFlags(lab, flags);
+  const [scenarioFlag = "", scenario] = /(?:^| )--scenario[ =](?!--)(\S+)/.exec(flags) ?? [];
+  const others = flags.replace(scenarioFlag, "").trim();
+  rejectMisusedFlags(others);
   try {
-    if (isNamed) return await findScenario(lab, named[1] as string, parametersOfFlags(lab, others));
-    return scenarioOfFlags(lab, flags);
+    const parameters = parametersOfFlags(lab, others);
+    const formatName = (name: string) => lab.parameters[name]?.flag ?? `--${name}`;
+    return await resolveScenario(lab, { scenario, parameters }, formatName);
   } catch (error) {
     throw error instanceof Problem ? error : new UsageError((error as Error).message);
   }
 }
 
-/** Gives specific errors for --format and --scenario, where the generic unknown-flag error would mislead. */
-function rejectMisusedFlags(lab: Lab, flags: string): void {
+/** Gives specific errors for --format and a leftover --scenario, where the generic unknown-flag error would mislead. */
+function rejectMisusedFlags(flags: string): void {
   const names: readonly string[] = flags.match(/(?<=^|\s)--[^\s=]+/g) ?? [];
   if (names.includes("--format")) throw new UsageError("--format is unknown; use --dump");
-  if (parameterOfFlag(lab, "--scenario") !== null || !names.includes("--scenario")) return;
-  const others = names.filter((name) => name !== "--scenario");
-  const unknown = others.find((name) => parameterOfFlag(lab, name) === null);
-  if (unknown !== undefined) throw new UsageError(`${unknown} is not a flag of ${lab.program}`);
-  const [first] = others;
-  throw new UsageError(
-    first === undefined
-      ? "--scenario takes one id"
-      : `--scenario is given with ${first}; expected one or the other`,
-  );
+  if (names.includes("--scenario")) throw new UsageError("--scenario takes exactly one value");
 }
 
 function parseBugs(lab: Lab, text: string): InjectedBugs {

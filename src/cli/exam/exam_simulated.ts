@@ -3,7 +3,7 @@ import { findingsOfCases } from "../../engine/case_findings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownOffers } from "../../engine/verdict/decide_suite.ts";
-import { LARGE } from "../../labs/named_scenarios.ts";
+import { LARGE } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";

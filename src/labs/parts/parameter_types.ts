@@ -182,12 +182,7 @@ export function readParameters<D extends ParameterDeclarations>(
   for (const [name, parameter] of Object.entries(declaration)) {
     const text = given.get(name);
     if (text === undefined) {
-      if (parameter.required) {
-        problems.push({
-          parameter: name,
-          detail: `${name} is missing; expected ${parameter.type.expected}`,
-        });
-      }
+      if (parameter.required) problems.push(missingParameter(name, parameter.type.expected));
       continue;
     }
     const value = parameter.type.parse(text);
@@ -206,6 +201,11 @@ function unknownParameter(declaration: ParameterDeclarations, name: string): Pro
     parameter: name,
     detail: `${quoted(name)} is not a parameter of this lab; expected one of ${known}`,
   };
+}
+
+/** The error for a required parameter without a value. */
+export function missingParameter(name: string, expected: string): ProblemItem {
+  return { parameter: name, detail: `${name} is missing; expected ${expected}` };
 }
 
 /** The error for an invalid text. */

@@ -41,7 +41,8 @@ async function recogniseSubmission({
 }: RecogniseInput): Promise<Recognition | null> {
   if (runLog !== null) {
     const { recogniseRunLog } = await import("../../diagnose/check/recognise_run_log.ts");
-    const isListed = likely !== null && likely.scenario !== null;
+    const isListed =
+      likely !== null && likely.scenario !== null && Object.keys(likely.parameters).length === 0;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
     return recogniseRunLog(runLog.runLog, runLog.of, REGISTRY, before);
   }

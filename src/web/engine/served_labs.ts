@@ -68,10 +68,12 @@ export async function verifyServedRun(input: {
   const { lab: id, scenario, parameters, after } = input.subject;
   if (after !== null) throw new Error(`${id} has only final dumps`);
   const lab = await openLab(id);
+  const query = new Map(Object.entries(parameters));
+  if (scenario !== null) query.set("scenario", scenario);
   const one =
-    scenario === null
-      ? caseOfParameters(lab, new Map(Object.entries(parameters)))
-      : recordedCase(lab, scenario);
+    scenario !== null && query.size === 1
+      ? recordedCase(lab, scenario)
+      : caseOfParameters(lab, query);
   if (one === null) throw new Error(`no case of ${id} has these parameters`);
   return check(lab, one, input.submission);
 }

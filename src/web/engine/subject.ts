@@ -1,7 +1,6 @@
-import { afterStep } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn } from "../../labs/lab_entry.ts";
-import { findScenario } from "../../labs/named_scenarios.ts";
+import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import type { BugRunInput } from "./protocol.ts";
@@ -15,11 +14,7 @@ export async function labOf(id: string): Promise<Lab> {
 export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   const { scenario, parameters, after } = subject;
   const lab = await labOf(subject.lab);
-  const found =
-    scenario === null
-      ? lab.scenario(new Map(Object.entries(parameters)))
-      : await findScenario(lab, scenario);
-  return after === null ? found : afterStep(found, after);
+  return resolveScenario(lab, { scenario, parameters: Object.entries(parameters), after });
 }
 
 /** The scenario of a subject, run by a program with a bug if one is given. For `form`, see ChangedScenario. */

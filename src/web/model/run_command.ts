@@ -1,6 +1,8 @@
 import { didYouMean } from "../../base/text/near_names.ts";
-import { idInLab } from "../../labs/parts/suite.ts";
-import type { LabSummary, ParameterSummary } from "../engine/protocol.ts";
+import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
+import type { LabSummary } from "../engine/protocol.ts";
+import { expandRun, type SummaryNames } from "./named_scenario.ts";
+import { asSentence } from "./sentence.ts";
 
 /** The run that a program's flags name: a listed scenario, or parameters. */
 interface ParsedCommand {
@@ -11,11 +13,7 @@ interface ParsedCommand {
   readonly errors: readonly string[];
 }
 
-interface LabFlags extends Pick<LabSummary, "id" | "program"> {
-  readonly scenarios: readonly { readonly id: string }[];
-  readonly unlisted: LabFlags["scenarios"];
-  readonly parameters: readonly Pick<ParameterSummary, "name" | "flag">[];
-}
+type LabFlags = SummaryNames & Pick<LabSummary, "program">;
 
 /** Matches a word of a shell command, which may be partly quoted, or an operator that ends a command or redirects it. */
 const SHELL_TOKEN =
@@ -26,7 +24,6 @@ const LINE_CONTINUATION = /[\\^`][ \t]*\r?\n/g;
 /** Flags that choose the output, not the run. */
 const OUTPUT_FLAGS = ["--dump", "--digests", "--events"];
 const AFTER_FLAG = "--dump-after";
-const SCENARIO_FLAG = "--scenario";
 
 /** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
 export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | null {
@@ -34,9 +31,8 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   const names = new Map([
     ...parameters.map(({ flag, name }) => [flag, name] as const),
     [AFTER_FLAG, AFTER_FLAG],
+    [SCENARIO_FLAG, SCENARIO_FLAG],
   ]);
-  // Many programs take a scenario id with this flag. In some labs, it is an ordinary parameter instead.
-  if (!names.has(SCENARIO_FLAG)) names.set(SCENARIO_FLAG, SCENARIO_FLAG);
   const known = [...names.keys(), ...OUTPUT_FLAGS];
   const words = splitCommands(text)
     .map((command) => argumentsIn(command.flatMap(splitFlag), program))
@@ -67,18 +63,12 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   }
   const after = given.get(AFTER_FLAG) ?? null;
   given.delete(AFTER_FLAG);
-  const named = given.get(SCENARIO_FLAG);
-  if (names.get(SCENARIO_FLAG) === SCENARIO_FLAG && named !== undefined) {
-    const scenario = idInLab(lab, named);
-    const ids = [...lab.scenarios, ...lab.unlisted].map(({ id }) => id);
-    if (!ids.includes(scenario)) {
-      const hint = didYouMean(scenario, ids, `expected one such as ${ids[0]}.`);
-      errors.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);
-    }
-    if (given.size > 1) errors.push(`Give ${SCENARIO_FLAG} or the flags of a run, not both.`);
-    return { scenario, parameters: {}, after, errors };
-  }
-  return { scenario: null, parameters: Object.fromEntries(given), after, errors };
+  const scenario = given.get(SCENARIO_FLAG) ?? null;
+  given.delete(SCENARIO_FLAG);
+  const formatName = (name: string) =>
+    parameters.find((parameter) => parameter.name === name)?.flag ?? `--${name}`;
+  const run = expandRun(lab, { scenario, parameters: Object.fromEntries(given) }, formatName);
+  return { ...run, after, errors: [...errors, ...run.errors.map(asSentence)] };
 }
 
 export const NO_FLAGS = "This has no flags; expected the command that ran your program.";

@@ -80,7 +80,7 @@ describe("assay mutant", () => {
     [["zab", "role-u32+role-padded", ...flags], "has more than one bug of encoding"],
     [["zab", "current-on-newepoch:4", ...flags], 'the variant is "4"; expected'],
     [["zab", "none", "--seed"], "--seed has no value"],
-    [["zab", "none", "--scenario", "A", "--rounds", "9"], "--scenario is given with --rounds; "],
+    [["zab", "none", "--scenario", "A", "--rounds", "9"], "--rounds can't be combined"],
     [["zab", "none", "--scenario", "A", "--format", "dump"], "--format is unknown; use --dump"],
     [["zab", "none", "--scenario", "A", "--x", "1"], "--x is not a flag of zabctl"],
     [["zab", "none", ...flags, "--dump-after", "1000"], "after"],

@@ -18,15 +18,7 @@ export async function readCommand(
   const errors = command?.errors ?? (text.trim() === "" ? [] : [NO_FLAGS]);
   if (command === null || errors.length > 0) return { subject: null, errors };
   const { scenario, parameters, after } = command;
-  return {
-    subject: {
-      lab: commandLab.id,
-      scenario,
-      parameters: scenario === null ? parameters : {},
-      after,
-    },
-    errors,
-  };
+  return { subject: { lab: commandLab.id, scenario, parameters, after }, errors };
 }
 
 /** A field for pasting the command of a run. Nothing is checked while the command has an error. */

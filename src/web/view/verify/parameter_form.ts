@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { defaultSubject, isSameRun, type Subject } from "../../../report/page_url.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
+import { missingParameter } from "../../../labs/parts/parameter_types.ts";
+import { defaultSubject, isSameRun, namesRun, type Subject } from "../../../report/page_url.ts";
+import type { JobError, LabSummary } from "../../engine/protocol.ts";
 
 /** The parameters of a submission while the user types them. Nothing is checked until "Check" is pressed. */
 export interface ParameterForm {
@@ -10,6 +11,8 @@ export interface ParameterForm {
   readonly isTyping: boolean;
   /** Whether "Check" was pressed and the result is pending. */
   readonly isChecking: boolean;
+  /** The missing parameters, if "Check" was pressed on an empty form. */
+  readonly missing: JobError | null;
   edit(next: Subject): void;
   /** Checks a scenario that a command names. */
   take(next: Subject): void;
@@ -22,6 +25,7 @@ interface Draft {
   readonly subject: Subject;
   /** The answer at the time when "Check" was pressed; undefined until then. */
   readonly before?: object | null;
+  readonly missing?: JobError | null;
 }
 
 export function useParameterForm({
@@ -29,7 +33,7 @@ export function useParameterForm({
   subject,
   asked,
   answer,
-  scenarios,
+  lab,
   choose,
 }: {
   /** The submission: a dump, a hash, digests or an event log. */
@@ -40,8 +44,8 @@ export function useParameterForm({
   asked: Subject | null;
   /** The verdict on `subject`, or the errors in its parameters; null while pending. */
   answer: object | null;
-  /** If the typed parameters match one of these scenarios, its id replaces them. */
-  scenarios: LabSummary["scenarios"];
+  /** If the typed parameters match one of its scenarios, that id replaces them. */
+  lab: LabSummary;
   choose(subject: Subject): void;
 }): ParameterForm {
   const [, redraw] = useState({});
@@ -54,6 +58,7 @@ export function useParameterForm({
   };
   const shown = asked ?? subject;
   const isTyping = typed !== null || asked !== null;
+  const missing = typed?.missing ?? null;
   const isChecking = typed?.before !== undefined;
   const isAnswered = isChecking && answer !== null && answer !== typed.before;
   const isError = answer !== null && "items" in answer;
@@ -64,6 +69,7 @@ export function useParameterForm({
     subject: typed?.subject ?? shown,
     isTyping,
     isChecking,
+    missing,
     edit(next) {
       const before = typed?.subject ?? shown;
       if (next.lab !== before.lab) {
@@ -73,7 +79,7 @@ export function useParameterForm({
       } else if (next.scenario !== null && next.scenario !== before.scenario) {
         put(null);
         choose(next);
-      } else put({ given, subject: next });
+      } else put({ given, subject: next, missing });
     },
     take(next) {
       put(null);
@@ -81,7 +87,9 @@ export function useParameterForm({
     },
     check() {
       const latest = draftRef.current?.given === given ? draftRef.current : null;
-      const next = withScenarioId(latest?.subject ?? shown, scenarios);
+      const next = withScenarioId(latest?.subject ?? shown, lab.scenarios);
+      // In a URL, an empty subject would select the lab's first scenario.
+      if (!namesRun(next)) return put({ given, subject: next, missing: emptyFormError(lab) });
       put(
         asked === null && isSameRun(next, subject)
           ? null
@@ -90,6 +98,13 @@ export function useParameterForm({
       choose(next);
     },
   };
+}
+
+function emptyFormError({ parameters }: LabSummary): JobError {
+  const items = parameters
+    .filter(({ required }) => required)
+    .map(({ name, expected }) => missingParameter(name, expected));
+  return { items };
 }
 
 function withScenarioId(subject: Subject, scenarios: LabSummary["scenarios"]): Subject {

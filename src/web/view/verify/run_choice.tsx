@@ -25,7 +25,8 @@ export function RunChoice({
   check: SubmissionCheck;
   form: RunForm;
 }) {
-  const { what, guess, result, error, run } = check;
+  const { what, guess, result, run } = check;
+  const error = form.missing ?? check.error;
   const { isAsking, isTyping } = form;
   const found = recognised === "unknown" ? null : recognised;
   return (

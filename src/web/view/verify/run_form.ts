@@ -31,7 +31,7 @@ export function useRunForm(
     subject,
     asked: isAsking ? prefilledSubject(lab.id, recognised) : null,
     answer: result ?? error,
-    scenarios: lab.scenarios,
+    lab,
     choose,
   });
   const [isCommandInvalid, setCommandInvalid] = useState(false);

@@ -1,6 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
-import { defaultSubject, EMPTY_STATE, guessIn, type Subject } from "../../../report/page_url.ts";
+import {
+  defaultSubject,
+  EMPTY_STATE,
+  guessIn,
+  namesRun,
+  type Subject,
+} from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_words.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
@@ -25,7 +31,7 @@ export function ServedView({
 }: Pick<ViewProps, "subject" | "state" | "change"> & SubmissionProps & { lab: ServedPreview }) {
   const { held, runLog } = submission;
   const given = held?.dump ?? state.sha256;
-  const isNamed = subject.scenario !== null || Object.keys(subject.parameters).length > 0;
+  const isNamed = namesRun(subject);
   const [result, setResult] = useServedReport(subject, isNamed ? given : null);
   const report = result instanceof Error ? null : result;
   const scenario = report?.scenario ?? subject.scenario ?? "";

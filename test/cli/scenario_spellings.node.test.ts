@@ -1,0 +1,158 @@
+import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { afterStep } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { expected } from "../../src/library.ts";
+import { parseFragment, type Subject } from "../../src/report/page_url.ts";
+import { hashOfFlags, hashOfRun } from "../../src/web/engine/run_hash.ts";
+import { labSummary } from "../../src/web/engine/summaries.ts";
+import { expandRun } from "../../src/web/model/named_scenario.ts";
+import { runCli } from "./support.ts";
+
+/** A spelling of a scenario means the same run in every front end, or is rejected by all of them. */
+
+const mcp = new Client({ name: "test", version: "1" });
+let oracle: Oracle;
+beforeAll(async () => {
+  oracle = await startOracle();
+  await mcp.connect(new StreamableHTTPClientTransport(new URL("/mcp", oracle.url)));
+});
+afterAll(async () => {
+  await mcp.close();
+  await oracle.stop();
+});
+
+const KV_B = "seed=7&ops=2000&keys=128&workload=partition";
+const KV_SMALL = "seed=1&ops=40&keys=4";
+const ZAB_D = "seed=1&nodes=1&rounds=200&proposals=5";
+
+/** A lab, a spelling, and the plain parameters that it stands for. */
+const VALID = [
+  ["zab", "scenario=D", ZAB_D],
+  ["zab", "scenario=zab/D", ZAB_D],
+  ["zab", ZAB_D, ZAB_D],
+  ["zab", "scenario=D&after=50", `${ZAB_D}&after=50`],
+  ["kv", "scenario=B", KV_B],
+  ["kv", "scenario=B&stop=heal", `${KV_B}&stop=heal`],
+  ["kv", "scenario=B&replica=3&stop=heal", `${KV_B}&replica=3&stop=heal`],
+  ["kv", "replica=3&scenario=kv/B&after=900", `${KV_B}&replica=3&after=900`],
+  ["kv", `${KV_SMALL}&scenario=partition&stop=heal`, `${KV_SMALL}&workload=partition&stop=heal`],
+] as const;
+
+/** A lab, a spelling, and what its error must say. */
+const INVALID = [
+  ["zab", "scenario=Z9", /scenario is "Z9"; expected one of A, B/],
+  ["zab", "scenario=D&seed=2", /seed can't be combined with (--)?scenario/],
+  ["zab", "scenario=D&after=200", /after is "200"/],
+  ["zab", "seed=1&nodes=1&rounds=200", /proposals/],
+  ["kv", "scenario=B&cut_from=3", /cut.from can't be combined with (--)?scenario/],
+  ["kv", "scenario=B&replica=5", /replica is "5"/],
+  ["kv", "scenario=B&stop=never", /stop is "never"/],
+  ["kv", "scenario=A&stop=heal", /stop is given with workload "default"/],
+  ["kv", "scenario=b&replica=3", /scenario is "b"; expected one of A, B/],
+  ["kv", `${KV_SMALL}&scenario=partitoin`, /workload is "partitoin"/],
+  ["kv", "scenario=partition", /seed/],
+  ["kv", "replica=3&stop=heal", /seed/],
+] as const;
+
+function splitQuery(query: string) {
+  const { scenario, after, ...parameters } = Object.fromEntries(new URLSearchParams(query));
+  return { ...(scenario && { scenario }), ...(after && { after: Number(after) }), parameters };
+}
+
+function toFlags(query: string): string[] {
+  return [...new URLSearchParams(query)].flatMap(([name, text]) => [
+    `--${name.replaceAll("_", "-")}`,
+    text,
+  ]);
+}
+
+function toProgramFlags(query: string): string[] {
+  return toFlags(query.replace("after=", "dump_after="));
+}
+
+/** Each returns a text with the expected hash, or throws the front end's error. */
+const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>> = {
+  async "the API"(lab, query) {
+    const response = await fetch(`${oracle.url}/v1/labs/${lab}/expected?${query}`);
+    const body = (await response.json()) as { sha256: string; detail: string };
+    if (response.status === 400) throw new Error(body.detail);
+    return body.sha256;
+  },
+  async MCP(lab, query) {
+    const { content, isError } = await mcp.callTool({
+      name: "expected",
+      arguments: { lab, ...splitQuery(query) },
+    });
+    const [{ text }] = content as [{ type: "text"; text: string }];
+    if (isError) throw new Error(text);
+    return text;
+  },
+  async "the CLI"(lab, query) {
+    const { code, stdout, stderr } = await runCli(["expected", "--lab", lab, ...toFlags(query)]);
+    if (code === 2) throw new Error(stderr);
+    return stdout;
+  },
+  async "the library"(lab, query) {
+    return (await expected({ lab, ...splitQuery(query) })).sha256;
+  },
+  async "the library, with top-level parameters"(lab, query) {
+    const { parameters, ...request } = splitQuery(query);
+    return (await expected({ lab, ...request, ...parameters })).sha256;
+  },
+  async "a link to the web UI"(lab, query) {
+    const subject = parseFragment(`#verify?lab=${lab}&${query}`).subject as Subject;
+    const { errors, ...run } = expandRun(await labSummary(findLab(lab)), subject);
+    if (errors.length > 0) throw new Error(errors.join());
+    return (await hashOfRun({ subject: { ...subject, ...run } })).sha256;
+  },
+  async "flags pasted into the web UI"(lab, query) {
+    return (await hashOfFlags({ lab, text: toProgramFlags(query).join(" ") })).sha256;
+  },
+};
+
+/** Simulates a run without the resolver. */
+function simulateHash(lab: string, query: string): Promise<string> {
+  const { parameters, after } = splitQuery(query);
+  const scenario = findLab(lab).scenario(new Map(Object.entries(parameters)));
+  return sha256Hex(simulate(after === undefined ? scenario : afterStep(scenario, String(after))));
+}
+
+describe.each(Object.entries(FRONT_ENDS))("%s", (_, findHash) => {
+  test.each(VALID)("accepts %s %s", async (lab, query, meaning) => {
+    expect(await findHash(lab, query)).toContain(await simulateHash(lab, meaning));
+  });
+
+  test.each(INVALID)("rejects %s %s", async (lab, query, message) => {
+    await expect(findHash(lab, query)).rejects.toThrow(message);
+  });
+});
+
+describe.each(VALID.filter(([, query]) => !query.includes("after")))(
+  "the final state of %s %s",
+  (lab, query, meaning) => {
+    test("is printed by assay mutant", async () => {
+      const { stdout } = await runCli(["mutant", lab, "none", ...toProgramFlags(query)]);
+      expect(stdout).toBe(await simulateHash(lab, meaning));
+    });
+
+    test("matches in a batch of verdicts", async () => {
+      const cases = [{ ...splitQuery(query), hash: await simulateHash(lab, meaning) }];
+      const response = await fetch(`${oracle.url}/v1/labs/${lab}/verdicts`, {
+        method: "POST",
+        body: JSON.stringify({ cases }),
+      });
+      expect(await response.json()).toMatchObject({
+        verdicts: [{ hash: "match" }],
+      });
+    });
+  },
+);
+
+test.each(INVALID)("assay mutant rejects %s %s", async (lab, query, message) => {
+  const result = await runCli(["mutant", lab, "none", ...toProgramFlags(query)]);
+  expect(result).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
+});
