@@ -1,18 +1,60 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
-import { describeGuess } from "./runs/scenario_words.ts";
-import type { Report } from "./schema.ts";
+import type { HealedState } from "../diagnose/recognition/healed_state.ts";
+import { WRONG_STEP } from "./diagnosis/findings.ts";
+import { describeGuess, describeHealedState, type Guess } from "./runs/scenario_words.ts";
+import type { FindingDocument, Report } from "./schema.ts";
 import { type Block, block } from "./words/block.ts";
+import { parameterOptions } from "./words/local_commands.ts";
 
 /** Marks a report whose scenario was recognised, and drops the findings that a wrong guess would give too. */
-export function withGuess(report: Report, guess: Report["guess"]): Report {
+export function withGuess(report: Report, guess: Guess | undefined): Report {
   if (guess === undefined) return report;
-  const guessed = { ...report, guess };
+  const guessed = { ...report, guess: { others: guess.others } };
   const { diagnosis } = report;
   if (diagnosis === null) return guessed;
+  if (guess.healed !== undefined && report.scenario !== null) {
+    // A correct program writes this dump, so it is no evidence of the bugs that give it too.
+    const findings = [buildHealedFinding(report, report.scenario, guess.healed)];
+    return { ...guessed, diagnosis: { ...diagnosis, findings } };
+  }
   // Some known bug explains a part of the difference between almost any two runs.
   const dropped: Certainty[] = mayBeOtherRun(guessed) ? ["consistent", "likely"] : ["consistent"];
   const findings = diagnosis.findings.filter(({ certainty }) => !dropped.includes(certainty));
   return { ...guessed, diagnosis: { ...diagnosis, findings } };
+}
+
+function buildHealedFinding(
+  report: Report,
+  scenario: string,
+  healed: HealedState,
+): FindingDocument {
+  const title = `The dump was taken when ${healed.procedure} returned`;
+  const atHeal = formatRequest(report, { scenario, ...healed.parameters });
+  return {
+    certainty: "likely",
+    bug: WRONG_STEP,
+    with: null,
+    kind: "transport",
+    title,
+    explanation: title,
+    detail: null,
+    evidence: describeHealedState(scenario, healed),
+    gives: null,
+    fix: `Use ${atHeal} to verify that state. If your run went on to the end, name only the scenario to see the cause.`,
+    runbook: null,
+    breaks: null,
+    changes: [],
+    changes_total: 0,
+    confirm: [],
+  };
+}
+
+/** Names a run in the way that the report was requested: with flags, or over HTTP. */
+function formatRequest({ lab, reproduce }: Report, parameters: Record<string, string>): string {
+  const pairs = Object.entries(parameters);
+  return reproduce.curl === null
+    ? `--lab ${lab} ${parameterOptions(pairs)}`
+    : `POST /v1/labs/${lab}/verify?${pairs.map((pair) => pair.join("=")).join("&")}`;
 }
 
 /** Whether only a guessed scenario speaks against a dump: it parses, breaks no invariant, and no bug gives it. */
@@ -22,12 +64,10 @@ export function mayBeOtherRun({ guess, violations, diagnosis }: Report): boolean
 }
 
 /** Says that a mismatch rests on a guess, and how to name the scenario. */
-export function guessBlocks({ guess, lab, scenario, reproduce }: Report): Block[] {
+export function guessBlocks(report: Report): Block[] {
+  const { guess, scenario } = report;
   if (guess === undefined || scenario === null) return [];
-  const how =
-    reproduce.curl === null
-      ? `--lab ${lab} --scenario ID`
-      : `POST /v1/labs/${lab}/verify?scenario=ID`;
+  const how = formatRequest(report, { scenario: "ID" });
   const advice = `Name yours with ${how}, or give its parameters instead of an id.`;
   return [block("guess", describeGuess({ id: scenario, ...guess }), advice)];
 }

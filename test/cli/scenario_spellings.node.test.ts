@@ -10,7 +10,7 @@ import { parseFragment, type Subject } from "../../src/report/page_url.ts";
 import { hashOfFlags, hashOfRun } from "../../src/web/engine/run_hash.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
 import { expandRun } from "../../src/web/model/named_scenario.ts";
-import { runCli } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** A spelling of a scenario means the same run in every front end, or is rejected by all of them. */
 
@@ -155,4 +155,37 @@ describe.each(VALID.filter(([, query]) => !query.includes("after")))(
 test.each(INVALID)("assay mutant rejects %s %s", async (lab, query, message) => {
   const result = await runCli(["mutant", lab, "none", ...toProgramFlags(query)]);
   expect(result).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
+});
+
+describe("a correct follower's snapshot after heal()", () => {
+  const follower = { lab: "kv", scenario: "B", replica: 3, stop: "heal" };
+  const verify = (dump: Uint8Array, ...flags: string[]) =>
+    runCli(["verify", write(temporaryFolder(), "follower.bin", dump), ...flags]);
+
+  test("gets flags that match instead of a bug, if no scenario is named", async () => {
+    const { dump } = await expected(follower);
+    const { code, stdout } = await verify(dump);
+    expect(code).toBe(1);
+    expect(stdout).toContain("scenario B when heal() returns");
+    expect(stdout).not.toMatch(/acknowledge|quorum/i);
+    const [, flags = ""] = /Use (.*) to verify/.exec(stdout) ?? [];
+    expect(await verify(dump, ...flags.split(" "))).toMatchObject({ code: 0 });
+    const response = await fetch(`${oracle.url}/v1/verify?format=text`, {
+      method: "POST",
+      body: dump,
+    });
+    expect(await response.text()).toContain("/v1/labs/kv/verify?scenario=B&stop=heal");
+  });
+
+  test("still gets a cause if it is submitted as the final state", async () => {
+    const { stdout } = await verify((await expected(follower)).dump, "--lab=kv", "--scenario=B");
+    expect(stdout).toMatch(/^ *cause.*acknowledge/m);
+  });
+
+  test("isn't recognised if a byte is wrong", async () => {
+    const dump = (await expected(follower)).dump.with(-1, 1);
+    const { stdout } = await verify(dump);
+    expect(stdout).toContain("Scenario B is a guess");
+    expect(stdout).not.toContain("--stop heal");
+  });
 });

@@ -38,6 +38,7 @@ test.each([
 
 test("the form takes a scenario's name with --replica and --stop", async () => {
   const page = await openDump("", FOLLOWER);
+  expect(await page.locator(".question code").innerText()).toBe("--scenario B --stop heal");
   await page
     .getByLabel("Paste your program's flags")
     .fill("--scenario B --replica 3 --stop heal --dump > follower.bin");

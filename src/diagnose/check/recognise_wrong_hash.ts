@@ -2,6 +2,7 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
+import { matchHealedState } from "../recognition/healed_state.ts";
 import type { Recognition } from "../recognition/recognise.ts";
 import { checkSubmission } from "./check_submission.ts";
 
@@ -20,9 +21,10 @@ export async function recogniseWrongHash(
       const submission = { kind: "hash" as const, sha256 };
       const { diagnosis } = await checkSubmission(expected, submission, "bugs", registry);
       const isFound = diagnosis?.findings.some(isReproducing);
-      if (isFound !== true) continue;
-      const found = { is_certain: true, is_right: false, is_guess: false };
-      return { ...found, lab, scenario: listed, shown: [] };
+      const healed = await matchHealedState(lab, listed, sha256);
+      const recognition = { lab, scenario: listed, shown: [], is_certain: true, is_right: false };
+      if (healed !== null) return { ...recognition, is_guess: true, healed };
+      if (isFound === true) return { ...recognition, is_guess: false };
     }
   }
   return null;

@@ -13,6 +13,7 @@ import { type BugVariant, bugsOf, variantsOf } from "../../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../../labs/parts/suite.ts";
 import { scenarioBeforeText } from "../transport/stray_text.ts";
 import { possibleCorruptions } from "../transport/transport_corruption.ts";
+import { type HealedState, matchHealedState } from "./healed_state.ts";
 import {
   fitsParameters,
   type InferredParameter,
@@ -88,6 +89,8 @@ export interface Recognition {
   readonly others?: readonly SuiteScenario[];
   /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
   readonly ambiguous_with?: string;
+  /** Set if the dump is wrong as the guessed scenario's final state, but correct at this earlier one. */
+  readonly healed?: HealedState;
   /** The run's parameters that can be inferred from the dump. */
   readonly shown: readonly InferredParameter[];
 }
@@ -145,7 +148,14 @@ export async function recognise(
   runContext?: RunContext,
 ): Promise<Recognition | null> {
   const found = await recogniseLab(dump, registry);
-  return found && recogniseInLab(found.lab, found.original, found.is_certain, runContext);
+  if (found === null) return null;
+  const recognition = await recogniseInLab(found.lab, found.original, found.is_certain, runContext);
+  const { lab, scenario, is_guess } = recognition;
+  // A small budget allows no extra run.
+  if (scenario === null || !is_guess || runContext?.diagnosis_work !== undefined)
+    return recognition;
+  const healed = await matchHealedState(lab, scenario, await sha256Hex(dump), runContext);
+  return healed === null ? recognition : { ...recognition, healed };
 }
 
 /** The lab of a dump, and the dump as it was before any damage in transport. */

@@ -1,6 +1,7 @@
 import { describeStepRange, joinList, nounWithIds } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
+import type { HealedState } from "../../diagnose/recognition/healed_state.ts";
 import type { InferredParameter } from "../../diagnose/recognition/inferred_parameters.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -28,9 +29,15 @@ export function describeAmbiguity(id: string): string {
   return `it is correct in scenario ${id}, but a program with a known bug writes the same in another scenario`;
 }
 
-/** The member that marks a report whose scenario was recognised. */
-export function guessOf({ others = [] }: Recognition): NonNullable<Report["guess"]> {
-  return { others: others.map(({ id }) => id) };
+/** What a report needs to know about a recognised scenario. */
+export type Guess = NonNullable<Report["guess"]> & Pick<Recognition, "healed">;
+
+export function guessOf({ others = [], healed }: Recognition): Guess {
+  return { others: others.map(({ id }) => id), ...(healed && { healed }) };
+}
+
+export function describeHealedState(id: string, { procedure }: HealedState): string {
+  return `This is the correct state of every replica in scenario ${id} when ${procedure} returns, but not the final state`;
 }
 
 export function describeGuess({ id, others }: GuessedScenario): string {
