@@ -88,7 +88,7 @@ const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>
       arguments: { lab, ...splitQuery(query) },
     });
     const [{ text }] = content as [{ type: "text"; text: string }];
-    if (isError) throw new Error(text);
+    if (isError) throw new Error(JSON.parse(text).detail);
     return text;
   },
   async "the CLI"(lab, query) {

@@ -61,3 +61,10 @@ test("an empty form asks for its parameters", async () => {
   await pressCheck(page);
   expect(await verdicts(page).first().innerText()).toMatch(/\bMATCH/);
 });
+
+test("a guessed scenario can still be confirmed after an empty form was checked", async () => {
+  const page = await openDump("", FOLLOWER);
+  await pressCheck(page);
+  await page.getByRole("button", { name: "Confirm" }).click();
+  expect(await verdicts(page).first().innerText()).toContain("MISMATCH");
+});

@@ -1,8 +1,8 @@
 import { didYouMean } from "../../base/text/near_names.ts";
+import { asSentence } from "../../base/text/sentences.ts";
 import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { expandRun, type SummaryNames } from "./named_scenario.ts";
-import { asSentence } from "./sentence.ts";
 
 /** The run that a program's flags name: a listed scenario, or parameters. */
 interface ParsedCommand {

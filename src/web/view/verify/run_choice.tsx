@@ -15,10 +15,9 @@ export function RunChoice({
   lab,
   subject,
   recognised,
-  choose,
   check,
   form,
-}: Pick<SubmissionState, "recognised" | "choose"> & {
+}: Pick<SubmissionState, "recognised"> & {
   labs: readonly LabPreview[];
   lab: LabSummary;
   subject: Subject;
@@ -39,7 +38,9 @@ export function RunChoice({
       isOpen={error !== null || isTyping}
     >
       {isAsking && <RunQuestion {...{ what, recognised }} />}
-      {isAsking && found !== null && <LikelyScenarios {...{ lab, guess, recognised, choose }} />}
+      {isAsking && found !== null && (
+        <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />
+      )}
       <SubjectForm
         {...{ labs, lab, error }}
         subject={form.subject}
