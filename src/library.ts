@@ -11,7 +11,7 @@ import type { OptionsBy } from "./engine/files/compare_options.ts";
 import * as assay from "./index.ts";
 import type { Lab, Scenario } from "./labs/lab.ts";
 import { findLabIn } from "./labs/lab_entry.ts";
-import { lookUpScenario, resolveScenario } from "./labs/named_scenarios.ts";
+import { resolveScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
@@ -109,26 +109,24 @@ async function scenarioOf(request: ScenarioRequest): Promise<Scenario> {
   const lab = await findLabIn(REGISTRY, String(request.lab)).load();
   return resolveScenario(lab, {
     scenario,
-    parameters: await collectParameters(lab, request),
+    parameters: collectParameters(lab, request),
     after: after === undefined ? null : String(after),
   });
 }
 
-/** Merges `parameters` with the lab's parameters at the top level of a request. Other top-level keys are the caller's business. */
-async function collectParameters(lab: Lab, request: ScenarioRequest): Promise<Map<string, string>> {
+/** Merges `parameters` with the top-level keys that choose a state of the run. Other keys may be the caller's own data. */
+function collectParameters(lab: Lab, request: ScenarioRequest): Map<string, string> {
   const texts = new Map<string, string>();
   for (const [name, value] of Object.entries(request.parameters ?? {})) {
     texts.set(name, formatParameter(name, value));
   }
-  const named = request.scenario == null ? null : await lookUpScenario(lab, request.scenario);
   for (const [name, value] of Object.entries(request)) {
-    if (!Object.hasOwn(lab.parameters, name) || value == null) continue;
+    if (!lab.parameters[name]?.is_view || value == null) continue;
     const text = formatParameter(name, value);
     if (texts.has(name) && texts.get(name) !== text) {
       throw invalidArgument(name, value, `the same value as parameters.${name}`);
     }
-    // A row of a caller's test table may repeat its scenario's values.
-    if (text !== named?.parameters[name]) texts.set(name, text);
+    texts.set(name, text);
   }
   return texts;
 }

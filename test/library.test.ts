@@ -64,8 +64,8 @@ describe("verify", () => {
   });
 });
 
-test("a request may have unrelated keys, and repeat its scenario's values", async () => {
-  const row = { ...D, title: "one node", options: {}, nodes: 1, seed: undefined };
+test("a request may have unrelated keys, even with a parameter's name", async () => {
+  const row = { ...D, title: "one node", options: {}, nodes: ["alpha"], seed: 7 };
   expect(await expected(row)).toEqual(await expected(D));
 });
 

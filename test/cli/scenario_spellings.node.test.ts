@@ -99,9 +99,11 @@ const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>
   async "the library"(lab, query) {
     return (await expected({ lab, ...splitQuery(query) })).sha256;
   },
-  async "the library, with top-level parameters"(lab, query) {
+  async "the library, with top-level replica and stop"(lab, query) {
     const { parameters, ...request } = splitQuery(query);
-    return (await expected({ lab, ...request, ...parameters })).sha256;
+    const { replica, stop, ...others } = parameters ?? {};
+    const spelling = lab === "kv" ? { replica, stop, parameters: others } : { parameters };
+    return (await expected({ lab, ...request, ...spelling })).sha256;
   },
   async "a link to the web UI"(lab, query) {
     const subject = parseFragment(`#verify?lab=${lab}&${query}`).subject as Subject;
