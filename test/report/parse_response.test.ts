@@ -26,7 +26,7 @@ function objectsIn(value: unknown, path = ""): [string, Json][] {
 }
 
 /** Whether the object at a path is a map, whose names are data and not members. */
-const isMap = (path: string): boolean => path.endsWith(".parameters");
+const isMap = (path: string): boolean => /\.(parameters|query)$/.test(path);
 
 async function bisection() {
   const scenario = published(findLab("zab"), "D");
