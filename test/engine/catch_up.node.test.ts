@@ -118,6 +118,19 @@ describe("a wrong store", () => {
     },
   );
 
+  test("keeps the replay as a suspect only if no failing run was compared at the heal", async () => {
+    const heal = (healed, { log, commit }) => {
+      const state = [...new Map(log.slice(1))].filter(([, value]) => value !== null);
+      for (const replica of healed)
+        Object.assign(replica, { log: [...log], commit, state: new Map(state) });
+    };
+    const { replayAdvice } = kv.catch_up;
+    expect((await examine({ has: BOTH, heal })).log).toContain(replayAdvice);
+    expect((await examine({ has: BOTH, slip: "the cut isn't cleared" })).log).not.toContain(
+      replayAdvice,
+    );
+  });
+
   test("that stops too late is told where the run must end", async () => {
     const { exam, log } = await examine({ has: BOTH, slip: "the stop comes after the proposal" });
     expect(exam.conclusion.catch_up.kind).toBe("stop");

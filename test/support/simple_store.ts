@@ -17,6 +17,8 @@ export interface SimpleStore {
     | "the stop comes after the proposal"
     | "the cut isn't cleared"
     | "proposals stop at a quorum";
+  /** Replaces the replay, in the form of SLIPS. */
+  readonly heal?: (healed, leader) => void;
   readonly porting?: Porting;
 }
 
@@ -115,7 +117,7 @@ export function runStore(store: SimpleStore, line: string) {
     if (isCut && i === Math.floor(ops / cutDivisor)) away = cut.map((id) => replicas[id]);
     const heals = isCut && i === Math.floor((ops * 3) / 4);
     if (heals) {
-      const wrongHeal = SLIPS[slip] ?? WRONG_REPLAYS[slip];
+      const wrongHeal = store.heal ?? SLIPS[slip] ?? WRONG_REPLAYS[slip];
       if (wrongHeal) wrongHeal(away, leader);
       else for (const one of away) replay(one, leader);
       if (slip !== "the cut isn't cleared") away = [];

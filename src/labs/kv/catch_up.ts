@@ -16,6 +16,8 @@ export const catchUp: CatchUp = {
     "heal() must call truncate_and_replay on each follower that was cut off: take the leader's log, empty the state, and apply all that the leader has committed.",
   laterAdvice:
     "There are three suspects: propose(), which must reach every connected follower; a partition that heal() didn't clear; and the log that its truncate_and_replay left behind, which no snapshot shows.",
+  replayAdvice:
+    "No failing run was compared when heal() returned, so also check that the replay applies every committed entry.",
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader.",
   healOf(parameters) {

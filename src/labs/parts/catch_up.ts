@@ -12,6 +12,8 @@ export interface CatchUp {
   readonly advice: string;
   /** What to check if a follower is correct when the procedure returns, and wrong later. */
   readonly laterAdvice: string;
+  /** What to add if the follower was seen to be correct only in other runs than those that fail. */
+  readonly replayAdvice: string;
   /** What to check if the leader is wrong only in runs that end when the procedure returns. */
   readonly stopAdvice: string;
   /** `parameters` are those of a scenario, as JSON. null for a run that never heals. */

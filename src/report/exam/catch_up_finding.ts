@@ -17,6 +17,8 @@ interface HealedCase extends Heal {
   readonly name: string;
   /** The parameters without the replica. */
   readonly run: string;
+  /** The same without the stop. */
+  readonly workload: string;
   readonly isWrong: boolean;
   readonly sha256: string | undefined;
   readonly listing: Case["listing"];
@@ -67,21 +69,37 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
     const heal = report && catchUp.healOf(report.parameters);
     if (report === null || heal === null) return [];
     const { parameters, verdict, actual } = report;
-    const run = JSON.stringify({ ...parameters, [catchUp.parameters.replica]: undefined });
-    return { ...heal, name, run, isWrong: verdict !== "match", sha256: actual?.sha256, listing };
+    const { replica, stop } = catchUp.parameters;
+    const run = JSON.stringify({ ...parameters, [replica]: undefined });
+    const workload = JSON.stringify({ ...parameters, [replica]: undefined, [stop]: undefined });
+    return {
+      ...heal,
+      name,
+      run,
+      workload,
+      isWrong: verdict !== "match",
+      sha256: actual?.sha256,
+      listing,
+    };
   });
 }
 
 /** Blames the heal, unless the follower `wasSeenAtHeal`, and every case that ends there passed. */
 function describeLag(
-  { procedure, advice, laterAdvice }: CatchUp,
+  { procedure, advice, laterAdvice, replayAdvice }: CatchUp,
   healed: readonly HealedCase[],
   { who, evidence, wasSeenAtHeal }: { who: string; evidence: string; wasSeenAtHeal: boolean },
 ): Pick<CatchUpFinding, "message" | "fix"> {
   if (!wasSeenAtHeal || healed.some(({ stops, isWrong }) => stops && isWrong))
     return { message: `${who} hasn't converged after ${procedure}: ${evidence}.`, fix: advice };
   const message = `${who} is correct in every case that ends when ${procedure} returns, and wrong later: ${evidence}.`;
-  return { message, fix: laterAdvice };
+  // A replay that loses only certain entries may pass the few runs that stop.
+  const stopped = new Set(healed.filter(({ stops }) => stops).map(({ workload }) => workload));
+  const isSameRun = healed.some(
+    ({ workload, isWrong, listing }) =>
+      stopped.has(workload) && (isWrong || listing?.verdict === "mismatch"),
+  );
+  return { message, fix: isSameRun ? laterAdvice : `${laterAdvice} ${replayAdvice}` };
 }
 
 function findWrongStop(
