@@ -89,9 +89,10 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const reach = mutations.reach(scenario);
     const right = hex(runOf(scenario).dump());
-    expect(reach.mutations.size).toBeLessThan(mutations.count);
-    for (let number = 1; number <= mutations.count; number++) {
-      if (reach.mutations.has(number)) continue;
+    const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
+    const unreached = numbers.filter((number) => !reach.mutations.has(number));
+    expect(unreached.length).toBeGreaterThan(0);
+    for (const number of unreached) {
       expect(
         ended(() => mutations.start(scenario, number)),
         mutations.idOf(number),
