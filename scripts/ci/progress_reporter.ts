@@ -1,19 +1,25 @@
-import type { Reporter, TestSpecification } from "vitest/node";
+import { MinimalReporter, type TestModule, type TestSpecification } from "vitest/node";
 
 const FILES_PER_LINE = 25;
 
-/** Prints a line now and then, so that a long run of passing tests doesn't look stuck. */
-export default class ProgressReporter implements Reporter {
+/** Prints failures in full, and otherwise only a line now and then, so that a long run doesn't look stuck. */
+export default class ProgressReporter extends MinimalReporter {
   private projects = "";
   private total = 0;
   private finished = 0;
 
-  onTestRunStart(specifications: readonly TestSpecification[]): void {
+  override onTestRunStart(specifications: readonly TestSpecification[]): void {
+    super.onTestRunStart(specifications);
     this.projects = [...new Set(specifications.map(({ project }) => project.name))].join(", ");
     this.total = specifications.length;
   }
 
-  onTestModuleEnd(): void {
+  override reportTestSummary(): void {
+    // steps.sh prints the totals of all groups.
+  }
+
+  override onTestModuleEnd(testModule: TestModule): void {
+    super.onTestModuleEnd(testModule);
     this.finished++;
     // The slowest files run first, so report the first one too.
     if (this.finished % FILES_PER_LINE !== 1) return;

@@ -31,7 +31,7 @@ plain_unless_terminal() {
 # Name the longest group first.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
-  local folder="build/tests/$kind" options=(--reporter=minimal --reporter=./scripts/ci/progress_reporter.ts --reporter=json)
+  local folder="build/tests/$kind" options=(--reporter=./scripts/ci/progress_reporter.ts --reporter=json)
   shift
   case $kind in
     quick) options+=(--tags-filter='!deep') ;;
@@ -49,7 +49,7 @@ tests() {
     rm -f "$folder/$group.json"
     # workerd warns whenever a test reads NDJSON as text.
     vitest run "${projects[@]}" "${options[@]}" --maxWorkers="$workers" --outputFile.json="$folder/$group.json" 2>&1 |
-      grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' | plain_unless_terminal &
+      grep --line-buffered -av -e '^JSON report written' -e '^console warning; message = Called .text() on an HTTP body' | plain_unless_terminal &
     pids+=("$!")
   done
   wait "${pids[@]}" || true
