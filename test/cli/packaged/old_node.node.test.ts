@@ -1,6 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { beforeAll, describe, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { install, installNode } from "../../../scripts/package/packed.ts";
 import { testRows } from "../../support/deep.ts";
 import { HASH_OF_A, run, temporaryFolder, write } from "../support.ts";
@@ -27,6 +27,9 @@ describe("Debian 12's Node 18 and npm 9", () => {
     env = { PATH: pathWith(dirname(node), join(tools, "node_modules/.bin")) };
     checkout = copyOfCheckout(join(temporaryFolder(), "a clone"));
   });
+
+  // This folder is so large that the usual cleanup would time out.
+  afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
   test("a fresh clone installs and builds itself", async () => {
     const args = ["expected", "--lab=zab", "--scenario=A"];
