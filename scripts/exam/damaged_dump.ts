@@ -1,18 +1,19 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { selectCases } from "../../src/cli/exam/cases.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { runProgram } from "../../src/cli/program/program.ts";
+import { scenarioById } from "../../src/labs/define.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { type Port, programOf } from "./ports.ts";
 import type { Tally } from "./tally.ts";
 
+/** The scenario of the README's examples. */
+const SCENARIO = "A";
 const RUN_SETTINGS = { timeoutMilliseconds: 60_000, required: [], without: [] };
 
-/** A dump of a published scenario, with one bit flipped. */
+/** A correct dump with one bit flipped. */
 export interface DamagedDump {
   readonly lab: Lab;
-  readonly scenarioName: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
@@ -28,7 +29,7 @@ export async function examineDamage(
   port: Port,
 ): Promise<DamagedDump | null> {
   const checker = new RemoteChecker(origin);
-  const { name, scenario } = draws.pick(selectCases(lab, "published"));
+  const scenario = scenarioById(lab, SCENARIO);
   const program = shellWord(programOf(port, lab.program));
   const output = await runProgram({ ...RUN_SETTINGS, program }, `${scenario.flags} --dump`);
   const bytes = Uint8Array.from(output.kind === "output" ? output.stdout : []);
@@ -43,12 +44,12 @@ export async function examineDamage(
   const summary = `byte ${offset} changed, and the oracle reports ${place}`;
   tally.check(divergence?.offset === offset, `${command}: ${summary}`);
   console.log(`${port.name} ${lab.program}: ${summary}`);
-  return { lab, scenarioName: name, bytes };
+  return { lab, bytes };
 }
 
 /** Prints the text report that curl would get. It must mark the wrong byte, and quote the runbook. */
 export async function showReport(tally: Tally, origin: string, dump: DamagedDump): Promise<void> {
-  const path = `/v1/labs/${dump.lab.id}/verify?scenario=${dump.scenarioName}&format=text`;
+  const path = `/v1/labs/${dump.lab.id}/verify?scenario=${SCENARIO}&format=text`;
   const response = await fetch(origin + path, { method: "POST", body: dump.bytes });
   const report = await response.text();
   console.log(`\nThe oracle's report on the first of them:\n\n${report.trimEnd()}`);
