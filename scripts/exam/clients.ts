@@ -10,7 +10,7 @@ import { formatScore, printRow } from "./table.ts";
 
 /** An example in conformance/examples/clients: a test that posts dump.bin. It needs the tools of its language's port. */
 interface Client {
-  /** What it needs beyond those tools. */
+  /** The client needs these in addition to its port's tools. */
   readonly tools?: readonly Tool[];
   /** Commands to run before the test, each with what its failure means. */
   readonly steps: readonly (readonly [command: string, failure: string])[];

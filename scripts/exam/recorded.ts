@@ -17,7 +17,7 @@ export interface RunGroup {
   readonly runs: readonly RecordedRun[];
 }
 
-/** What cross_test.sh runs: each published scenario, and the `basic` suite. */
+/** cross_test.sh runs each published scenario and the `basic` suite. */
 export function mainGroups(lab: Lab): RunGroup[] {
   const published = suiteById(lab.suites, "published")?.scenarios ?? [];
   return [
@@ -26,7 +26,7 @@ export function mainGroups(lab: Lab): RunGroup[] {
   ];
 }
 
-/** What integration.sh runs: those, the `catalogue` suite, and the vectors in fixtures/. */
+/** integration.sh runs the main groups, the `catalogue` suite, and the vectors in fixtures/. */
 export function recordedGroups(lab: Lab): RunGroup[] {
   const fixtures = "request" in lab.parameters ? ["vectors", "requests"] : ["vectors"];
   return [

@@ -48,6 +48,7 @@ function readOptions(options: ServeOptions): { port: number; folders: string[] }
   return { port, folders: labs.map((lab) => resolve(lab)) };
 }
 
+/** files.ts has this too, but an old Node can't import that module. */
 function isFolder(path: string): boolean {
   return existsSync(path) && statSync(path).isDirectory();
 }

@@ -182,7 +182,7 @@ function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[])
   if (first === undefined) return [];
   const commandLine = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
   return [
-    `What was recorded stays. To replace ${shownName(first)}:`,
+    `Assay kept the old recording. To replace ${shownName(first)}:`,
     commandLine(first),
     ...(others.length > 0 ? ["To replace all changed cases:", commandLine("*")] : []),
   ];

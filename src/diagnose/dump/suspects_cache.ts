@@ -8,7 +8,7 @@ import { Suspects } from "./suspects.ts";
 const CACHE_BYTES = 8 * 1024 * 1024;
 
 interface Entry {
-  /** What counts against the budget. */
+  /** Only these suspects count against the budget. */
   readonly kept: Suspects;
   /** All suspects. If they exceed the budget, they last only until the garbage collector needs their memory. */
   readonly complete: WeakRef<Suspects>;

@@ -71,7 +71,7 @@ export async function readPrintedDigests(start: Start): Promise<ReadDigests> {
   };
 }
 
-/** What a case keeps of the report on its digests. */
+/** Extracts the fields of a digests report that are stored in the case's result. */
 export function locateWrongDigests({
   first_divergence: first,
   steps,

@@ -21,7 +21,7 @@ export type LeadKind =
   | "invariant"
   | "state";
 
-/** What a command has found. It leaves out what it doesn't look for. */
+/** The evidence for choosing a lead. A command omits the optional fields that it doesn't check. */
 export interface LeadFacts {
   readonly isNondeterministic: boolean;
   readonly ignoresFlags: boolean;

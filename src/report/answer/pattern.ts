@@ -15,7 +15,7 @@ export interface Pattern {
   readonly needsDivergence?: boolean;
 }
 
-/** All that apply. leads.ts chooses among them. */
+/** The patterns found in an exam, by kind. leads.ts chooses which one to show. */
 export type Patterns = { readonly [Kind in Pattern["kind"]]?: Pattern | undefined };
 
 export function findPatterns(exam: Exam): Patterns {

@@ -29,7 +29,7 @@ export function describeAmbiguity(id: string): string {
   return `it is correct in scenario ${id}, but a program with a known bug writes the same in another scenario`;
 }
 
-/** What a report needs to know about a recognised scenario. */
+/** For a guessed scenario: the other candidates, and the healed state if the dump matches it. */
 export type Guess = NonNullable<Report["guess"]> & Pick<Recognition, "healed">;
 
 export function guessOf({ others = [], healed }: Recognition): Guess {
