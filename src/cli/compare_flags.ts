@@ -25,10 +25,12 @@ export function compareOptionsIn(line: CommandLine): CompareOptions {
 function optionFile(line: CommandLine, option: string, name: string, expected: string): OptionFile {
   const open = (path: string, from: string): OptionFile | null => {
     const folders = path.startsWith("/") ? ancestorFolders(name) : [dirname(from)];
-    const found = folders.map((one) => join(one, path)).find((one) => existsSync(one));
-    if (found === undefined) return null;
-    protectInput(line, found, `imported by ${from}`);
-    return { name: found, text: readText("the import", found, `expected ${expected}`) };
+    const importPath = folders
+      .map((folder) => join(folder, path))
+      .find((candidate) => existsSync(candidate));
+    if (importPath === undefined) return null;
+    protectInput(line, importPath, `imported by ${from}`);
+    return { name: importPath, text: readText("the import", importPath, `expected ${expected}`) };
   };
   return { name, text: readText(`--${option}`, name, `expected ${expected}`), open };
 }

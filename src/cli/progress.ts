@@ -39,12 +39,12 @@ export function firstFailureLogger(
 ): (row: readonly (Case | null)[]) => void {
   let isDone = process.stderr.isTTY === true;
   return (row) => {
-    const at = row.findIndex((one) => one !== null && isBad(one.outcome));
-    const one = row[at];
-    if (isDone || !one) return;
+    const at = row.findIndex((result) => result !== null && isBad(result.outcome));
+    const failure = row[at];
+    if (isDone || !failure) return;
     isDone = true;
-    const name = [names[at] ?? [], shownName(one.name)].flat().join(":");
-    logProgress(command, `first failure, in ${name}: ${caseSummary(one) || one.outcome}`);
+    const name = [names[at] ?? [], shownName(failure.name)].flat().join(":");
+    logProgress(command, `first failure, in ${name}: ${caseSummary(failure) || failure.outcome}`);
   };
 }
 

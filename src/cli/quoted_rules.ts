@@ -12,7 +12,7 @@ export function quotedSections(
   { explanations, closest }: ExplainResponse,
 ): ExplainReport["rules"] {
   const changes = [...explanations, ...(closest === null ? [] : [closest])].flatMap(
-    (one) => one.changes,
+    (explanation) => explanation.changes,
   );
   const named = new Set([...divergences, ...changes].flatMap(({ section }) => section ?? []));
   const quoted = [...named].map((section) => [section, quoteOfSection(section)] as const);
@@ -35,8 +35,8 @@ export function brokenRuleOf(
 }
 
 export function firstEventOf(divergences: readonly RunDivergence[]): ExplainReport["first_event"] {
-  const found = divergences.find(({ section }) => section !== null);
-  if (found === undefined) return null;
-  const { sentence, section, lines, around } = found;
+  const divergence = divergences.find(({ section }) => section !== null);
+  if (divergence === undefined) return null;
+  const { sentence, section, lines, around } = divergence;
   return { sentence, section, lines: [...lines, ...around] };
 }

@@ -32,7 +32,9 @@ function sourceOf(file: string): string | null {
   } catch {
     return null;
   }
-  const name = Object.keys(dependencies).find((one) => /^(@[^/]+\/)?assay$/.test(one)) ?? "assay";
+  const name =
+    Object.keys(dependencies).find((dependency) => /^(@[^/]+\/)?assay$/.test(dependency)) ??
+    "assay";
   const source = dependencies[name];
   if (typeof source !== "string") return null;
   if (!source.includes(":")) return name === "assay" ? null : `${name}@${source}`;

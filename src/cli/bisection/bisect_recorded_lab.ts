@@ -40,20 +40,20 @@ import { type SkippedSteps, searchUnproven, unprovenSteps } from "./unproven_ste
 export function bisectRecordedLab(
   context: RecordedLabContext,
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<BisectResult> {
   const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
   const budget = integerOption(context.line, "budget", 120, 1, 86_400);
   return context.expectedDumps.reference === null || program.settings.without.includes("dump-after")
-    ? bisectByDigests(context, program, one)
-    : bisect(new ReferenceSteps(context, program, one, steps, budget));
+    ? bisectByDigests(context, program, testCase)
+    : bisect(new ReferenceSteps(context, program, testCase, steps, budget));
 }
 
 /** Without the dumps after steps, there is nothing to search. A normal exam of the case finds the first wrong digest. */
 async function bisectByDigests(
   context: RecordedLabContext,
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<BisectResult> {
   const { lab, expectedDumps } = context;
   const { without } = program.settings;
@@ -70,14 +70,14 @@ async function bisectByDigests(
     return refuse("Without it, your program needs --digests, which --without leaves out");
   const isRecorded = expectedDumps.reference === null;
   const source = isRecorded ? "recorded digests" : "the reference's digests";
-  const expected = await expectedDumps.digestsOf(one);
+  const expected = await expectedDumps.digestsOf(testCase);
   if (expected === null) return refuse(`Without it, bisect needs ${source}`);
   const isExact = ignoresNothing(context.settings);
   if (!isExact) {
-    const doubt = await doubtOnDigests(program, one, expected);
+    const doubt = await doubtOnDigests(program, testCase, expected);
     if (doubt !== null) return refuse(doubt);
   }
-  const named = folderCase(context.lab, one);
+  const named = folderCase(context.lab, testCase);
   const run = await new RecordedLabProgram(context, program).run(named);
   const result = caseOfRun(named.name, run);
   if (isExact && result.outcome !== "trouble" && result.listing === undefined) {
@@ -105,7 +105,7 @@ async function bisectByDigests(
     const shown = isFinalDumpCorrect
       ? []
       : [renderText(report, paint, isDetailed, { bisected: exam }).trimEnd()];
-    const advice = adviceOnStates(exam, folderInfoOf(context), one.name);
+    const advice = adviceOnStates(exam, folderInfoOf(context), testCase.name);
     return paragraphs([[sentence.join("; ")], shown, advice]);
   };
   return { ...result, text };
@@ -114,10 +114,10 @@ async function bisectByDigests(
 /** Why digests alone can't decide a run in which some fields may differ; null if they are all equal. */
 async function doubtOnDigests(
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
   expected: DigestList,
 ): Promise<string | null> {
-  const actual = (await collectDigests(program, one))?.list;
+  const actual = (await collectDigests(program, testCase))?.list;
   if (!actual) return "Without it, your program needs --digests";
   const run = { first: expected.first, steps: expected.words.length };
   const { count, at } = unprovenSteps(run, expected, actual);
@@ -219,24 +219,24 @@ class ReferenceSteps implements SteppedCase {
   constructor(
     context: RecordedLabContext,
     program: UserProgram,
-    one: RecordedCase,
+    testCase: RecordedCase,
     steps: number | null,
     budget: number,
   ) {
-    this.command = program.dumpCommand(one);
+    this.command = program.dumpCommand(testCase);
     this.context = context;
     this.program = program;
-    this.one = one;
+    this.one = testCase;
     this.steps = steps;
     this.budget = budget;
   }
 
   async begin() {
-    const { context, program, one } = this;
-    const expected = await context.expectedDumps.digestsOf(one);
-    const failure = context.expectedDumps.digestsFailure(one);
+    const { context, program, one: testCase } = this;
+    const expected = await context.expectedDumps.digestsOf(testCase);
+    const failure = context.expectedDumps.digestsFailure(testCase);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
-    const { output, list: actual = null } = (await collectDigests(program, one)) ?? {};
+    const { output, list: actual = null } = (await collectDigests(program, testCase)) ?? {};
     if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isUnrelated) {
       throw new ProgramFailure(output.failure);
     }
@@ -282,27 +282,30 @@ class ReferenceSteps implements SteppedCase {
   }
 
   async findFormatDifference(run: RunSteps): Promise<BisectResult | null> {
-    const seen = this.reformattedStep;
-    if (seen === null) return null;
+    const reformattedStep = this.reformattedStep;
+    if (reformattedStep === null) return null;
     this.comparesFormatting = true;
     const { step } = await searchDumps(this, run);
     // The search misses a difference that is gone by the last step.
-    if (step === null && !(await this.isWrongAfter(seen))) return null;
+    if (step === null && !(await this.isWrongAfter(reformattedStep))) return null;
     const values = this.skipped === null ? "all values" : "the compared values";
-    const when = step === null ? `in step ${seen}` : `from step ${step} on`;
+    const when = step === null ? `in step ${reformattedStep}` : `from step ${step} on`;
     const note = `${values} are correct, but ${when} they are written in another way`;
-    return this.reportOn(step ?? seen, this.skipped === null ? note : `${note}; ${this.skipped}`);
+    return this.reportOn(
+      step ?? reformattedStep,
+      this.skipped === null ? note : `${note}; ${this.skipped}`,
+    );
   }
 
   async checkEnd() {
-    const { context, program, one, digests } = this;
-    const dump = await program.dump(one);
+    const { context, program, one: testCase, digests } = this;
+    const dump = await program.dump(testCase);
     if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
     const report = await checkRecordedDump(
       context,
       program,
-      one,
-      await context.expectedDumps.dumpOf(one),
+      testCase,
+      await context.expectedDumps.dumpOf(testCase),
       dump,
     );
     const why = this.whyDigestsFail;
@@ -314,7 +317,7 @@ class ReferenceSteps implements SteppedCase {
       isBudgetSpent: this.skipped !== null,
     };
     if (digests.listing?.verdict !== "mismatch") return end;
-    const command = program.digestsCommand(one);
+    const command = program.digestsCommand(testCase);
     const { digestMismatch } = this;
     return {
       ...end,
@@ -368,15 +371,21 @@ class ReferenceSteps implements SteppedCase {
   }
 
   private async reportOn(step: number, note: string): Promise<BisectResult> {
-    const { context, program, one } = this;
+    const { context, program, one: testCase } = this;
     const { expected, dump } = this.wrong as StatePair;
     const difference = await stateDifference(context, expected.dump, dump);
     const { only = [], line = null } = difference ?? {};
     const settings = { ...context.settings, only };
-    const report = await checkRecordedDump({ ...context, settings }, program, one, expected, dump);
+    const report = await checkRecordedDump(
+      { ...context, settings },
+      program,
+      testCase,
+      expected,
+      dump,
+    );
     const before = line === null ? [] : linesBefore(dump, line);
     const more = textOf([[block("before", ...before)]]);
-    return mismatchResult(program.dumpCommand(one, step), note, report, more);
+    return mismatchResult(program.dumpCommand(testCase, step), note, report, more);
   }
 
   /**
@@ -388,8 +397,8 @@ class ReferenceSteps implements SteppedCase {
     expected: DigestList | null,
   ): Promise<string | null> {
     const last = first + steps - 1;
-    const agree = async (one: Uint8Array, other: Uint8Array) =>
-      (await stateDifference(this.context, one, other)) === null;
+    const agree = async (a: Uint8Array, b: Uint8Array) =>
+      (await stateDifference(this.context, a, b)) === null;
     // Compares with two steps: a state that alternates is the same after every second step.
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
@@ -416,20 +425,21 @@ class ReferenceSteps implements SteppedCase {
   }
 
   private async statesAfter(step: number): Promise<StatePair> {
-    const { context, one, program } = this;
+    const { context, one: testCase, program } = this;
     const [expected, dump] = await Promise.all([
-      context.expectedDumps.dumpOf(one, step),
-      program.dump(one, step),
+      context.expectedDumps.dumpOf(testCase, step),
+      program.dump(testCase, step),
     ]);
     if (Buffer.isBuffer(dump)) return { step, expected, dump };
     throw failureWithFlag(outputFlag(step), dump);
   }
 
   private async isWrong(states: StatePair): Promise<boolean> {
-    const found = await stateDifference(this.context, states.expected.dump, states.dump);
-    if (found?.kind === "form")
+    const difference = await stateDifference(this.context, states.expected.dump, states.dump);
+    if (difference?.kind === "form")
       this.reformattedStep = Math.min(states.step, this.reformattedStep ?? states.step);
-    const isWrong = found !== null && (this.comparesFormatting || found.kind === "values");
+    const isWrong =
+      difference !== null && (this.comparesFormatting || difference.kind === "values");
     if (isWrong) this.wrong = states;
     return isWrong;
   }

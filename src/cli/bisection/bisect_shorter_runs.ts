@@ -70,9 +70,13 @@ export async function bisectByShorterRuns(
   // A correct final state leaves only the digests to be wrong.
   const marks =
     report?.verdict === "match" ? courseMarkOfState(scenario, listing?.first_step ?? 0) : report;
-  const seen = { beyond_course: marks?.beyond_course, reports: [report], divergences: [wrong] };
+  const courseFacts = {
+    beyond_course: marks?.beyond_course,
+    reports: [report],
+    divergences: [wrong],
+  };
   const blocks = diagnosisBlocks(
-    withWhoseRule({ ...EMPTY_SUMMARY, wrong, rule: wrong.rule }, seen),
+    withWhoseRule({ ...EMPTY_SUMMARY, wrong, rule: wrong.rule }, courseFacts),
   );
   const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
   const text = (paint: Paint) =>

@@ -95,7 +95,7 @@ export class SimulatedSteps implements SteppedCase {
       account,
       diagnosis,
     };
-    return answer.known.some((one) => one.step === step && !one.agrees);
+    return answer.known.some((checked) => checked.step === step && !checked.agrees);
   }
 
   async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
@@ -222,16 +222,18 @@ export class SimulatedSteps implements SteppedCase {
   private async reportOnWrongDigest(
     step: number,
     { flag, sha256 }: WrongState,
-    own: Report,
+    dumpReport: Report,
   ): Promise<Report> {
     const claim = `the program contradicts itself: its ${flag} has ${sha256} after ${this.step_name} ${step}`;
     const others = flag === "--digests" ? dumpsOfDigest(this.scenario, step).slice(1) : [];
     if (others.length === 0) {
-      if (own.actual.sha256 === sha256) return own;
-      const how = own.verdict === "match" ? "is correct" : "is a different wrong state";
-      refuse(`${claim}, but its --dump-after ${step} has ${own.actual.sha256}, which ${how}`);
+      if (dumpReport.actual.sha256 === sha256) return dumpReport;
+      const how = dumpReport.verdict === "match" ? "is correct" : "is a different wrong state";
+      refuse(
+        `${claim}, but its --dump-after ${step} has ${dumpReport.actual.sha256}, which ${how}`,
+      );
     }
-    if (own.verdict !== "match") return own;
+    if (dumpReport.verdict !== "match") return dumpReport;
     for (const other of others) {
       const report = await this.reportAfter(other, step);
       if (report.verdict !== "match") return report;

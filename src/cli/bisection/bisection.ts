@@ -114,8 +114,10 @@ async function checkFinalOutput(
     };
   }
   if (isBudgetSpent) return unfinishedResult(command, note);
-  const found = { outcome: "failed", command, trouble: null, note, ...end } as const;
-  return wrongDigests === undefined ? matchResult(found, note) : { ...found, ...wrongDigests };
+  const failedCase = { outcome: "failed", command, trouble: null, note, ...end } as const;
+  return wrongDigests === undefined
+    ? matchResult(failedCase, note)
+    : { ...failedCase, ...wrongDigests };
 }
 
 /** `note` says what was found; `more` is text that follows the report. */
@@ -131,9 +133,9 @@ export function mismatchResult(
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
-export function matchResult(found: UnnamedCase, note: string): BisectResult {
+export function matchResult(passedCase: UnnamedCase, note: string): BisectResult {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
-  return { ...found, outcome: "passed", note, text };
+  return { ...passedCase, outcome: "passed", note, text };
 }
 
 function unfinishedResult(command: string, note: string): BisectResult {

@@ -25,6 +25,6 @@ function headingAbove(lines: readonly string[], at: number): number | null {
   const above = lines.slice(0, at);
   const heading = above.findLastIndex((text) => HEADING.test(text) && depthOf(text) <= depth);
   const outer = above.findLastIndex((text) => depthOf(text) >= 0 && depthOf(text) < depth);
-  const found = heading < 0 ? outer : heading;
-  return found < 0 ? null : found;
+  const lineIndex = heading < 0 ? outer : heading;
+  return lineIndex < 0 ? null : lineIndex;
 }

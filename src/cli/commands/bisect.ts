@@ -71,9 +71,9 @@ export async function run(call: Invocation): Promise<number> {
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
   const program = new UserProgram(programOf(line), context.programSettings);
-  const one = selectedCase(context);
-  const found = await bisectRecordedLab(context, program, one);
-  return write(line, lab.id, one.name, found, {
+  const testCase = selectedCase(context);
+  const bisection = await bisectRecordedLab(context, program, testCase);
+  return write(line, lab.id, testCase.name, bisection, {
     ...settingsMembers(context.programSettings),
     folder: folderInfoOf(context),
     versions: recordedVersions(lab),
@@ -96,13 +96,13 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
     ...examinationOf(line, timed, await checkerOf(line)),
     oracle: stateOracleOf(line.text("endpoint")),
   };
-  const found = (await lacksDumpAfter(target, scenario))
+  const bisection = (await lacksDumpAfter(target, scenario))
     ? await bisectByShorterRuns(target, scenario)
     : await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
-  return write(line, lab.id, name, found, {
+  return write(line, lab.id, name, bisection, {
     ...settingsMembers(timed),
-    versions: await oracleVersions([found], lab),
+    versions: await oracleVersions([bisection], lab),
   });
 }
 
@@ -111,12 +111,12 @@ function write(
   line: CommandLine,
   lab: string,
   name: string,
-  { text, ...found }: BisectResult,
+  { text, ...bisection }: BisectResult,
   { versions, ...more }: Pick<Exam, "versions" | "without" | "folder">,
 ): number {
   const program = programOf(line);
   const facts = { ...callMembers(line), program, lab, suite: BISECTION, versions };
-  const result = { name: `${lab}/${name}`, seconds: null, ...found };
+  const result = { name: `${lab}/${name}`, seconds: null, ...bisection };
   const exam = examOf(facts, [result], [], { ...more, artifact: artifactOf(program) });
   writeOutputs(
     line,

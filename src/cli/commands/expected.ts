@@ -44,20 +44,20 @@ export async function run(call: Invocation): Promise<number> {
 
 async function print<Case>(
   line: CommandLine,
-  lab: AnyLab<Case> & { digestsFailure?(one: Case): string | null },
-  one: Case,
+  lab: AnyLab<Case> & { digestsFailure?(testCase: Case): string | null },
+  requestedCase: Case,
   after: number | null,
 ): Promise<number> {
   const isAskedFor = (name: string) => line.outputs.some(({ format }) => format === name);
-  const { dump, sha256, isHash } = await lab.dumpOf(one, after);
+  const { dump, sha256, isHash } = await lab.dumpOf(requestedCase, after);
   if (isHash && ["dump", "annotated"].some(isAskedFor)) throw new UsageError(ONLY_HASHES);
   if (lab.annotate === null && isAskedFor("annotated")) {
     throw new UsageError("--format annotated needs layout.ksy in the lab's folder, for the names");
   }
-  const digests = isAskedFor("digests") ? await lab.digestsOf(one) : null;
+  const digests = isAskedFor("digests") ? await lab.digestsOf(requestedCase) : null;
   if (digests === null && isAskedFor("digests")) {
     throw new UsageError(
-      lab.digestsFailure?.(one) ??
+      lab.digestsFailure?.(requestedCase) ??
         "--format digests: the lab has no recorded digests, and no reference program prints them",
     );
   }

@@ -89,7 +89,7 @@ function parseBugs(lab: Lab, text: string): InjectedBugs {
   if (text === "none") return { options: {}, encoding: undefined };
   if (lab.timer_constants?.misreading(text))
     return { options: { misreading: text }, encoding: undefined };
-  const variants = text.split("+").map((one) => parseBugVariant(lab, one));
+  const variants = text.split("+").map((variantName) => parseBugVariant(lab, variantName));
   const variantsOfKind = (kind: BugKind): BugVariant[] =>
     variants.flatMap(({ bug, bugVariant }) => (bug.kind === kind ? [bugVariant] : []));
   const [encoding, second] = variantsOfKind("encoding");

@@ -99,23 +99,27 @@ async function recordIn(
       `${folder} has nothing to record: lab.yaml says what is expected; run assay exam`,
     );
   }
-  const all = lab.cases.map((one) => folderCase(lab, one));
+  const all = lab.cases.map((recordedCase) => folderCase(lab, recordedCase));
   const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const updated = new Set(named.map(({ one }) => one.name));
+  const updated = new Set(named.map(({ one: recordedCase }) => recordedCase.name));
   const context = await createLabContext(line, folder, lab);
   const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab);
-  const mayChange = (one: RecordedCase) => updated.has(one.name);
+  const mayChange = (recordedCase: RecordedCase) => updated.has(recordedCase.name);
   const recorder = { context, golden, program, mayChange, call, isForced: line.has("force") };
   const selected = select(all, { scenario: line.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
-    selected.map(({ one }) => one),
+    selected.map(({ one: recordedCase }) => recordedCase),
     jobsOf(line),
   );
-  const recorded = selected.map(({ name, one }, i) => {
+  const recorded = selected.map(({ name, one: recordedCase }, i) => {
     const recording = recordings[i] as Recording;
-    return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
+    return {
+      name: shownName(name),
+      recording,
+      result: caseOf(name, program, recordedCase, recording),
+    };
   });
   const cases = recorded.map(({ result }) => result);
   const exam = examOfFolder(
@@ -153,13 +157,20 @@ interface RecordingResult {
   readonly result: Case;
 }
 
-function caseOf(name: string, program: UserProgram, one: RecordedCase, recording: Recording): Case {
+function caseOf(
+  name: string,
+  program: UserProgram,
+  recordedCase: RecordedCase,
+  recording: Recording,
+): Case {
   const { kind } = recording;
   const concernsDigests = "digestsCheck" in recording || "concernsDigests" in recording;
   return {
     name,
     outcome: OUTCOMES[kind],
-    command: concernsDigests ? program.digestsCommand(one) : program.dumpCommand(one),
+    command: concernsDigests
+      ? program.digestsCommand(recordedCase)
+      : program.dumpCommand(recordedCase),
     report: kind === "changed" ? recording.report : null,
     trouble: kind === "trouble" ? recording.trouble : null,
     ...(kind === "changed" && recording.digestsCheck && { listing: recording.digestsCheck }),
@@ -190,7 +201,9 @@ function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[])
 
 function adviceOnCommit(folder: string, recordings: readonly Recording[]): string {
   const unrecorded = recordings.filter(({ kind }) => OUTCOMES[kind] !== "passed").length;
-  const misfits = recordings.filter((one) => "fitsLayout" in one && !one.fitsLayout).length;
+  const misfits = recordings.filter(
+    (recording) => "fitsLayout" in recording && !recording.fitsLayout,
+  ).length;
   const unready = `${folder}/golden has changed, but isn't ready`;
   if (unrecorded > 0) return `${unready}: ${plural(unrecorded, "case")} couldn't be recorded.`;
   if (misfits > 0) return `${unready}: the layout doesn't fit ${plural(misfits, "dump")}.`;

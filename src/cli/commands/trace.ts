@@ -32,7 +32,7 @@ const RENDERERS: Renderers<[Scenario, CommandLine]> = {
   text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
   ndjson: (scenario, line) =>
     linesOf(scenario, line)
-      .map((one) => `${traceLineAsJson(scenario.lab, one)}\n`)
+      .map((traceLine) => `${traceLineAsJson(scenario.lab, traceLine)}\n`)
       .join(""),
   svg: (scenario, line) => {
     const mark = integerOption(line, "mark", null, 0, scenario.steps - 1);
@@ -41,7 +41,7 @@ const RENDERERS: Renderers<[Scenario, CommandLine]> = {
       line.text("from"),
       line.text("until"),
       "--",
-      (given) => defaultWindow(scenario, given, mark),
+      (bounds) => defaultWindow(scenario, bounds, mark),
     );
     return diagram(scenario, windowOf(scenario, from, until), mark);
   },

@@ -24,9 +24,9 @@ import { explainCross } from "./cross_findings.ts";
 import type { CrossFindings } from "./cross_lab.ts";
 
 /** `assay exam --cross`. Returns the exit code. */
-export async function runCrossExam<One extends NamedCase>(
-  lab: ExaminedLab<One>,
-  planner: ExamPlanner<One>,
+export async function runCrossExam<TCase extends NamedCase>(
+  lab: ExaminedLab<TCase>,
+  planner: ExamPlanner<TCase>,
   interruption: Interruption,
 ): Promise<number> {
   const { line, suite, large } = lab;
@@ -49,17 +49,24 @@ export async function runCrossExam<One extends NamedCase>(
   const results = await examiner.examineAll(plan, schedule);
   const not_run = plan.size - results.size;
   const isLargeDue =
-    hasLargeRun && [...plan.keys()].every((one) => results.get(one)?.outcome === "passed");
+    hasLargeRun &&
+    [...plan.keys()].every((testCase) => results.get(testCase)?.outcome === "passed");
   const largeResult = isLargeDue ? await examiner.examine(large) : null;
   const large_run = large === undefined ? undefined : largeRunOf(largeResult);
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 
-  const others = all.filter((one) => !results.has(one)).map(({ name }) => name);
+  const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
   const checked = known?.apply([...results.values()].map(rowOf), others);
   const cases = [...results.values()].map(check);
-  const found = { suite, cases, not_run, large_run, stale_entries: [...(checked?.stale ?? [])] };
+  const suiteResults = {
+    suite,
+    cases,
+    not_run,
+    large_run,
+    stale_entries: [...(checked?.stale ?? [])],
+  };
   const concluded = await explainCross(examiner, results, interruption);
-  const code = writeCrossExam(line, examiner, { ...found, ...concluded }, interruption);
+  const code = writeCrossExam(line, examiner, { ...suiteResults, ...concluded }, interruption);
   if (checked) known?.printCorrection(checked, others);
   return code;
 }
@@ -69,9 +76,9 @@ type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
   Pick<Compared, "large_run"> & { readonly isRandom?: boolean };
 
 /** Writes the reports, and returns the exit code. */
-export function writeCrossExam<One extends NamedCase>(
+export function writeCrossExam<TCase extends NamedCase>(
   line: CommandLine,
-  examiner: CrossExaminer<One>,
+  examiner: CrossExaminer<TCase>,
   {
     suite,
     cases,
@@ -88,9 +95,9 @@ export function writeCrossExam<One extends NamedCase>(
   interruption: Interruption,
 ): number {
   const { lab, programs, differingRuns } = examiner;
-  const found = examiner.findings(suite);
+  const findings = examiner.findings(suite);
   const notes = [
-    ...new Set([...runNotes, ...found.notes, ...differingRuns.map(describeDifferingRuns)]),
+    ...new Set([...runNotes, ...findings.notes, ...differingRuns.map(describeDifferingRuns)]),
   ];
   const ignored_flags = programs.flatMap(({ name, ignored }) =>
     ignored?.ignored_flags ? { name, flags: ignored.ignored_flags } : [],
@@ -115,7 +122,7 @@ export function writeCrossExam<One extends NamedCase>(
     ...interruptedOf(interruption, ...programs.map(({ runner }) => runner)),
     ...leftOutOf(lab),
     ...settingsMembers(lab.settings),
-    compared: { ...found.compared, ...(large_run && { large_run }) },
+    compared: { ...findings.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });
   writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));

@@ -22,9 +22,9 @@ import { showProgress } from "../progress.ts";
 import { UsageError } from "../usage.ts";
 import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
 
-interface Participant<One extends NamedCase> extends NamedProgram {
+interface Participant<TCase extends NamedCase> extends NamedProgram {
   readonly program: UserProgram;
-  readonly runner: PlannedRuns<One, Collected>;
+  readonly runner: PlannedRuns<TCase, Collected>;
   /** Counts the cases that `examineAll` has run so far. */
   tally: SuiteTally;
   /** Missing until it was looked for. */
@@ -41,19 +41,19 @@ interface CollectedRow {
 const WITH_DUMP: CasePlan = { outputs: ["hash", "dump"] };
 
 /** Runs several programs on the cases of a lab, and groups them by their output. */
-export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
-  readonly lab: CrossLab<One>;
-  readonly programs: readonly Participant<One>[];
-  private readonly planner: Planner<One>;
-  private plan: SuitePlan<One> = new Map();
+export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase> {
+  readonly lab: CrossLab<TCase>;
+  readonly programs: readonly Participant<TCase>[];
+  private readonly planner: Planner<TCase>;
+  private plan: SuitePlan<TCase> = new Map();
   /** The cases in which two programs computed their digests differently. */
-  private readonly withOtherDigests = new Set<One>();
+  private readonly withOtherDigests = new Set<TCase>();
 
   /** Throws a UsageError unless the command line has several programs and no reference. */
   constructor(
-    lab: CrossLab<One>,
+    lab: CrossLab<TCase>,
     line: CommandLine,
-    planner: Planner<One>,
+    planner: Planner<TCase>,
     interruption: Interruption,
   ) {
     if (line.text("reference") !== undefined) {
@@ -65,7 +65,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       const program = new UserProgram(named.command, lab.settings);
       const runner = new PlannedRuns(
         planner,
-        (one, plan) => lab.collect(program, one, plan),
+        (testCase, plan) => lab.collect(program, testCase, plan),
         interruption,
       );
       return { ...named, program, runner, tally: startTally(lab.settings) };
@@ -81,7 +81,7 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     return commonOffers(this.programs.map(({ tally }) => knownOffers(tally)));
   }
 
-  get plannedAlone(): Planner<One> {
+  get plannedAlone(): Planner<TCase> {
     return { ...this.planner, plan: () => this.plan };
   }
 
@@ -92,8 +92,8 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
     );
   }
 
-  /** Runs the opening of the suite, and returns the plan for all programs. */
-  async open({ jobs }: ExamSchedule): Promise<SuitePlan<One>> {
+  /** Runs the suite's probes and returns the plan shared by all programs. */
+  async open({ jobs }: ExamSchedule): Promise<SuitePlan<TCase>> {
     for (const participant of this.programs)
       participant.tally = await participant.runner.open(jobs);
     this.plan = this.planner.plan(this.offers);
@@ -101,46 +101,53 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   }
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
-  async examineAll(suite: SuitePlan<One>, schedule: ExamSchedule): Promise<Map<One, Case>> {
+  async examineAll(suite: SuitePlan<TCase>, schedule: ExamSchedule): Promise<Map<TCase, Case>> {
     const { jobs, interruption, isLast, onRow } = schedule;
     const isInterrupted = () => interruption?.isOver === true;
     const cases = [...suite];
     // Only the whole suite shows whether a requirement is met.
-    for (const one of this.programs) one.tally = { ...one.tally, required: [] };
+    for (const participant of this.programs)
+      participant.tally = { ...participant.tally, required: [] };
     let [done, isStopped] = [0, false];
-    const all = await inParallel(cases, jobs, async ([one, plan]) => {
-      const collected = isStopped ? null : await this.collect(one, plan);
+    const all = await inParallel(cases, jobs, async ([testCase, plan]) => {
+      const collected = isStopped ? null : await this.collect(testCase, plan);
       if (collected === null) return [];
-      let result = await this.group(one, collected);
+      let result = await this.group(testCase, collected);
       if (result.outcome === "failed" && plan.dumpsIfWrong)
-        result = afterSecondRun(result, await this.examine(one, WITH_DUMP));
+        result = afterSecondRun(result, await this.examine(testCase, WITH_DUMP));
       onRow?.([result]);
       isStopped ||= isLast?.([result]) === true;
       showProgress(++done, cases.length);
-      return { one, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
+      return { one: testCase, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
     });
     const ran = all.flat();
     const revised = new Set<(typeof ran)[number]>();
     for (const [i, participant] of this.programs.entries()) {
-      const own = new Map(ran.map(({ one, outputs }) => [one, outputs[i] as CaseOutputs]));
+      const outputsByCase = new Map(
+        ran.map(({ one: testCase, outputs }) => [testCase, outputs[i] as CaseOutputs]),
+      );
       const before = participant.tally;
       const { required } = this.planner.settings;
       if (!isInterrupted())
-        participant.ignored = await this.lab.findIgnoredFlags?.(participant.program, own);
-      const { verdicts, tally } = await this.lab.decideAll(participant.program, [...own.values()], {
-        ...before,
-        required,
-        ignored: required.filter((name) =>
-          participant.ignored?.ignored_flags?.includes(`--${name}`),
-        ),
-        isStopped: participant.runner.isStopped,
-      });
+        participant.ignored = await this.lab.findIgnoredFlags?.(participant.program, outputsByCase);
+      const { verdicts, tally } = await this.lab.decideAll(
+        participant.program,
+        [...outputsByCase.values()],
+        {
+          ...before,
+          required,
+          ignored: required.filter((name) =>
+            participant.ignored?.ignored_flags?.includes(`--${name}`),
+          ),
+          isStopped: participant.runner.isStopped,
+        },
+      );
       participant.tally = tally;
       for (const [at, run] of ran.entries()) {
         if (verdicts[at]?.outcome !== decideCase(run.outputs[i] as CaseOutputs, before).outcome)
           revised.add(run);
       }
-      if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran, own);
+      if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran, outputsByCase);
     }
     // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
     await inParallel([...revised], jobs, async (run) => {
@@ -148,23 +155,23 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       if (collected !== null) run.result = await this.group(run.one, collected);
     });
     showProgress(cases.length, cases.length);
-    return new Map(ran.map(({ one, result }) => [one, result]));
+    return new Map(ran.map(({ one: testCase, result }) => [testCase, result]));
   }
 
   /** Runs every program on a case; null after Ctrl-C. */
-  async examine(one: One, plan = EVERY_OUTPUT): Promise<Case | null> {
-    const collected = await this.collect(one, plan);
-    return collected && this.group(one, collected);
+  async examine(testCase: TCase, plan = EVERY_OUTPUT): Promise<Case | null> {
+    const collected = await this.collect(testCase, plan);
+    return collected && this.group(testCase, collected);
   }
 
-  async comparePair(one: One, from: string, name: string): Promise<GroupDifference | null> {
+  async comparePair(testCase: TCase, from: string, name: string): Promise<GroupDifference | null> {
     const pair = [from, name].flatMap((wanted) =>
       this.programs.filter((other) => other.name === wanted),
     );
     const runs = await inParallel(pair, 1, ({ program }) =>
-      this.lab.collect(program, one, WITH_DUMP),
+      this.lab.collect(program, testCase, WITH_DUMP),
     );
-    return (await this.group(one, { runs, seconds: 0 }, pair)).cross?.differences[0] ?? null;
+    return (await this.group(testCase, { runs, seconds: 0 }, pair)).cross?.differences[0] ?? null;
   }
 
   /** The notes on each program, and how much of every program was compared. */
@@ -192,9 +199,9 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
 
   /** Repeats a failed case, preferably one in which this program is the odd one. A program is only looked into once. */
   private async lookForDifferingRuns(
-    participant: Participant<One>,
-    ran: readonly { readonly one: One; readonly result: Case }[],
-    outputs: ReadonlyMap<One, CaseOutputs>,
+    participant: Participant<TCase>,
+    ran: readonly { readonly one: TCase; readonly result: Case }[],
+    outputs: ReadonlyMap<TCase, CaseOutputs>,
   ): Promise<void> {
     const { name, program } = participant;
     const failed = ran.filter(({ result }) => mayBeUninitialised(result));
@@ -211,18 +218,20 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
 
   /** null after Ctrl-C, which ends the programs too, or too many timeouts. A run failure among the `earlier` outputs stands. */
   private async collect(
-    one: One,
+    testCase: TCase,
     plan: CasePlan,
     earlier: readonly CaseOutputs[] = [],
   ): Promise<CollectedRow | null> {
-    if (!this.planner.opening.has(one) && this.programs.some(({ runner }) => runner.isStopped))
+    if (!this.planner.opening.has(testCase) && this.programs.some(({ runner }) => runner.isStopped))
       return null;
     const start = performance.now();
     const runs: Collected[] = [];
     for (const [i, { runner, tally }] of this.programs.entries()) {
       const outputs = earlier[i];
       const stands = outputs !== undefined && decideCase(outputs, tally).trouble !== null;
-      const run = stands ? { outputs, dump: null, digests: null } : await runner.run(one, plan);
+      const run = stands
+        ? { outputs, dump: null, digests: null }
+        : await runner.run(testCase, plan);
       if (run === null) return null;
       runs.push(run);
     }
@@ -230,12 +239,12 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
   }
 
   private async group(
-    one: One,
+    testCase: TCase,
     { runs, seconds }: CollectedRow,
     programs = this.programs,
   ): Promise<Case> {
     const { lab } = this;
-    const recorded = lab.caseOf(one);
+    const recorded = lab.caseOf(testCase);
     const peers = programs.map(
       ({ name, program, tally }, i): ProgramRun => ({
         ...(runs[i] as Collected),
@@ -245,17 +254,17 @@ export class CrossExaminer<One extends NamedCase> implements CrossRunner<One> {
       }),
     );
     const { result, hasOtherDigests } = await decideCross(peers, {
-      name: one.name,
+      name: testCase.name,
       flags: recorded.input ? undefined : recorded.flags,
       must_reject: recorded.isRejected,
       stepName: lab.stepName,
       hasSpecifiedDigests: lab.hasSpecifiedDigests,
-      compare: (a, b) => lab.compare(one, a, b),
-      baselineOf: (outputs) => lab.baselineOf(one, outputs),
-      commandOf: ({ program, verdict }) => lab.commandOf(program, one, verdict),
+      compare: (a, b) => lab.compare(testCase, a, b),
+      baselineOf: (outputs) => lab.baselineOf(testCase, outputs),
+      commandOf: ({ program, verdict }) => lab.commandOf(program, testCase, verdict),
       digestsCommandOf: ({ program }) => program.digestsCommand(recorded),
     });
-    if (hasOtherDigests) this.withOtherDigests.add(one);
+    if (hasOtherDigests) this.withOtherDigests.add(testCase);
     return { ...result, seconds };
   }
 }

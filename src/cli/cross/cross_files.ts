@@ -44,14 +44,14 @@ export async function diffSeveral(
   const grouping = await groupOutputs(peers, async (a, b) => {
     const isStreamed =
       comparer.takesLongTexts && pasted.length === 0 && (isLong(a.word) || isLong(b.word));
-    const found = isStreamed
+    const comparison = isStreamed
       ? {
           report: await comparer.compareLong(longText(a.word), longText(b.word)),
           is_swapped: false,
         }
       : await comparePeers(comparer, read(a), read(b));
-    reports.push(found.report);
-    return differenceIn(found);
+    reports.push(comparison.report);
+    return differenceIn(comparison);
   });
   comparer.confirmMatch();
   const held = peers.flatMap(({ name, file }) => (file ? { ...file, name } : []));
@@ -64,18 +64,18 @@ export async function diffSeveral(
     ({ verdict, expected, actual }) => verdict === "match" && expected.sha256 !== actual.sha256,
   );
   const caveat = reports.find(({ files }) => files?.caveat)?.files?.finding;
-  const one = {
+  const diffCase = {
     ...crossCase(`${lab}/diff`, diffCommand(words, options, line.assay), cross),
     note: isPartial
       ? (caveat ?? "some files only agree apart from what is ignored or tolerated")
       : null,
   };
   const artifact = artifactOf("", [cross.differences[0]?.name, ...words]);
-  const exam = examOf({ program: "", lab, suite: "files", versions }, [one], [], { artifact });
+  const exam = examOf({ program: "", lab, suite: "files", versions }, [diffCase], [], { artifact });
   writeOutputs(
     line,
     exam,
-    (paint, isDetailed) => `${caseLines(one, { paint, isDetailed }).join("\n")}\n`,
+    (paint, isDetailed) => `${caseLines(diffCase, { paint, isDetailed }).join("\n")}\n`,
   );
   return exitCodeOf(exam);
 }

@@ -7,27 +7,28 @@ import type { CrossFindings, DifferingPair } from "./cross_lab.ts";
 import { compareEventLogs, type LoggingProgram } from "./event_logs.ts";
 
 /** Explains why the programs of a cross exam differ. It may run them again, but only after a failure, and never changes an outcome. */
-export async function explainCross<One extends NamedCase>(
-  examiner: CrossExaminer<One>,
-  results: ReadonlyMap<One, Case>,
+export async function explainCross<TCase extends NamedCase>(
+  examiner: CrossExaminer<TCase>,
+  results: ReadonlyMap<TCase, Case>,
   interruption: Interruption,
 ): Promise<CrossFindings> {
   const { lab, programs } = examiner;
-  const isSteady = (name: string) => !examiner.differingRuns.some((one) => one.name === name);
+  const isSteady = (name: string) => !examiner.differingRuns.some((runs) => runs.name === name);
   const pairs = differingPairs(results)
     // Two pairs are enough to tell three programs apart.
     .slice(0, programs.length - 1)
     .filter(({ from, name }) => isSteady(from) && isSteady(name));
-  const found = await lab.conclude?.(examiner, results, pairs, interruption);
-  const notes = [...(found?.notes ?? [])];
+  const labFindings = await lab.conclude?.(examiner, results, pairs, interruption);
+  const notes = [...(labFindings?.notes ?? [])];
   const logs: NonNullable<CrossMembers["logs"]> = [];
   const lacking = new Set<string>();
-  const named = (name: string): LoggingProgram[] => programs.filter((one) => one.name === name);
+  const named = (name: string): LoggingProgram[] =>
+    programs.filter((program) => program.name === name);
   for (const pair of lab.settings.without.includes("events") ? [] : pairs) {
-    const one = runToLog(examiner, pair, found?.cross.splits ?? []);
+    const testCase = runToLog(examiner, pair, labFindings?.cross.splits ?? []);
     const [odd] = named(pair.name);
-    if (interruption.isOver || odd === undefined || one.input !== undefined) continue;
-    const compared = await compareEventLogs(pair.peers.flatMap(named), odd, one);
+    if (interruption.isOver || odd === undefined || testCase.input !== undefined) continue;
+    const compared = await compareEventLogs(pair.peers.flatMap(named), odd, testCase);
     // Ctrl-C ends the programs too.
     if (interruption.isOver) continue;
     if (compared.difference) logs.push(compared.difference);
@@ -36,20 +37,20 @@ export async function explainCross<One extends NamedCase>(
   }
   const lacks_dump = findProgramsWithoutDump(examiner, pairs);
   const cross = {
-    ...found?.cross,
+    ...labFindings?.cross,
     ...(logs.length > 0 && { logs }),
     ...(lacks_dump.length > 0 && { lacks_dump }),
     ...(lacking.size > 0 && { lacks_events: [...lacking] }),
   };
-  return { ...found, notes, cross };
+  return { ...labFindings, notes, cross };
 }
 
 type CrossMembers = NonNullable<Exam["cross"]>;
 
 /** The programs that need --dump before two differing final states can be compared. */
-function findProgramsWithoutDump<One extends NamedCase>(
-  { lab, programs }: CrossExaminer<One>,
-  pairs: readonly DifferingPair<One>[],
+function findProgramsWithoutDump<TCase extends NamedCase>(
+  { lab, programs }: CrossExaminer<TCase>,
+  pairs: readonly DifferingPair<TCase>[],
 ): string[] {
   if (lab.settings.without.includes("dump")) return [];
   const differing = pairs
@@ -61,9 +62,9 @@ function findProgramsWithoutDump<One extends NamedCase>(
 }
 
 /** A published scenario if they differ in one, because that was asked for. Else the shortest run that is known to differ. */
-function runToLog<One extends NamedCase>(
-  { lab }: CrossExaminer<One>,
-  { name, from, cases }: DifferingPair<One>,
+function runToLog<TCase extends NamedCase>(
+  { lab }: CrossExaminer<TCase>,
+  { name, from, cases }: DifferingPair<TCase>,
   splits: readonly Split[],
 ) {
   const published = cases.find(({ isPublished }) => isPublished);
@@ -77,16 +78,20 @@ function isOfPair(difference: GroupDifference, ...names: readonly string[]): boo
 }
 
 /** The pair that differs most often comes first. */
-function differingPairs<One extends NamedCase>(
-  results: ReadonlyMap<One, Case>,
-): DifferingPair<One>[] {
-  const all = [...results].flatMap(([one, { outcome, cross }]) => {
-    if (outcome !== "failed" || cross === undefined || ("is_large" in one && one.is_large))
+function differingPairs<TCase extends NamedCase>(
+  results: ReadonlyMap<TCase, Case>,
+): DifferingPair<TCase>[] {
+  const all = [...results].flatMap(([testCase, { outcome, cross }]) => {
+    if (
+      outcome !== "failed" ||
+      cross === undefined ||
+      ("is_large" in testCase && testCase.is_large)
+    )
       return [];
     const hashOf = (name: string) => cross.outputs?.find((output) => output.name === name)?.sha256;
     return cross.differences.map((difference) => ({
       ...difference,
-      one,
+      one: testCase,
       peers: cross.groups[0] ?? [],
       hasOtherHash: hashOf(difference.from) !== hashOf(difference.name),
       isPublished: cross.baseline?.provenance === "published",

@@ -17,7 +17,7 @@ import type { ProgramSettings } from "../program/program_settings.ts";
 import type { UserProgram } from "../program/user_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
-export interface CrossLab<One> {
+export interface CrossLab<TCase> {
   readonly id: string;
   readonly settings: ProgramSettings;
   /** How many cases the lab itself leaves out. */
@@ -27,9 +27,9 @@ export interface CrossLab<One> {
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
   readonly hasSpecifiedDigests: boolean;
   /** The flags or the input to run a program with. */
-  caseOf(one: One): RecordedCase;
-  commandOf(program: UserProgram, one: One, verdict: CaseVerdict): string;
-  collect(program: UserProgram, one: One, plan: CasePlan): Promise<Collected>;
+  caseOf(testCase: TCase): RecordedCase;
+  commandOf(program: UserProgram, testCase: TCase, verdict: CaseVerdict): string;
+  collect(program: UserProgram, testCase: TCase, plan: CasePlan): Promise<Collected>;
   decideAll(
     program: UserProgram,
     outputs: readonly CaseOutputs[],
@@ -38,49 +38,49 @@ export interface CrossLab<One> {
   /** Whether runs of the program differ in a case that it failed, by chance or by uninitialised memory. */
   findDifferingRuns(
     program: UserProgram,
-    one: One,
+    testCase: TCase,
     result: Case,
     outputs: CaseOutputs,
   ): Promise<DifferingRuns | null>;
   /** The flags of the lab that a program seems to ignore. */
   findIgnoredFlags?(
     program: UserProgram,
-    runs: ReadonlyMap<One, CaseOutputs>,
+    runs: ReadonlyMap<TCase, CaseOutputs>,
   ): Promise<Pick<Exam, "ignored_flags">>;
   /** Compares the final states; null if no difference counts. */
-  compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
+  compare(testCase: TCase, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
-  baselineOf(one: One, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
+  baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
   /** Draws conclusions from all results. May run the programs again. */
   conclude?(
-    runner: CrossRunner<One>,
-    results: ReadonlyMap<One, Case>,
-    pairs: readonly DifferingPair<One>[],
+    runner: CrossRunner<TCase>,
+    results: ReadonlyMap<TCase, Case>,
+    pairs: readonly DifferingPair<TCase>[],
     interruption: Interruption,
   ): Promise<CrossFindings>;
 }
 
 /** The programs of an exam that has run. */
-export interface CrossRunner<One> {
+export interface CrossRunner<TCase> {
   readonly programs: readonly NamedProgram[];
   /** What all of them offer. */
   readonly offers: Offers;
-  readonly lab: Pick<CrossLab<One>, "settings">;
+  readonly lab: Pick<CrossLab<TCase>, "settings">;
   /** Gives a single program the cases of this exam. */
-  readonly plannedAlone: Planner<One>;
+  readonly plannedAlone: Planner<TCase>;
   /** Runs two of them on one more case; null unless both give a final state, and those differ. */
-  comparePair(one: One, from: string, name: string): Promise<GroupDifference | null>;
+  comparePair(testCase: TCase, from: string, name: string): Promise<GroupDifference | null>;
 }
 
 /** Two programs, and the cases in which they differ. */
-export interface DifferingPair<One> extends Pick<GroupDifference, "from" | "name"> {
+export interface DifferingPair<TCase> extends Pick<GroupDifference, "from" | "name"> {
   /** `from`, and the programs that agree with it in the first of those cases. */
   readonly peers: readonly string[];
-  readonly cases: readonly [DifferingCase<One>, ...DifferingCase<One>[]];
+  readonly cases: readonly [DifferingCase<TCase>, ...DifferingCase<TCase>[]];
 }
 
-export interface DifferingCase<One> extends GroupDifference {
-  readonly one: One;
+export interface DifferingCase<TCase> extends GroupDifference {
+  readonly one: TCase;
   readonly hasOtherHash: boolean;
   readonly isPublished: boolean;
 }
@@ -103,10 +103,13 @@ export function dumpFileOf({ name }: ProgramOutput): string {
 }
 
 /** The command that saves the dumps of these programs. */
-export function saveDumpsCommand(outputs: readonly ProgramOutput[], one: RecordedCase): string {
+export function saveDumpsCommand(
+  outputs: readonly ProgramOutput[],
+  testCase: RecordedCase,
+): string {
   const save = (output: ProgramOutput): string => {
     const { program } = output;
-    return `${program.dumpCommand(one)} ${program.writesFile(one) ? "&& mv dump.bin" : ">"} ${dumpFileOf(output)}`;
+    return `${program.dumpCommand(testCase)} ${program.writesFile(testCase) ? "&& mv dump.bin" : ">"} ${dumpFileOf(output)}`;
   };
   return outputs.map(save).join("; ");
 }

@@ -53,12 +53,12 @@ export async function crossRandomScenarios(
     ),
   }));
   const not_run = plan.size - cases.length;
-  const found = await explainCross(examiner, results, interruption);
-  const notes = [...found.notes, ...undrawn];
+  const findings = await explainCross(examiner, results, interruption);
+  const notes = [...findings.notes, ...undrawn];
   return writeCrossExam(
     line,
     examiner,
-    { ...found, suite, cases, not_run, notes, isRandom: true },
+    { ...findings, suite, cases, not_run, notes, isRandom: true },
     interruption,
   );
 }
@@ -85,16 +85,16 @@ export async function crossRandomFlags(
   const refused: Case[] = [];
   clearOutputs(context.line);
   await forEachBatch(plan, async (batch) => {
-    const found = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
+    const batchResults = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
       jobs,
       interruption,
       isLast,
     });
-    for (const [one, result] of found) {
+    for (const [testCase, result] of batchResults) {
       if (isRefusedByAll(result)) refused.push(result);
-      else results.set(one, result);
+      else results.set(testCase, result);
     }
-    return !isLast([...found.values()]);
+    return !isLast([...batchResults.values()]);
   });
   const cases = await shrinkFailures(examiner, results, async ({ drawn }, fails) =>
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
@@ -102,20 +102,20 @@ export async function crossRandomFlags(
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
   const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
   const suite = `random --seed ${context.line.text("seed") ?? "1"}`;
-  const found = await explainCross(examiner, results, interruption);
-  const notes = [...found.notes, ...(refused.length === 0 ? [] : [note])];
+  const findings = await explainCross(examiner, results, interruption);
+  const notes = [...findings.notes, ...(refused.length === 0 ? [] : [note])];
   return writeCrossExam(
     context.line,
     examiner,
-    { ...found, suite, cases, not_run: 0, notes, isRandom: true },
+    { ...findings, suite, cases, not_run: 0, notes, isRandom: true },
     interruption,
   );
 }
 
 /** If the shell can't start a program, there is no point in trying other flags. */
 function isLast(results: readonly (Case | null)[]): boolean {
-  return results.some((one) =>
-    one?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),
+  return results.some((result) =>
+    result?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),
   );
 }
 
@@ -126,15 +126,15 @@ function isRefusedByAll({ cross }: Case): boolean {
 }
 
 /** Replaces the first failures by simpler cases that split the programs into the same groups. */
-async function shrinkFailures<One extends NamedCase>(
-  examiner: CrossExaminer<One>,
-  results: ReadonlyMap<One, Case>,
-  simplify: (one: One, fails: (simpler: One) => Promise<boolean>) => Promise<One>,
+async function shrinkFailures<TCase extends NamedCase>(
+  examiner: CrossExaminer<TCase>,
+  results: ReadonlyMap<TCase, Case>,
+  simplify: (testCase: TCase, fails: (simpler: TCase) => Promise<boolean>) => Promise<TCase>,
 ): Promise<Case[]> {
   const shrunk = new Map(results);
   const failures = [...results].filter(([, { outcome }]) => outcome === "failed");
-  for (const [one, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
-    const sameFailureIn = async (simpler: One): Promise<Case | null> => {
+  for (const [testCase, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
+    const sameFailureIn = async (simpler: TCase): Promise<Case | null> => {
       const result = await examiner.examine(simpler);
       return result?.outcome === "failed" &&
         JSON.stringify(result.cross?.groups) === JSON.stringify(cross?.groups)
@@ -142,14 +142,14 @@ async function shrinkFailures<One extends NamedCase>(
         : null;
     };
     const result = await sameFailureIn(
-      await simplify(one, async (simpler) => (await sameFailureIn(simpler)) !== null),
+      await simplify(testCase, async (simpler) => (await sameFailureIn(simpler)) !== null),
     );
     if (result === null || result.cross?.flags === cross?.flags) continue;
     const note = joinedNotes(
       `shrunk from ${cross?.flags} to ${result.cross?.flags || "no flags"}`,
       result.note,
     );
-    shrunk.set(one, { ...result, name, note });
+    shrunk.set(testCase, { ...result, name, note });
   }
   return [...shrunk.values()];
 }

@@ -26,25 +26,26 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     versions: recordedVersions(lab),
     stepName: "step",
     hasSpecifiedDigests: false,
-    caseOf: ({ one }) => one,
-    commandOf: (program, { one }, verdict) => commandForCase(program, one)(verdict),
-    collect: (program, { one }) =>
-      collectCase(program, one, { wantsDigests: ignoresNothing(settings) }),
+    caseOf: ({ one: recordedCase }) => recordedCase,
+    commandOf: (program, { one: recordedCase }, verdict) =>
+      commandForCase(program, recordedCase)(verdict),
+    collect: (program, { one: recordedCase }) =>
+      collectCase(program, recordedCase, { wantsDigests: ignoresNothing(settings) }),
     decideAll: (program, outputs, before) =>
       decideWithValidInput(program, lab.cases, outputs, before),
-    findDifferingRuns: async (program, { one }, result) =>
-      (await detectNondeterminism(context, program, one, result)) ?? null,
+    findDifferingRuns: async (program, { one: recordedCase }, result) =>
+      (await detectNondeterminism(context, program, recordedCase, result)) ?? null,
 
-    async compare({ one }, a, b) {
+    async compare({ one: recordedCase }, a, b) {
       if (a.sha256 === b.sha256) return null;
-      if ([a, b].some((output) => printedHashOf(one, dumpOf(output)) !== null))
+      if ([a, b].some((output) => printedHashOf(recordedCase, dumpOf(output)) !== null))
         return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
       const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
       const side = { name, sha256, dump: dumpOf(expected), provenance: "reference" } as const;
       const reproduce = {
-        program: saveDumpsCommand([expected, actual], one),
+        program: saveDumpsCommand([expected, actual], recordedCase),
         assay: diffCommandOf(context, [expected, actual]),
         curl: null,
         expected_dump: null,
@@ -52,7 +53,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       };
       const report = await checkRecorded(
         lab,
-        one,
+        recordedCase,
         side,
         dumpOf(actual),
         { name: actual.name },
@@ -63,16 +64,16 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       return differenceIn({ report, is_swapped: isSwapped });
     },
 
-    async baselineOf({ one }, outputs) {
+    async baselineOf({ one: recordedCase }, outputs) {
       const isKnown =
-        one.expected ||
-        one.sha256 ||
+        recordedCase.expected ||
+        recordedCase.sha256 ||
         context.expectedDumps.reference ||
-        lab.manifest?.cases.has(one.name);
+        lab.manifest?.cases.has(recordedCase.name);
       const recorded =
-        context.isAdHocCase || one.isRejected || !isKnown
+        context.isAdHocCase || recordedCase.isRejected || !isKnown
           ? null
-          : await context.expectedDumps.of(one).catch(warnOfUnusable);
+          : await context.expectedDumps.of(recordedCase).catch(warnOfUnusable);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -81,7 +82,13 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
           if (typeof step === "number") return false;
         }
         if (output.sha256 === dump.sha256) return true;
-        const report = await checkRecordedDump(context, output.program, one, dump, dumpOf(output));
+        const report = await checkRecordedDump(
+          context,
+          output.program,
+          recordedCase,
+          dump,
+          dumpOf(output),
+        );
         return report.verdict === "match";
       };
       const agreeing: string[] = [];
@@ -89,7 +96,8 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       const outcome = outputs.every(({ verdict }) => verdict.outcome !== "passed")
         ? "trouble"
         : "failed";
-      const unmet = agreeing.length === 0 ? [{ one: { one }, result: { outcome } }] : [];
+      const unmet =
+        agreeing.length === 0 ? [{ one: { one: recordedCase }, result: { outcome } }] : [];
       for (const advice of context.expectedDumps.adviceOn(unmet)) {
         if (!advised.has(advice)) warn(`assay: ${advice}`);
         advised.add(advice);

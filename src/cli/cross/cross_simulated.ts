@@ -48,10 +48,10 @@ export async function simulatedCrossLab(
     const usual = { ...settings, program: command };
     return is_large && !is_required ? withLargeRunTimeout(usual, line.effort) : usual;
   };
-  const collect = (program: UserProgram, one: SuiteCase, plan: CasePlan) =>
-    collectScenario(timed(program, one), one.scenario, {
+  const collect = (program: UserProgram, testCase: SuiteCase, plan: CasePlan) =>
+    collectScenario(timed(program, testCase), testCase.scenario, {
       ...plan,
-      isLarge: one.is_large,
+      isLarge: testCase.is_large,
       collector: program.collector,
     });
   return {
@@ -65,13 +65,13 @@ export async function simulatedCrossLab(
       commandForVerdict(commandOf(command, scenario), verdict),
     collect,
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
-    findDifferingRuns: async (program, one, _, outputs) =>
-      (await findUninitialisedMemoryIn(timed(program, one), one.scenario)) ??
-      findDifferingRuns(timed(program, one), one.scenario, hashesOfOutputs(outputs)),
+    findDifferingRuns: async (program, testCase, _, outputs) =>
+      (await findUninitialisedMemoryIn(timed(program, testCase), testCase.scenario)) ??
+      findDifferingRuns(timed(program, testCase), testCase.scenario, hashesOfOutputs(outputs)),
 
     async findIgnoredFlags(program, runs) {
       const { ignored_flags = [] } = await findIgnoredFlags(lab, listedHashes(runs));
-      const seen = [...runs].flatMap(([{ scenario }, outputs]) => {
+      const stateHashes = [...runs].flatMap(([{ scenario }, outputs]) => {
         const sha256 = stateHashOf(outputs);
         return sha256 === null ? [] : [[scenario, sha256] as const];
       });
@@ -79,7 +79,7 @@ export async function simulatedCrossLab(
       const unmet = await findIgnoredRequirements(
         lab,
         settings.required,
-        new Map(seen),
+        new Map(stateHashes),
         probes.map(({ scenario }) => scenario),
         {
           prepare: () => true,
@@ -106,18 +106,21 @@ export async function simulatedCrossLab(
       };
     },
 
-    async compare(one, a, b) {
+    async compare(testCase, a, b) {
       const [first, second] = [dumpOf(a), dumpOf(b)];
       if (a.sha256 === b.sha256 && first.sha256 === second.sha256) return null;
       const note = joinedNotes(first.note, second.note);
       const byHash = { report: null, is_swapped: false, ...(note !== null && { note }) };
-      const found =
+      const comparison =
         first.file && second.file && (await comparePeers(comparer, first.file, second.file));
-      if (found === null || found.report.verdict === "match") return byHash;
-      const { reproduce } = found.report;
-      const commands = { program: saveDumpsCommand([a, b], caseOf(one)), assay: reproduce.program };
-      const report = { ...found.report, reproduce: { ...reproduce, ...commands } };
-      return { ...byHash, ...found, report, ...findBrokenInOne(lab, [a, b]) };
+      if (comparison === null || comparison.report.verdict === "match") return byHash;
+      const { reproduce } = comparison.report;
+      const commands = {
+        program: saveDumpsCommand([a, b], caseOf(testCase)),
+        assay: reproduce.program,
+      };
+      const report = { ...comparison.report, reproduce: { ...reproduce, ...commands } };
+      return { ...byHash, ...comparison, report, ...findBrokenInOne(lab, [a, b]) };
     },
 
     async baselineOf({ scenario, listed }, outputs) {
@@ -174,9 +177,9 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
 /** A program's dump with its hash. Without a dump, the printed hash stands for it, and the note says why. */
 function dumpOf(output: ProgramOutput) {
   const { name, outputs, dump: bytes, sha256 } = output;
-  const given = givenOutput(outputs, "dump");
-  if (given && bytes)
-    return { file: { name: dumpFileOf(output), bytes }, sha256: given.sha256, note: null };
+  const dumpOutput = givenOutput(outputs, "dump");
+  if (dumpOutput && bytes)
+    return { file: { name: dumpFileOf(output), bytes }, sha256: dumpOutput.sha256, note: null };
   const why = outputs.dump?.kind === "failed" ? `: ${outputs.dump.failure.message}` : "";
   return { file: null, sha256, note: `${name} gave no dump${why}` };
 }

@@ -36,19 +36,19 @@ type SavedLog =
 export async function compareEventLogs(
   peers: readonly LoggingProgram[],
   odd: LoggingProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<LogFindings> {
   const folder = mkdtempSync(join(tmpdir(), "assay-events-"));
   try {
-    const own = await saveLog(odd, one, join(folder, "odd"));
-    const lacking = own.kind === "lacking" ? [odd.name] : [];
-    if (own.kind === "failed") return { lacking, note: own.note };
+    const oddLog = await saveLog(odd, testCase, join(folder, "odd"));
+    const lacking = oddLog.kind === "lacking" ? [odd.name] : [];
+    if (oddLog.kind === "failed") return { lacking, note: oddLog.note };
     for (const peer of peers) {
-      const other = await saveLog(peer, one, join(folder, "peer"));
-      if (other.kind === "failed") return { lacking, note: other.note };
-      if (other.kind === "lacking") continue;
-      if (own.kind === "lacking") return { lacking };
-      return compareFiles([peer, odd], [other, own], one);
+      const peerLog = await saveLog(peer, testCase, join(folder, "peer"));
+      if (peerLog.kind === "failed") return { lacking, note: peerLog.note };
+      if (peerLog.kind === "lacking") continue;
+      if (oddLog.kind === "lacking") return { lacking };
+      return compareFiles([peer, odd], [peerLog, oddLog], testCase);
     }
     return { lacking: [...peers.slice(0, 1).map(({ name }) => name), ...lacking] };
   } finally {
@@ -59,21 +59,21 @@ export async function compareEventLogs(
 function compareFiles(
   [from, odd]: readonly [LoggingProgram, LoggingProgram],
   logs: readonly Extract<SavedLog, { kind: "saved" }>[],
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): LogFindings {
   const texts = [];
   try {
     for (const { file } of logs) texts.push(longText(file).open());
     const [a, b] = texts;
-    const found = a && b && firstDifferentLine(a, b);
+    const differentLine = a && b && firstDifferentLine(a, b);
     const difference = {
       from: from.name,
       name: odd.name,
-      commands: [from, odd].map(({ program }) => program.commandWith(one, FLAG)),
-      flags: one.flags,
-      line: found?.line ?? null,
-      before: found?.before ?? [],
-      lines: found?.sides ?? [],
+      commands: [from, odd].map(({ program }) => program.commandWith(testCase, FLAG)),
+      flags: testCase.flags,
+      line: differentLine?.line ?? null,
+      before: differentLine?.before ?? [],
+      lines: differentLine?.sides ?? [],
       is_whole: logs.every(({ isWhole }) => isWhole),
     };
     return { difference, lacking: [] };
@@ -91,13 +91,13 @@ class LogIsFull extends Error {}
 
 async function saveLog(
   { name, program }: LoggingProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
   file: string,
 ): Promise<SavedLog> {
   const handle = await open(file, "w");
   let left: number = LIMITS.compared_log_bytes;
   try {
-    const start = await program.stream(one, FLAG, async (chunk) => {
+    const start = await program.stream(testCase, FLAG, async (chunk) => {
       await handle.appendFile(chunk.subarray(0, left));
       left -= chunk.length;
       if (left < 0) throw new LogIsFull();
@@ -106,7 +106,7 @@ async function saveLog(
     // Each further run would wait for the timeout again.
     const isLacking =
       failure?.kind !== "timed-out" &&
-      (await answersAsWithoutFlag((more) => program.startWith(one, more), FLAG, start));
+      (await answersAsWithoutFlag((more) => program.startWith(testCase, more), FLAG, start));
     if (isLacking) return { kind: "lacking" };
     if (failure === null) return { kind: "saved", file, isWhole: true };
     return { kind: "failed", note: `${name}: with ${FLAG}, ${failure.message}` };

@@ -27,25 +27,29 @@ export async function examineOddPrograms(
 ): Promise<OddProgram[]> {
   const rows = [...results].filter(([{ is_large }]) => !is_large);
   const isSpecified = (name: string, { cross }: Case) => cross?.baseline?.agreeing.includes(name);
-  const like = runner.programs.find(({ name }) => rows.every(([, one]) => isSpecified(name, one)));
+  const like = runner.programs.find(({ name }) =>
+    rows.every(([, result]) => isSpecified(name, result)),
+  );
   if (like === undefined) return [];
-  const differs = (name: string, one: Case) =>
-    one.outcome === "failed" && one.cross?.groups.flat().includes(name) && !isSpecified(name, one);
+  const differs = (name: string, result: Case) =>
+    result.outcome === "failed" &&
+    result.cross?.groups.flat().includes(name) &&
+    !isSpecified(name, result);
   /** The programs that agree with this one in every case, itself included. The first stands for them all. */
   const alliesOf = (name: string) =>
     runner.programs.filter(
-      (other) => other.name === name || rows.every(([, one]) => agree(one, name, other.name)),
+      (other) => other.name === name || rows.every(([, result]) => agree(result, name, other.name)),
     );
-  const cases = rows.map(([one]) => one);
-  const found: OddProgram[] = [];
+  const cases = rows.map(([testCase]) => testCase);
+  const oddPrograms: OddProgram[] = [];
   for (const { name, command } of runner.programs) {
-    if (interruption.isOver || !rows.some(([, one]) => differs(name, one))) continue;
+    if (interruption.isOver || !rows.some(([, result]) => differs(name, result))) continue;
     const allies = alliesOf(name);
     if (allies.length > alliesOf(like.name).length || allies[0]?.name !== name) continue;
     const plain = await examineAlone(lab, line, runner, command, cases, interruption);
-    found.push({ name, like: like.name, ...plain });
+    oddPrograms.push({ name, like: like.name, ...plain });
   }
-  return found;
+  return oddPrograms;
 }
 
 function agree({ cross }: Case, a: string, b: string): boolean {
@@ -67,7 +71,7 @@ async function examineAlone(
   const results = resultsOf(cases, rows, 0);
   const tally = tallies[0] as SuiteTally;
   const context = { lab, examination, offers: knownOffers(tally), ...schedule };
-  const { versions, conclusion = null, ...found } = await concludeExam(context, results);
+  const { versions, conclusion = null, ...findings } = await concludeExam(context, results);
   const all = concludedCases(
     results.map(({ result }) => result),
     conclusion,
@@ -77,7 +81,7 @@ async function examineAlone(
     cases: all.filter(({ outcome }) => isBad(outcome)),
     conclusion,
     lacks: findingsOf(tally).lacks,
-    differing_runs: found.differing_runs,
-    ignored_flags: found.ignored_flags,
+    differing_runs: findings.differing_runs,
+    ignored_flags: findings.ignored_flags,
   };
 }

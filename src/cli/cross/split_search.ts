@@ -21,7 +21,7 @@ export async function searchSplits(
   const shouldContinue = () => !interruption.isOver && line.effort.now() <= end;
   const timed = (name: string) => ({
     ...runner.lab.settings,
-    program: programs.find((one) => one.name === name)?.command ?? "",
+    program: programs.find((program) => program.name === name)?.command ?? "",
   });
   const peerOf = (name: string): Peer => ({
     name,

@@ -31,10 +31,10 @@ export function batchedExaminer(
   let isDirect = false;
   return {
     examination: () => (isDirect ? direct : local),
-    async run(one, plan) {
-      if (isDirect) return remote.run(one, plan);
-      const run = await here.run(one, plan);
-      undecided.set(run.outputs, { one, plan });
+    async run(testCase, plan) {
+      if (isDirect) return remote.run(testCase, plan);
+      const run = await here.run(testCase, plan);
+      undecided.set(run.outputs, { one: testCase, plan });
       return run;
     },
     diagnose: (...args) => (isDirect ? remote : here).diagnose(...args),
@@ -46,7 +46,7 @@ export function batchedExaminer(
       });
       const confirmed = await oracle.confirm(asked);
       const doubted = new Map(
-        asked.filter((_, at) => !confirmed[at]).map((one) => [one.outputs, one]),
+        asked.filter((_, at) => !confirmed[at]).map((pending) => [pending.outputs, pending]),
       );
       isDirect ||= doubted.size > 0;
       return inParallel(runs, jobs, async (run) => {

@@ -50,8 +50,8 @@ export class DivergenceSearch extends DivergenceFinder {
     { jobs, shouldContinue, shortens = true, onNew }: DivergenceSearchOptions,
   ): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
-    await inParallel(sorted, jobs, async (one) => {
-      if (shouldContinue()) await this.add(one, onNew);
+    await inParallel(sorted, jobs, async (wrongRun) => {
+      if (shouldContinue()) await this.add(wrongRun, onNew);
     });
     this.limit.shouldContinue = shouldContinue;
     if (shortens) await this.addShorterRuns(sorted, onNew);

@@ -30,14 +30,14 @@ export async function findEarlyDivergence(
   const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);
   const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
   const small = listedScenarios(lab)
-    .map((one) => scenarioOfSuite(lab, one))
+    .map((listed) => scenarioOfSuite(lab, listed))
     .toSorted((a, b) => a.steps - b.steps);
   for (let i = 0; i < small.length && shouldContinue(); i += jobs) {
     const batch = small.slice(i, i + jobs);
     await observer.observe(batch, jobs);
     const wrong = batch
-      .map((one) => observer.fullObservation(one))
-      .find((one) => one !== null && differsFromSuite(one));
+      .map((scenario) => observer.fullObservation(scenario))
+      .find((runOutput) => runOutput !== null && differsFromSuite(runOutput));
     if (!wrong) continue;
     if ((await findDifferingRunsAmong(examination, [wrong], 1, interruption)) !== null) return [];
     const finder = new DivergenceSearch(examination, observer.offers);

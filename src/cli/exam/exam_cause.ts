@@ -46,10 +46,10 @@ export async function findCause(
 ): Promise<Pick<ExamFindings, "conclusion" | "differing_runs" | "ignored_flags">> {
   const { lab } = context;
   // Every hypothesis would have to simulate the large run.
-  const seen = results
-    .filter(({ one, result }) => !one.is_large || result.outcome !== "passed")
+  const scenarioResults = results
+    .filter(({ one: testCase, result }) => !testCase.is_large || result.outcome !== "passed")
     .map(({ one: { scenario, part }, result }) => ({ scenario, result, part }));
-  const cause = await chooseCause(lab, seen, inquiryOf(context, results));
+  const cause = await chooseCause(lab, scenarioResults, inquiryOf(context, results));
   return membersOfCause(
     lab,
     results.map(({ result }) => result),

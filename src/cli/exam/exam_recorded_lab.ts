@@ -64,15 +64,15 @@ export async function examRecordedLab(
   const { line, lab, expectedDumps, programSettings } = context;
   await checkOutputs(call, line);
   const suite = line.text("suite") ?? "published";
-  const own = (command: string) => new UserProgram(command, programSettings);
+  const createProgram = (command: string) => new UserProgram(command, programSettings);
   return {
     line,
     id: lab.id,
     suite,
-    cases: lab.cases.map((one) => folderCase(lab, one)),
+    cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
     leftOut: lab.leftOut,
     plannerFor: async (selected) => ownLabPlanner(selected, programSettings),
-    commandOf: (program, { one }) => own(program).dumpCommand(one),
+    commandOf: (program, { one: recordedCase }) => createProgram(program).dumpCommand(recordedCase),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async examinersOf(programs) {
       if (
@@ -89,12 +89,14 @@ export async function examRecordedLab(
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const isFetched = isServedLab(folder) && expectedDumps.reference === null;
-      const expectedOf = cacheRecent(jobsOf(line), (one) =>
+      const expectedOf = cacheRecent(jobsOf(line), (recordedCase) =>
         isFetched
-          ? servedExpectation(expectedDumps, lab, one)
-          : readExpectation(expectedDumps, one),
+          ? servedExpectation(expectedDumps, lab, recordedCase)
+          : readExpectation(expectedDumps, recordedCase),
       );
-      return programs.map((program) => new RecordedLabProgram(context, own(program), expectedOf));
+      return programs.map(
+        (program) => new RecordedLabProgram(context, createProgram(program), expectedOf),
+      );
     },
   };
 }
@@ -102,12 +104,12 @@ export async function examRecordedLab(
 /** Caches the results of the latest `cases` cases. That is enough, because all programs run a case before the next one begins. */
 function cacheRecent<T>(
   cases: number,
-  make: (one: RecordedCase) => Promise<T>,
-): (one: RecordedCase) => Promise<T> {
+  make: (recordedCase: RecordedCase) => Promise<T>,
+): (recordedCase: RecordedCase) => Promise<T> {
   const cached = new Map<RecordedCase, Promise<T>>();
-  return (one) => {
-    const made = cached.get(one) ?? make(one);
-    cached.set(one, made);
+  return (recordedCase) => {
+    const made = cached.get(recordedCase) ?? make(recordedCase);
+    cached.set(recordedCase, made);
     for (const oldest of cached.keys()) if (cached.size > cases) cached.delete(oldest);
     return made;
   };
@@ -117,7 +119,7 @@ function cacheRecent<T>(
 export async function collectAndCompare(
   context: RecordedLabContext,
   program: UserProgram,
-  one: RecordedCase,
+  recordedCase: RecordedCase,
   expected: Expectation | null,
   { reportsEqualDumps = true } = {},
 ): Promise<Pick<CaseRun, "outputs" | "seconds">> {
@@ -126,7 +128,9 @@ export async function collectAndCompare(
   const wantsDigests = hasDigests && !isCovered;
   // A hash would include the ignored fields.
   const asked =
-    one.mayPrintHash && !ignoresNothing(context.settings) ? askingFor("dump", one) : one;
+    recordedCase.mayPrintHash && !ignoresNothing(context.settings)
+      ? askingFor("dump", recordedCase)
+      : recordedCase;
   const { outputs, seconds, ...actual } = await collectCase(program, asked, {
     wantsDigests,
     countSteps: hasDigests
@@ -137,20 +141,20 @@ export async function collectAndCompare(
 
   const compared = { ...outputs };
   for (const name of ["hash", "dump"] as const) {
-    const given = givenOutput(outputs, name);
-    if (given === undefined) continue;
-    if (!reportsEqualDumps && given.sha256 === expected.hash.sha256) {
-      compared[name] = { ...given, isExpected: true };
+    const output = givenOutput(outputs, name);
+    if (output === undefined) continue;
+    if (!reportsEqualDumps && output.sha256 === expected.hash.sha256) {
+      compared[name] = { ...output, isExpected: true };
       continue;
     }
-    const asking = askingFor(name, one);
+    const asking = askingFor(name, recordedCase);
     const report =
       name === "hash"
         ? checkRecordedHash(
             context.lab,
             asking,
             expected.hash,
-            given.sha256,
+            output.sha256,
             recordedLabCommands(context, program, asking),
           )
         : await checkRecordedDump(
@@ -160,21 +164,21 @@ export async function collectAndCompare(
             await expected.dumpFor(actual.dump),
             actual.dump,
           );
-    compared[name] = withReport(given, report);
+    compared[name] = withReport(output, report);
   }
   let { digests } = outputs;
   const why = isCovered
     ? "digests may include ignored fields"
-    : context.expectedDumps.digestsFailure(one);
+    : context.expectedDumps.digestsFailure(recordedCase);
   if (why !== null) digests = { kind: "skipped", why };
   else if (actual.digests) {
     const list = await expected.digestsFor(actual.digests);
     if (list) digests = await checkDigestList(list, actual.digests);
   }
-  const withDump = () => program.startWith(one, "--dump");
+  const withDump = () => program.startWith(recordedCase, "--dump");
   const { manifest } = context.expectedDumps;
   return {
-    outputs: await withDoubtOnRules(manifest, one, { ...compared, digests }, withDump),
+    outputs: await withDoubtOnRules(manifest, recordedCase, { ...compared, digests }, withDump),
     seconds,
   };
 }
@@ -183,12 +187,13 @@ export async function collectAndCompare(
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: RecordedLabContext;
-  private readonly expectedOf: (one: RecordedCase) => Promise<Expectation>;
+  private readonly expectedOf: (recordedCase: RecordedCase) => Promise<Expectation>;
 
   constructor(
     context: RecordedLabContext,
     program: UserProgram,
-    expectedOf = (one: RecordedCase) => readExpectation(context.expectedDumps, one),
+    expectedOf = (recordedCase: RecordedCase) =>
+      readExpectation(context.expectedDumps, recordedCase),
   ) {
     this.program = program;
     this.context = context;
@@ -196,24 +201,28 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   }
 
   /** Examines the program on one case, outside an exam. */
-  async examine(one: RecordedCase, traits?: ProgramTraits): Promise<Case> {
-    const named = folderCase(this.context.lab, one);
+  async examine(recordedCase: RecordedCase, traits?: ProgramTraits): Promise<Case> {
+    const named = folderCase(this.context.lab, recordedCase);
     const run = await this.run(named);
     return caseOfRun(named.name, run, decideCase(run.outputs, traits));
   }
 
   /** The case of outputs that were collected before. */
-  caseOf(one: RecordedCase, outputs: CaseOutputs, traits: ProgramTraits): Case {
-    const run = { outputs, commandFor: commandForCase(this.program, one), seconds: null };
-    return caseOfRun(folderCase(this.context.lab, one).name, run, decideCase(outputs, traits));
+  caseOf(recordedCase: RecordedCase, outputs: CaseOutputs, traits: ProgramTraits): Case {
+    const run = { outputs, commandFor: commandForCase(this.program, recordedCase), seconds: null };
+    return caseOfRun(
+      folderCase(this.context.lab, recordedCase).name,
+      run,
+      decideCase(outputs, traits),
+    );
   }
 
-  async run({ one }: FolderCase): Promise<CaseRun> {
-    const commandFor = commandForCase(this.program, one);
+  async run({ one: recordedCase }: FolderCase): Promise<CaseRun> {
+    const commandFor = commandForCase(this.program, recordedCase);
     try {
-      const expected = one.isRejected ? null : await this.expectedOf(one);
+      const expected = recordedCase.isRejected ? null : await this.expectedOf(recordedCase);
       return {
-        ...(await collectAndCompare(this.context, this.program, one, expected)),
+        ...(await collectAndCompare(this.context, this.program, recordedCase, expected)),
         commandFor,
       };
     } catch (error) {
@@ -251,13 +260,18 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
         ...(uninitialised && { differing_runs: uninitialised }),
       };
     }
-    const { one } = failed.one;
-    const nondeterminism = await detectNondeterminism(context, program, one, failed.result);
+    const { one: recordedCase } = failed.one;
+    const nondeterminism = await detectNondeterminism(
+      context,
+      program,
+      recordedCase,
+      failed.result,
+    );
     const isCounted =
       interruption.isOver ||
-      (await context.expectedDumps.digestsOf(one)) !== null ||
-      (await digestsOfProgram(program, one)) !== null;
-    const hasSteps = isCounted || (await this.showsEarlierState(one));
+      (await context.expectedDumps.digestsOf(recordedCase)) !== null ||
+      (await digestsOfProgram(program, recordedCase)) !== null;
+    const hasSteps = isCounted || (await this.showsEarlierState(recordedCase));
     return {
       ...facts,
       folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }) },
@@ -266,10 +280,10 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   }
 
   /** Whether the program has --dump-after, and doesn't just ignore it. */
-  private async showsEarlierState(one: RecordedCase): Promise<boolean> {
-    if (one.input !== undefined) return false;
+  private async showsEarlierState(recordedCase: RecordedCase): Promise<boolean> {
+    if (recordedCase.input !== undefined) return false;
     const { context, program } = this;
-    const [first, last] = [await program.dump(one, 0), await program.dump(one)];
+    const [first, last] = [await program.dump(recordedCase, 0), await program.dump(recordedCase)];
     if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
     return (await changedBetween(context.lab.layout, first, last, context.settings)) !== null;
   }

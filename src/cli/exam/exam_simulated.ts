@@ -38,13 +38,13 @@ export async function simulatedExam(
   const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
   const settings = settingsOf(line, lab);
   const auto = await autoSuiteIn(lab, suite);
-  const own = auto?.cases ?? suiteCases(lab, suite);
+  const casesInSuite = auto?.cases ?? suiteCases(lab, suite);
   const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
   const isLarge = (name = "") => idInLab(lab, name) === LARGE;
   // If the user asks for the large run, the program must pass it like any other case.
   const asked = large && isLarge(line.text("scenario")) ? { ...large, is_required: true } : null;
   const named = asked ?? (line.texts("skip").some(isLarge) ? large : null);
-  const cases = named ? [...own, named] : own;
+  const cases = named ? [...casesInSuite, named] : casesInSuite;
   if (auto || namedSuite(lab, suite))
     await rejectCaseOfOtherSuite(lab, suite, cases, line.text("scenario"));
   // --list runs nothing, so it can't find out what the program offers.
@@ -70,9 +70,9 @@ export async function simulatedExam(
         return {
           ...(batched ?? examinerOf(examination)),
           async conclude(results, _, tally) {
-            const found = findingsOfCases(
+            const findings = findingsOfCases(
               lab,
-              results.map(({ one, result }) => [one, result]),
+              results.map(({ one: testCase, result }) => [testCase, result]),
               tally.opening,
             );
             const context = {
@@ -81,16 +81,19 @@ export async function simulatedExam(
               offers: knownOffers(tally),
               jobs,
               interruption,
-              isHealTested: found.untested_heal === undefined,
+              isHealTested: findings.untested_heal === undefined,
             };
             if (auto === null)
               return {
                 ...(await concludeExam(context, results, namedSuite(lab, suite))),
-                ...found,
+                ...findings,
               };
             // A score compares the selection with the whole suite.
-            const whole = planSuite(await requestSuite(lab, auto, own, settings), tally.opening);
-            const ran = results.map(({ one }) => one);
+            const whole = planSuite(
+              await requestSuite(lab, auto, casesInSuite, settings),
+              tally.opening,
+            );
+            const ran = results.map(({ one: testCase }) => testCase);
             const scored = suiteOfChoice(
               auto,
               [...new Set([...whole.keys(), ...ran])],
@@ -99,7 +102,7 @@ export async function simulatedExam(
             return {
               ...(await concludeExam(context, results, scored)),
               auto: describeChoice(auto, ran, tally.opening, tally.without),
-              ...found,
+              ...findings,
             };
           },
         };

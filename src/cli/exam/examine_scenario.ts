@@ -49,11 +49,11 @@ export function examinerOf(
 ): Required<Pick<Examiner<SuiteCase>, "run" | "diagnose">> {
   const collector = new OutputCollector(exam);
   return {
-    async run(one, plan) {
+    async run(testCase, plan) {
       const began = performance.now();
       const { outputs, dump } = await collectAndCompare(
-        one.is_large && !one.is_required ? withLargeRunTimeout(exam, exam.effort) : exam,
-        one,
+        testCase.is_large && !testCase.is_required ? withLargeRunTimeout(exam, exam.effort) : exam,
+        testCase,
         plan,
         collector,
       );
@@ -61,8 +61,9 @@ export function examinerOf(
       return {
         outputs,
         dump,
-        commandFor: (verdict) => commandForVerdict(commandOf(exam.program, one.scenario), verdict),
-        note: report && noteOnStatedHash(report, one.stated_sha256),
+        commandFor: (verdict) =>
+          commandForVerdict(commandOf(exam.program, testCase.scenario), verdict),
+        note: report && noteOnStatedHash(report, testCase.stated_sha256),
         seconds: (performance.now() - began) / 1000,
       };
     },
@@ -78,15 +79,15 @@ export function examinerOf(
 }
 
 /** Examines a program on one scenario. */
-export async function examine(exam: Examination, one: SuiteCase): Promise<Case> {
-  return caseOfRun(one.name, await examinerOf(exam).run(one));
+export async function examine(exam: Examination, testCase: SuiteCase): Promise<Case> {
+  return caseOfRun(testCase.name, await examinerOf(exam).run(testCase));
 }
 
 /** Examines a program on one scenario, and diagnoses a failure. */
-export async function examineAndDiagnose(exam: Examination, one: SuiteCase): Promise<Case> {
+export async function examineAndDiagnose(exam: Examination, testCase: SuiteCase): Promise<Case> {
   const examiner = examinerOf(exam);
-  const run = await examiner.run(one);
-  return withDiagnosis(examiner, one, caseOfRun(one.name, run), run.dump ?? null);
+  const run = await examiner.run(testCase);
+  return withDiagnosis(examiner, testCase, caseOfRun(testCase.name, run), run.dump ?? null);
 }
 
 /** A note if the hash in the suite file isn't the expected one; else null. */

@@ -36,9 +36,9 @@ export async function checkProgramEvents(
 export async function firstEventIn(timed: TimedProgram, scenario: Scenario): Promise<FirstEvent> {
   const range = { from: 0, until: scenario.steps };
   try {
-    const found = await checkProgramEvents(timed, scenario, range, false);
-    if (!("trouble" in found)) return firstEventOf(found);
-    return (await lacksFlag(timed, scenario.flags, "--events", found.start)) ? "none" : null;
+    const eventCheck = await checkProgramEvents(timed, scenario, range, false);
+    if (!("trouble" in eventCheck)) return firstEventOf(eventCheck);
+    return (await lacksFlag(timed, scenario.flags, "--events", eventCheck.start)) ? "none" : null;
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return "none";

@@ -20,22 +20,22 @@ import type { NamedCase } from "./cases.ts";
 
 /** Runs one program by the plan of a suite, alone or for --cross. */
 
-/** A suite whose cases may depend on what its opening shows. */
-export interface Planner<One> {
+/** A suite whose cases may depend on the results of its probes. */
+export interface Planner<TCase> {
   readonly settings: FlagSettings;
-  readonly opening: SuitePlan<One>;
+  readonly opening: SuitePlan<TCase>;
   /** Whether a few timeouts end the exam. In a user's own lab, single inputs may well hang a parser. */
   readonly limitsTimeouts: boolean;
-  plan(offers: Offers): SuitePlan<One>;
+  plan(offers: Offers): SuitePlan<TCase>;
 }
 
 /** The planner of an exam, whose cases are known beforehand. */
-export interface ExamPlanner<One> extends Planner<One> {
+export interface ExamPlanner<TCase> extends Planner<TCase> {
   /** Every case that some program gets. */
-  readonly candidates: readonly One[];
+  readonly candidates: readonly TCase[];
 }
 
-export function plannerOf<One extends LabCase>(request: SuiteRequest<One>): ExamPlanner<One> {
+export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): ExamPlanner<TCase> {
   return {
     settings: request,
     candidates: candidatesOf(request),
@@ -46,10 +46,10 @@ export function plannerOf<One extends LabCase>(request: SuiteRequest<One>): Exam
 }
 
 /** In a user's own lab, every program gets every case. */
-export function ownLabPlanner<One>(
-  cases: readonly One[],
+export function ownLabPlanner<TCase>(
+  cases: readonly TCase[],
   settings = NO_SETTINGS,
-): ExamPlanner<One> {
+): ExamPlanner<TCase> {
   return {
     settings,
     candidates: cases,
@@ -59,22 +59,22 @@ export function ownLabPlanner<One>(
   };
 }
 
-export function withEveryOutput<One>(cases: readonly One[]): SuitePlan<One> {
-  return new Map(cases.map((one) => [one, EVERY_OUTPUT]));
+export function withEveryOutput<TCase>(cases: readonly TCase[]): SuitePlan<TCase> {
+  return new Map(cases.map((testCase) => [testCase, EVERY_OUTPUT]));
 }
 
-export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: CaseOutputs }> {
-  private readonly planner: Planner<One>;
-  private readonly start: (one: One, plan: CasePlan) => Promise<Run>;
+export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs: CaseOutputs }> {
+  private readonly planner: Planner<TCase>;
+  private readonly start: (testCase: TCase, plan: CasePlan) => Promise<Run>;
   private readonly interruption: Interruption | undefined;
-  private readonly opened = new Map<One, Run>();
+  private readonly opened = new Map<TCase, Run>();
   private readonly timeouts = new TimeoutLimit();
   /** The names of the cases that were running when a signal ended the exam. */
   readonly cutOff = new Set<string>();
 
   constructor(
-    planner: Planner<One>,
-    start: (one: One, plan: CasePlan) => Promise<Run>,
+    planner: Planner<TCase>,
+    start: (testCase: TCase, plan: CasePlan) => Promise<Run>,
     interruption?: Interruption,
   ) {
     this.planner = planner;
@@ -86,11 +86,11 @@ export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: 
     return this.planner.limitsTimeouts && this.timeouts.isReached;
   }
 
-  /** Runs the opening cases, and returns the tally to begin with. */
+  /** Runs the probes and returns the initial tally. */
   async open(jobs: number): Promise<SuiteTally> {
-    await inParallel([...this.planner.opening], jobs, async ([one, plan]) => {
-      const run = await this.run(one, plan);
-      if (run !== null) this.opened.set(one, run);
+    await inParallel([...this.planner.opening], jobs, async ([testCase, plan]) => {
+      const run = await this.run(testCase, plan);
+      if (run !== null) this.opened.set(testCase, run);
     });
     return startTally(
       this.planner.settings,
@@ -98,24 +98,27 @@ export class PlannedRuns<One extends NamedCase, Run extends { readonly outputs: 
     );
   }
 
-  /** An opening case doesn't run again. null once too many cases have timed out, or if a signal came before the run had finished. */
-  async run(one: One, plan: CasePlan): Promise<Run | null> {
-    if (this.opened.has(one) || this.isStopped || this.interruption?.isOver)
-      return this.opened.get(one) ?? null;
-    const run = await this.watch(one, this.start(one, plan)).catch((error) => {
+  /**
+   * Runs a case, or reuses its result if it already ran as a probe. Returns null once too many
+   * cases have timed out, or if a signal arrived before the run finished.
+   */
+  async run(testCase: TCase, plan: CasePlan): Promise<Run | null> {
+    if (this.opened.has(testCase) || this.isStopped || this.interruption?.isOver)
+      return this.opened.get(testCase) ?? null;
+    const run = await this.watch(testCase, this.start(testCase, plan)).catch((error) => {
       if (error instanceof DeadlineError) return null;
       throw error;
     });
     // The signal has ended the program too, and may have cut its output short.
-    if (run === null || this.cutOff.has(one.name)) return null;
+    if (run === null || this.cutOff.has(testCase.name)) return null;
     this.timeouts.add(run.outputs);
     return run;
   }
 
   /** Waits for a run of a case, and notes if a signal comes meanwhile. */
-  watch<T>(one: One, run: Promise<T>): Promise<T> {
+  watch<T>(testCase: TCase, run: Promise<T>): Promise<T> {
     return run.finally(() => {
-      if (this.interruption?.isOver) this.cutOff.add(one.name);
+      if (this.interruption?.isOver) this.cutOff.add(testCase.name);
     });
   }
 }

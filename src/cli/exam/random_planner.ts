@@ -20,7 +20,7 @@ export async function randomPlanner(
     limitsTimeouts: true,
     plan: (offers) =>
       withEveryOutput(
-        randomCases(lab, draws, count, (given) => takesParameters(lab, given, offers)),
+        randomCases(lab, draws, count, (parameters) => takesParameters(lab, parameters, offers)),
       ),
   };
 }

@@ -91,7 +91,9 @@ export class CauseSearch {
       const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
       if (observer.observations.length === before && !hasShown) break;
       if (!budget.hasBegun) {
-        const wrong = observer.observations.filter(differsFromSuite).map((one) => one.scenario);
+        const wrong = observer.observations
+          .filter(differsFromSuite)
+          .map((runOutput) => runOutput.scenario);
         wrong.push(...(await failingUserScenario(this.input, observer)));
         if (await this.isNondeterministic(wrong)) break;
         this.unbegun = await findUnbegunRun(this.input.examination.program, listedHashes(observer));
@@ -133,8 +135,8 @@ export class CauseSearch {
     logProgress("explain", "looks for what goes wrong first");
     const shouldContinue = this.budget.startExtraTime();
     const wrong = scenarios
-      .map((one) => this.observer.fullObservation(one))
-      .filter((one) => one !== null);
+      .map((scenario) => this.observer.fullObservation(scenario))
+      .filter((runOutput) => runOutput !== null);
     const onNew = (sentence: string): void => logProgress("explain", `wrong: ${sentence}`);
     await this.finder.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
   }
@@ -154,12 +156,12 @@ export class CauseSearch {
   /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(): Promise<void> {
     const shouldContinue = this.budget.startExtraTime();
-    for (const seen of this.observer.observations.toSorted(
+    for (const runOutput of this.observer.observations.toSorted(
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
       if (!shouldContinue()) return;
-      if (await hasExpectedEvents(seen)) continue;
-      await this.findDivergences([seen.scenario]);
+      if (await hasExpectedEvents(runOutput)) continue;
+      await this.findDivergences([runOutput.scenario]);
       return;
     }
   }
@@ -204,18 +206,20 @@ export class CauseSearch {
 
   /** Shrinks the smallest wrong scenario of the suites, and observes the result. */
   private async shrink(wrong: readonly Scenario[]): Promise<void> {
-    const found = await findSmallestFailure(this.input, wrong);
-    if (found === null) return;
-    this.smallest = found.commands;
-    await this.observer.observe([found.scenario], 1);
-    this.observer.includeDigests([found.scenario]);
-    const { flags } = found.scenario;
-    const seen = this.observer.observations.find(({ scenario: one }) => one.flags === flags);
-    if (seen !== undefined) {
-      const answer = await this.questions.ask([seen]);
+    const smallest = await findSmallestFailure(this.input, wrong);
+    if (smallest === null) return;
+    this.smallest = smallest.commands;
+    await this.observer.observe([smallest.scenario], 1);
+    this.observer.includeDigests([smallest.scenario]);
+    const { flags } = smallest.scenario;
+    const runOutput = this.observer.observations.find(
+      ({ scenario: observed }) => observed.flags === flags,
+    );
+    if (runOutput !== undefined) {
+      const answer = await this.questions.ask([runOutput]);
       if (answer?.first_wrong)
         this.smallestMismatch = { first_wrong: answer.first_wrong, page: answer.page };
     }
-    if (found.isShrunk) await this.findDivergences([found.scenario]);
+    if (smallest.isShrunk) await this.findDivergences([smallest.scenario]);
   }
 }

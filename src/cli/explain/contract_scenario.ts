@@ -4,8 +4,9 @@ import { UsageError } from "../usage.ts";
 
 /** The scenario for checking the contract: the lab's first with a step. */
 export function contractScenario(lab: Lab): Scenario {
-  const all = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
-  const found = all.find(({ steps }) => steps > 0);
-  if (found === undefined) throw new UsageError(`${lab.id} has no scenario to run the program on`);
-  return found;
+  const all = listedScenarios(lab).map((listed) => scenarioOfSuite(lab, listed));
+  const scenario = all.find(({ steps }) => steps > 0);
+  if (scenario === undefined)
+    throw new UsageError(`${lab.id} has no scenario to run the program on`);
+  return scenario;
 }

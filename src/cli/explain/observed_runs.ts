@@ -34,6 +34,6 @@ export async function hasExpectedEvents({ scenario, events_sha256: events = null
 /** Counts the observed scenarios, for a report without a diagnosis. */
 export function countObservations(observations: readonly Observation[]): ExplainResponse["seen"] {
   const wrong_scenarios = observations.filter(differsFromSuite).length;
-  const whole = observations.filter((one) => one.digests_sha256 !== null).length;
+  const whole = observations.filter((runOutput) => runOutput.digests_sha256 !== null).length;
   return { scenarios: observations.length, wrong_scenarios, whole };
 }

@@ -30,12 +30,12 @@ export async function findSmallestFailure(
   const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
   const original = { name: lab.id, scenario };
   const failed = await examine(examination, original);
-  const found =
+  const smallestCase =
     failed.outcome === "failed"
       ? await shrinkFailure(examination, original, failed, mayTry)
       : original;
-  const command = commandOf(examination.program, found.scenario);
+  const command = commandOf(examination.program, smallestCase.scenario);
   const from = commandOf(examination.program, scenario);
   const commands = { command, shrunk_from: command === from ? null : from };
-  return { scenario: found.scenario, isShrunk: found !== original, commands };
+  return { scenario: smallestCase.scenario, isShrunk: smallestCase !== original, commands };
 }

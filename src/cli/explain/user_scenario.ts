@@ -8,20 +8,20 @@ import { hasExpectedEvents } from "./observed_runs.ts";
 
 /** The user's scenario, if the program is wrong in it and no suite has it. */
 export async function failingUserScenario(
-  { own, jobs }: ExplainInput,
+  { own: userScenario, jobs }: ExplainInput,
   observer: ProgramObserver,
 ): Promise<Scenario[]> {
-  if (own === null || observer.fullObservation(own) !== null) return [];
-  logProgress("explain", `runs the program with ${own.flags}`);
-  await observer.observe([own], jobs);
-  const seen = observer.fullObservation(own);
-  if (seen !== null && (await isWrong(seen))) return [own];
-  if (seen !== null) {
-    const isLong = own.steps > LIMITS.kept_lines;
+  if (userScenario === null || observer.fullObservation(userScenario) !== null) return [];
+  logProgress("explain", `runs the program with ${userScenario.flags}`);
+  await observer.observe([userScenario], jobs);
+  const runOutput = observer.fullObservation(userScenario);
+  if (runOutput !== null && (await isWrong(runOutput))) return [userScenario];
+  if (runOutput !== null) {
+    const isLong = userScenario.steps > LIMITS.kept_lines;
     const more = isLong
       ? " by its hash; the run is too long to compare every state here, so use assay bisect"
       : "";
-    const isRight = await hasExpectedEvents(seen);
+    const isRight = await hasExpectedEvents(runOutput);
     logProgress(
       "explain",
       isRight

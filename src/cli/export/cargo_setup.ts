@@ -51,16 +51,16 @@ function targetOf(path: string, { folder, text }: ProjectFile): { name: string; 
       const name = stringIn(table, "name") ?? "";
       return { name, path: resolve(folder, stringIn(table, "path") ?? `tests/${name}.rs`) };
     });
-  const own = declared.find((target) => target.path === path);
-  if (own !== undefined) return { name: own.name, lines: [] };
+  const existingTarget = declared.find((target) => target.path === path);
+  if (existingTarget !== undefined) return { name: existingTarget.name, lines: [] };
 
   const stem = basename(path, ".rs");
   const usualPath = (name: string) => join(folder, "tests", `${name}.rs`);
   const name = unusedName(
     stem,
-    (one) =>
-      declared.some((target) => target.name === one) ||
-      (usualPath(one) !== path && isFile(usualPath(one))),
+    (candidate) =>
+      declared.some((target) => target.name === candidate) ||
+      (usualPath(candidate) !== path && isFile(usualPath(candidate))),
   );
   // In the edition of 2015, which is the default, one declared test turns the search off.
   const is2015 = !/^\s*edition\b/m.test(text) || stringIn(text, "edition") === "2015";

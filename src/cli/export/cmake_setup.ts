@@ -19,8 +19,8 @@ export function cmakeSetup(
   const files = filesUpToTop(nearest, outer);
   const top = files.at(-1) ?? nearest;
   const owner = ownerOf(path, files);
-  const name = unusedName(basename(path, "_test.cpp"), (one) =>
-    files.some(({ text }) => new RegExp(`(\\(|NAME)\\s*${one}(_test)?[\\s)]`).test(text)),
+  const name = unusedName(basename(path, "_test.cpp"), (candidate) =>
+    files.some(({ text }) => new RegExp(`(\\(|NAME)\\s*${candidate}(_test)?[\\s)]`).test(text)),
   );
   const source = pathLiteral(top.folder, path).replaceAll("$", "\\$&");
   const testLines = [
@@ -64,7 +64,10 @@ function ownerOf(path: string, files: readonly ProjectFile[]) {
   const hasMacro = (target: string) =>
     files
       .flatMap((file) => argumentsOf(file, "target_compile_definitions"))
-      .some(([first, ...rest]) => first === target && rest.some((one) => one.includes(MAIN_MACRO)));
+      .some(
+        ([first, ...rest]) =>
+          first === target && rest.some((definition) => definition.includes(MAIN_MACRO)),
+      );
   // A target that `export` didn't name may have another main, so it never gets the macro.
   const isExported = (target: string) =>
     new RegExp(`^${basename(path, "_test.cpp")}\\d*_test$`).test(target);

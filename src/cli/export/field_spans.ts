@@ -40,12 +40,18 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
   const walk = new DumpWalk(layout, dump).withInstances().withValues();
   try {
     while (spans.length < LIMITS.exported_fields && walk.next()) {
-      const { found } = walk;
-      const { start, end } = found;
-      const span = { start, end, type: typeOf(found), path: found.path(), hint: hintOf(found) };
+      const { found: parsedField } = walk;
+      const { start, end } = parsedField;
+      const span = {
+        start,
+        end,
+        type: typeOf(parsedField),
+        path: parsedField.path(),
+        hint: hintOf(parsedField),
+      };
       const last = spans.at(-1);
       // An offset can't tell apart the bit fields of one byte.
-      if (found.type.kind === "bits" && last?.end === start + 1) {
+      if (parsedField.type.kind === "bits" && last?.end === start + 1) {
         spans[spans.length - 1] = { ...last, end: start };
         const hint = [...new Set([last.hint, span.hint])].join(" ").trim();
         spans.push({ ...span, end: start + 1, path: `${last.path} or ${span.path}`, hint });
@@ -59,11 +65,11 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
   return spans.filter(({ start, end }) => start < end);
 }
 
-function typeOf(found: ParsedField): FieldSpan["type"] {
-  const { type } = found;
+function typeOf(parsedField: ParsedField): FieldSpan["type"] {
+  const { type } = parsedField;
   if (type.kind === "integer")
     return `${type.isSigned ? "s" : "u"}${type.isLittleEndian ? "le" : "be"}`;
-  const text = type.kind === "contents" ? type.expected : found.utf8();
+  const text = type.kind === "contents" ? type.expected : parsedField.utf8();
   return text !== null && isText(text) ? "text" : "hex";
 }
 

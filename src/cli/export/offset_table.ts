@@ -59,7 +59,7 @@ interface TestCase extends RecordedCase {
 export async function offsetTable(lab: RecordedLab): Promise<string> {
   requireExactBytes(lab);
   const cases: TestCase[] = [];
-  for (const one of lab.cases) cases.push(await testCase(lab, one));
+  for (const recordedCase of lab.cases) cases.push(await testCase(lab, recordedCase));
   const builtIn = await builtInScenarios(cases);
   const hints = new Map<string, number>();
   const fieldRow = ({ start, end, type, path, hint }: FieldSpan): Row => {
@@ -67,9 +67,9 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
     hints.set(hint, hintRow);
     return ["field", start, end, type, path, hintRow];
   };
-  const caseRows = cases.flatMap((one, i) => [
-    caseRow(one, requestOf(lab, one, builtIn?.[i])),
-    ...(one.isRejected ? [] : fieldSpans(lab.layout, one.dump).map(fieldRow)),
+  const caseRows = cases.flatMap((exportedCase, i) => [
+    caseRow(exportedCase, requestOf(lab, exportedCase, builtIn?.[i])),
+    ...(exportedCase.isRejected ? [] : fieldSpans(lab.layout, exportedCase.dump).map(fieldRow)),
   ]);
   const used = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
   const beyondCourse = cases.filter((_, i) => builtIn?.[i] && isBeyondCourse(builtIn[i]));
@@ -126,15 +126,19 @@ function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void 
   );
 }
 
-async function testCase(lab: RecordedLab, one: RecordedCase): Promise<TestCase> {
-  if (one.isRejected) return { ...one, dump: new Uint8Array(0), file: "" };
-  const { dump, isHash } = await readGoldenDump(lab, one);
+async function testCase(lab: RecordedLab, recordedCase: RecordedCase): Promise<TestCase> {
+  if (recordedCase.isRejected) return { ...recordedCase, dump: new Uint8Array(0), file: "" };
+  const { dump, isHash } = await readGoldenDump(lab, recordedCase);
   if (isHash) {
     throw new LabFileError(
-      `${CASES_FILE}: ${one.name} has only a hash, but an exported test compares dumps; run assay record with a program that writes them`,
+      `${CASES_FILE}: ${recordedCase.name} has only a hash, but an exported test compares dumps; run assay record with a program that writes them`,
     );
   }
-  return { ...one, dump, file: one.expected?.path ?? goldenFile(one.name) };
+  return {
+    ...recordedCase,
+    dump,
+    file: recordedCase.expected?.path ?? goldenFile(recordedCase.name),
+  };
 }
 
 function caseRow({ name, flags, file, input }: TestCase, request: string): Row {

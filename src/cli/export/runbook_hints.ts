@@ -8,8 +8,8 @@ const PROBED_VALUES = [0, 1, 2, 100];
 
 /** The runbook as one hint for each kind of field. A hint can't depend on the wrong value, so it must be true for all of them. */
 export function runbookHints({ field_map, runbook }: Lab): Map<string, string> {
-  const own = runbook.filter((row) => !sharedRows.includes(row));
-  const hints = field_map.leaves.map((leaf) => [leaf.kind, hintOf(own, leaf)] as const);
+  const labRows = runbook.filter((row) => !sharedRows.includes(row));
+  const hints = field_map.leaves.map((leaf) => [leaf.kind, hintOf(labRows, leaf)] as const);
   return new Map(hints.filter(([, hint]) => hint !== ""));
 }
 

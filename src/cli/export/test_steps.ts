@@ -7,7 +7,7 @@ import type { SetupStep } from "./test_language.ts";
 /** What `export` says about a test: its project, and the steps that make it run. */
 export function describeTest({ path, source, setup, stub, wrongLab }: TestFile): string[] {
   const { project, notes, command, link, alternative } = setup;
-  const found = isFile(project.path)
+  const projectNote = isFile(project.path)
     ? `Found ${shownPath(project.path)}.`
     : `Found no ${basename(project.path)} in ${shownPath(dirname(path))} or above. If your project is elsewhere, export the test into it.`;
   const steps = [
@@ -21,7 +21,9 @@ export function describeTest({ path, source, setup, stub, wrongLab }: TestFile):
         ]),
   ];
   return [
-    [source === null ? `Kept ${path} as it is.` : `Wrote ${path}.`, found, ...notes].join(" "),
+    [source === null ? `Kept ${path} as it is.` : `Wrote ${path}.`, projectNote, ...notes].join(
+      " ",
+    ),
     ...steps.map((step, i) => (steps.length === 1 ? step : `${i + 1}. ${step}`)),
     ...(alternative ? [alternative] : []),
   ];

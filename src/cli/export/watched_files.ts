@@ -21,8 +21,8 @@ export async function watchedFileRows(
   // With a list, a new input changes that file.
   if (patterns === null || patterns.list !== null) return rows;
   const searched = searchedPatterns(patterns);
-  const found = new Set([table, ...(files.list?.(searched).paths ?? [])]);
-  const unused = [...found].filter((path) => !checked.has(path) && !/[\t\r\n]/.test(path));
+  const watchedPaths = new Set([table, ...(files.list?.(searched).paths ?? [])]);
+  const unused = [...watchedPaths].filter((path) => !checked.has(path) && !/[\t\r\n]/.test(path));
   return [
     ...rows,
     ...unused.sort().map((path) => ["unused", path]),

@@ -31,43 +31,46 @@ export interface DumpChoice {
 /** A hash in the table decides alone: it allows any change towards it, and none away from it. */
 export async function chooseDump(
   recorder: Recorder,
-  one: RecordedCase,
+  testCase: RecordedCase,
   dump: Uint8Array,
 ): Promise<DumpChoice | FailedRecording> {
-  if (one.sha256 === undefined) return compareWithStored(recorder, one, dump);
-  const hashOf = async (bytes: Uint8Array) => (await expectedFrom(one, bytes, "recorded")).sha256;
-  const choice = await compareWithStored({ ...recorder, mayChange: () => true }, one, dump);
-  if (choice.kind === "trouble" || (await hashOf(choice.kept)) === one.sha256) return choice;
+  if (testCase.sha256 === undefined) return compareWithStored(recorder, testCase, dump);
+  const hashOf = async (bytes: Uint8Array) =>
+    (await expectedFrom(testCase, bytes, "recorded")).sha256;
+  const choice = await compareWithStored({ ...recorder, mayChange: () => true }, testCase, dump);
+  if (choice.kind === "trouble" || (await hashOf(choice.kept)) === testCase.sha256) return choice;
   const actual = await hashOf(dump);
-  if (actual === one.sha256) return { kind: "updated", kept: dump, note: "" };
+  if (actual === testCase.sha256) return { kind: "updated", kept: dump, note: "" };
   return recordingFailure(
-    `the program's hash is ${actual}, but ${CASES_FILE} has ${one.sha256}. If the program is correct, change the hash there: --update never does`,
+    `the program's hash is ${actual}, but ${CASES_FILE} has ${testCase.sha256}. If the program is correct, change the hash there: --update never does`,
   );
 }
 
 async function compareWithStored(
   { golden: { lab }, context, mayChange, call }: Recorder,
-  one: RecordedCase,
+  testCase: RecordedCase,
   dump: Uint8Array,
 ): Promise<DumpChoice | FailedRecording> {
-  const file = goldenFile(one.name);
-  const known = lab.manifest?.cases.get(one.name);
-  const stored = one.printsHash ? known && Buffer.from(known.sha256) : await lab.files.read(file);
+  const file = goldenFile(testCase.name);
+  const known = lab.manifest?.cases.get(testCase.name);
+  const stored = testCase.printsHash
+    ? known && Buffer.from(known.sha256)
+    : await lab.files.read(file);
   const take = (kind: DumpChoice["kind"], note = "", kept = dump) => ({ kind, note, kept });
-  if (known && known.flags !== one.flags)
+  if (known && known.flags !== testCase.flags)
     return take("updated", `its flags were ${known.flags || "none"}`);
-  if (known && known.input_sha256 !== one.input?.sha256)
+  if (known && known.input_sha256 !== testCase.input?.sha256)
     return take("updated", "its input changed");
   if (!stored) {
     const isOtherHash = known !== undefined && known.sha256 !== (await sha256Hex(dump));
-    if (!isOtherHash || mayChange(one)) return take("new");
+    if (!isOtherHash || mayChange(testCase)) return take("new");
     return recordingFailure(
-      `the dump doesn't have the recorded hash. To replace that: ${updateCommand(call, one.name)}`,
+      `the dump doesn't have the recorded hash. To replace that: ${updateCommand(call, testCase.name)}`,
     );
   }
-  if (one.printsHash) {
+  if (testCase.printsHash) {
     if (areEqual(stored, dump)) return take("unchanged");
-    return mayChange(one) ? take("updated") : take("changed", "", stored);
+    return mayChange(testCase) ? take("updated") : take("changed", "", stored);
   }
   // The manifest says what is expected. To agree with a file that was overwritten proves nothing.
   const isDamaged = known !== undefined && (await sha256Hex(stored)) !== known.sha256;
@@ -80,10 +83,10 @@ async function compareWithStored(
       ? take("unchanged", "a Git LFS pointer here")
       : take("updated", "it was damaged");
   }
-  if (mayChange(one)) return take("updated");
+  if (mayChange(testCase)) return take("updated");
   if (isLfsPointer(stored))
     return recordingFailure(`${file} is a Git LFS pointer, not the dump; run git lfs pull`);
-  return isDamaged ? damageFailure(file, one, call) : take("changed", "", stored);
+  return isDamaged ? damageFailure(file, testCase, call) : take("changed", "", stored);
 }
 
 interface DigestsNotes {
@@ -101,18 +104,18 @@ export interface DigestsChoice extends DigestsNotes {
 /** `mayReplace` allows any change. Old digests are then removed if there are no new ones, because they may be those of another run. */
 export async function chooseDigests(
   recorder: Recorder,
-  one: RecordedCase,
+  testCase: RecordedCase,
   digests: DigestList | null,
   mayReplace: boolean,
 ): Promise<
   DigestsChoice | FailedRecording | { readonly kind: "changed"; readonly check: DigestsCheck }
 > {
   const { files, manifest } = recorder.golden.lab;
-  const file = goldenFile(one.name, "digests");
+  const file = goldenFile(testCase.name, "digests");
   const stored = await readLabText(files, file);
   const storedHash = await digestsSha256(stored);
-  const { digests_sha256: recordedHash = storedHash } = manifest?.cases.get(one.name) ?? {};
-  const usable = await usableDigests(recorder, one, digests, stored);
+  const { digests_sha256: recordedHash = storedHash } = manifest?.cases.get(testCase.name) ?? {};
+  const usable = await usableDigests(recorder, testCase, digests, stored);
   if ("trouble" in usable) return usable;
   const { text, ...notes } = usable;
   const hash = await digestsSha256(text);
@@ -120,7 +123,7 @@ export async function chooseDigests(
   const updated = { kind: "updated", kept: text, ...notes } as const;
   if (mayReplace || hash === recordedHash || recordedHash === null) return updated;
   if (stored === null || storedHash !== recordedHash)
-    return damageFailure(file, one, recorder.call);
+    return damageFailure(file, testCase, recorder.call);
   const before = readDigests(stored);
   if ("parseError" in before) return updated;
   if (digests !== null && text !== null)
@@ -135,7 +138,7 @@ export async function chooseDigests(
 /** The text of digests that are worth storing. New ones must come again in a second run. */
 async function usableDigests(
   { program }: Recorder,
-  one: RecordedCase,
+  testCase: RecordedCase,
   digests: DigestList | null,
   stored: string | null,
 ): Promise<({ readonly text: string | null } & DigestsNotes) | FailedRecording> {
@@ -149,7 +152,7 @@ async function usableDigests(
   const usable = { text, note, summary: `digests${remark}` };
   if (text === stored) return usable;
   if (words.length > LIMITS.digest_lines) return { text: null, note: "no digests: too many steps" };
-  const again = await collectDigests(program, one);
+  const again = await collectDigests(program, testCase);
   if (again?.output.kind === "failed")
     return { kind: "trouble", trouble: again.output.failure, concernsDigests: true };
   if (again?.list && digestText(again.list) === text) return usable;

@@ -42,9 +42,9 @@ export function expectationFrom({ dump, digests }: ExpectedOutput): Expectation 
 /** Reads all that a case expects at once. */
 export async function readExpectation(
   source: ExpectedDumpSource,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<Expectation> {
-  return expectationFrom(await orNoExpectation(source.of(one)));
+  return expectationFrom(await orNoExpectation(source.of(testCase)));
 }
 
 /**
@@ -54,15 +54,15 @@ export async function readExpectation(
 export async function servedExpectation(
   source: ExpectedDumpSource,
   lab: RecordedLab,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<Expectation> {
-  const known = inputError(lab, one) === null ? expectationOf(lab, one) : undefined;
-  if (known === undefined) return readExpectation(source, one);
-  const dump = once(() => orNoExpectation(source.dumpOf(one)));
-  const digests = once(() => orNoExpectation(source.digestsOf(one)));
+  const known = inputError(lab, testCase) === null ? expectationOf(lab, testCase) : undefined;
+  if (known === undefined) return readExpectation(source, testCase);
+  const dump = once(() => orNoExpectation(source.dumpOf(testCase)));
+  const digests = once(() => orNoExpectation(source.digestsOf(testCase)));
   const { sha256, size_bytes, digests_sha256 } = known;
   const listed = { sha256, provenance: "recorded" } as const;
-  const isFile = size_bytes !== null && !one.printsHash;
+  const isFile = size_bytes !== null && !testCase.printsHash;
   return {
     hash: isFile ? { ...listed, size_bytes } : await dump(),
     // Older manifests don't say whether there are digests.

@@ -54,21 +54,25 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     return adviceOnRules(
       this.manifest,
       folder,
-      results.map(({ one: { one }, result }) => ({ one, result })),
+      results.map(({ one: { one: recordedCase }, result }) => ({ one: recordedCase, result })),
     );
   }
 
-  async of(one: RecordedCase): Promise<ExpectedOutput> {
-    const expected = await this.dumpOf(one);
-    return { dump: expected, digests: await this.digestsOf(one, expected.dump) };
+  async of(testCase: RecordedCase): Promise<ExpectedOutput> {
+    const expected = await this.dumpOf(testCase);
+    return { dump: expected, digests: await this.digestsOf(testCase, expected.dump) };
   }
 
   /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
-  async digestsOf(one: RecordedCase, dump: Uint8Array | null = null): Promise<DigestList | null> {
-    if (one.input !== undefined) return null;
+  async digestsOf(
+    testCase: RecordedCase,
+    dump: Uint8Array | null = null,
+  ): Promise<DigestList | null> {
+    if (testCase.input !== undefined) return null;
     if (this.reference === null)
-      return withLabFileErrors(this.folder, readGoldenDigests(this.lab, one));
-    const read = this.hasDigests === false ? null : await collectDigests(this.reference, one, dump);
+      return withLabFileErrors(this.folder, readGoldenDigests(this.lab, testCase));
+    const read =
+      this.hasDigests === false ? null : await collectDigests(this.reference, testCase, dump);
     if (read === null) return null;
     if (read.output.kind === "given") {
       this.hasDigests = true;
@@ -78,27 +82,27 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     this.hasDigests ??= !(isDeclined || isUnrelated) || failure.kind === "crashed";
     if (!this.hasDigests) return null;
     if (failure.kind === "bad-output") throw new UsageError(describeReferenceFailure(failure));
-    this.digestsFailures.set(one, failure);
+    this.digestsFailures.set(testCase, failure);
     return null;
   }
 
   /** Why the reference gave no digests for a case; null if it did, or has no --digests at all. */
-  digestsFailure(one: RecordedCase): string | null {
-    const failure = this.digestsFailures.get(one) ?? null;
+  digestsFailure(testCase: RecordedCase): string | null {
+    const failure = this.digestsFailures.get(testCase) ?? null;
     return failure && describeReferenceFailure(failure);
   }
 
   /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
-  async dumpOf(one: RecordedCase, after: number | null = null): Promise<ExpectedDump> {
+  async dumpOf(testCase: RecordedCase, after: number | null = null): Promise<ExpectedDump> {
     if (this.reference === null) {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");
       }
-      return withLabFileErrors(this.folder, readGoldenDump(this.lab, one));
+      return withLabFileErrors(this.folder, readGoldenDump(this.lab, testCase));
     }
-    const dump = await this.reference.dump(one, after);
+    const dump = await this.reference.dump(testCase, after);
     if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
-    if (after === null) return expectedFrom(one, dump, "reference");
+    if (after === null) return expectedFrom(testCase, dump, "reference");
     return { dump, sha256: await sha256Hex(dump), provenance: "reference", after };
   }
 }

@@ -26,10 +26,10 @@ export async function withFolderLock<T>(
   { staleMilliseconds = STALE_MILLISECONDS, runContext }: LockOptions = {},
 ): Promise<T> {
   const file = join(folder, LOCK_FILE);
-  const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
+  const lockText = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
   let known = { heartbeat: "", since: 0, isReported: false };
   for (;;) {
-    const created = create(file, own);
+    const created = create(file, lockText);
     if (created === "unwritable") return work();
     if (created === "new") break;
     const owner = readLock(file);
@@ -56,7 +56,7 @@ export async function withFolderLock<T>(
       // The next heartbeat may succeed.
     }
   }, HEARTBEAT_MILLISECONDS).unref();
-  const end = (): void => remove(file, own);
+  const end = (): void => remove(file, lockText);
   process.on("exit", end);
   try {
     return await work();

@@ -68,9 +68,9 @@ export async function createLabContext(
 ): Promise<RecordedLabContext> {
   // Random flags come without the lab's cases.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
-  const given = settingsOf(line, { cases });
+  const flagSettings = settingsOf(line, { cases });
   const typed = line.text("reference");
-  const withAllFlags = { ...given, without: [] };
+  const withAllFlags = { ...flagSettings, without: [] };
   const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), withAllFlags);
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
@@ -82,11 +82,11 @@ export async function createLabContext(
     ...lists,
     lab: undefined,
   });
-  const needsDump = !ignoresNothing(settings) && cases.some((one) => one.mayPrintHash);
-  const without = given.without.filter((name) => name !== "dump" || !needsDump);
-  if (without.length < given.without.length)
+  const needsDump = !ignoresNothing(settings) && cases.some((testCase) => testCase.mayPrintHash);
+  const without = flagSettings.without.filter((name) => name !== "dump" || !needsDump);
+  if (without.length < flagSettings.without.length)
     warn("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
-  const programSettings = { ...given, without };
+  const programSettings = { ...flagSettings, without };
   return { line, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 
@@ -143,8 +143,8 @@ export interface FolderCase {
   readonly one: RecordedCase;
 }
 
-export function folderCase({ id }: RecordedLab, one: RecordedCase): FolderCase {
-  return { name: `${id}/${one.name}`, one };
+export function folderCase({ id }: RecordedLab, testCase: RecordedCase): FolderCase {
+  return { name: `${id}/${testCase.name}`, one: testCase };
 }
 
 /** A case that isn't in the lab. */

@@ -18,12 +18,12 @@ import type { RecordedLabContext } from "./lab_context.ts";
 export async function detectNondeterminism(
   context: RecordedLabContext,
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {
-  // Each further start would wait for the timeout again.
+  // Each further execution would wait for the timeout again.
   if (result.trouble?.kind === "timed-out") return null;
-  const uninitialised = await findUninitialisedMemoryOf(context, program, one);
+  const uninitialised = await findUninitialisedMemoryOf(context, program, testCase);
   if (uninitialised !== null) return uninitialised;
   const {
     lab,
@@ -32,31 +32,38 @@ export async function detectNondeterminism(
   } = context;
   const suspects = { "the program": program, ...(reference && { "the reference": reference }) };
   for (const [who, suspect] of Object.entries(suspects)) {
-    const dump = await suspect.dump(one);
-    const again = await suspect.dump(one);
+    const dump = await suspect.dump(testCase);
+    const again = await suspect.dump(testCase);
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
-    const output = printedHashOf(one, dump) === null ? "dump" : "hash";
+    const output = printedHashOf(testCase, dump) === null ? "dump" : "hash";
     if (changed !== null)
       return describeNondeterminism(
         who,
         output === "hash" ? "the hash" : changed.what,
-        suspect.dumpCommand(askingFor(output, one)),
+        suspect.dumpCommand(askingFor(output, testCase)),
       );
-    if (suspect === program && (await hasTurnedCorrect(result, printedHashOf(one, dump) ?? dump)))
+    if (
+      suspect === program &&
+      (await hasTurnedCorrect(result, printedHashOf(testCase, dump) ?? dump))
+    )
       return describeNondeterminism(
         who,
         `the ${output}`,
-        suspect.dumpCommand(askingFor(output, one)),
+        suspect.dumpCommand(askingFor(output, testCase)),
       );
     if (!isDigestsFailure(result) && !result.cross?.differences.some(({ digests }) => digests))
       continue;
-    const digests = await digestsOfProgram(suspect, one);
-    const others = await digestsOfProgram(suspect, one);
+    const digests = await digestsOfProgram(suspect, testCase);
+    const others = await digestsOfProgram(suspect, testCase);
     if (digests === null || others === null) continue;
     const { first_step: step } = await compareDigests(digests, others);
     if (step !== null)
-      return describeNondeterminism(who, `the digest of step ${step}`, suspect.digestsCommand(one));
+      return describeNondeterminism(
+        who,
+        `the digest of step ${step}`,
+        suspect.digestsCommand(testCase),
+      );
   }
   return null;
 }
@@ -75,11 +82,11 @@ async function hasTurnedCorrect(
 export function findUninitialisedMemoryOf(
   { lab, settings }: RecordedLabContext,
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<DifferingRuns | null> {
   return findUninitialisedMemory(
-    program.dumpCommand(one),
-    (isPerturbed) => program.startForDump(one, { isPerturbed }),
+    program.dumpCommand(testCase),
+    (isPerturbed) => program.startForDump(testCase, { isPerturbed }),
     async (a, b) => (await changedBetween(lab.layout, a, b, settings)) === null,
   );
 }

@@ -48,7 +48,9 @@ async function runAndStore(
   } = recorder;
   const decided = await runCases(recorder, cases, jobs);
   const { outputs, recordings } = decided;
-  const changes = recordings.flatMap((one) => ("change" in one && one.change) || []);
+  const changes = recordings.flatMap(
+    (recording) => ("change" in recording && recording.change) || [],
+  );
   // The old dumps may be all that shows the source.
   const lab = await withSource(golden.lab, REGISTRY);
   const isStored = await golden.store(program.command, changes);
@@ -66,17 +68,19 @@ async function runAndStore(
 /** Runs all cases and decides them together. Writes nothing to the lab. */
 export async function runCases(recorder: Recorder, cases: readonly RecordedCase[], jobs: number) {
   let done = 0;
-  const ran = await inParallel(cases, jobs, async (one) => {
-    const found = await recordCase(recorder, one);
+  const ran = await inParallel(cases, jobs, async (testCase) => {
+    const run = await recordCase(recorder, testCase);
     showProgress(++done, cases.length);
-    return found;
+    return run;
   });
   let decided = await decideRuns(recorder, ran);
-  if (cases.some((one) => one.mayHaveFormerRules)) {
+  if (cases.some((testCase) => testCase.mayHaveFormerRules)) {
     const { recordings } = decided;
-    const retried = await inParallel([...cases.entries()], jobs, async ([i, one]) => {
+    const retried = await inParallel([...cases.entries()], jobs, async ([i, testCase]) => {
       const isRefused = !("change" in (recordings[i] as Recording));
-      return (isRefused && (await reproduceByFormerRules(recorder, one))) || (ran[i] as CaseRun);
+      return (
+        (isRefused && (await reproduceByFormerRules(recorder, testCase))) || (ran[i] as CaseRun)
+      );
     });
     decided = await decideRuns(recorder, retried);
   }
@@ -84,7 +88,7 @@ export async function runCases(recorder: Recorder, cases: readonly RecordedCase[
 }
 
 async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]) {
-  const outputs = ran.map((one) => one.outputs);
+  const outputs = ran.map((run) => run.outputs);
   const { verdicts, tally } = await decideWithValidInput(program, golden.lab.cases, outputs);
   const recordings = ran.map(
     ({ recording }, i) => refusalOf(verdicts[i] as CaseVerdict) ?? recording,
@@ -95,15 +99,15 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]
 /** The run under the rules of 0.8, if the case may have them and they give the recorded dump; else null. */
 async function reproduceByFormerRules(
   recorder: Recorder,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<CaseRun | null> {
   const { manifest } = recorder.golden.lab;
   // Any other program may be a wrong port, which must not change the rules unasked.
-  const isTrusted = recorder.program.command === manifest?.program || recorder.mayChange(one);
-  if (!one.mayHaveFormerRules || !isTrusted) return null;
-  const run = await recordCase(recorder, { ...one, ...FORMER_RULES });
+  const isTrusted = recorder.program.command === manifest?.program || recorder.mayChange(testCase);
+  if (!testCase.mayHaveFormerRules || !isTrusted) return null;
+  const run = await recordCase(recorder, { ...testCase, ...FORMER_RULES });
   const entry = "change" in run.recording ? run.recording.change?.entry : undefined;
-  const known = manifest?.cases.get(one.name);
+  const known = manifest?.cases.get(testCase.name);
   return entry !== undefined && entry.sha256 === known?.sha256 ? run : null;
 }
 

@@ -13,7 +13,7 @@ export interface Recorder {
   readonly golden: GoldenFolder;
   readonly program: UserProgram;
   /** Whether what was recorded may be replaced. */
-  readonly mayChange: (one: RecordedCase) => boolean;
+  readonly mayChange: (testCase: RecordedCase) => boolean;
   /** The `assay record` command that makes this recording, for advice to add `--update`. */
   readonly call: Pick<Invocation, "assay" | "args">;
   /** Whether to record a dump that the layout doesn't fit. */

@@ -63,7 +63,7 @@ export class ServedFiles implements LabFiles {
     if (series === undefined || this.asked.has(path)) return;
     if (series.isBegun && this.hasBatches) {
       const following = series.paths.slice(series.paths.indexOf(path));
-      const unasked = following.filter((one) => !this.asked.has(one));
+      const unasked = following.filter((nextPath) => !this.asked.has(nextPath));
       await this.fetchBatch(unasked.slice(0, LIMITS.batch_files));
     }
     series.isBegun = true;

@@ -17,15 +17,15 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
   const { line, lab, expectedDumps } = context;
   await checkOutputs(call, line);
-  const one = selectedCase(context);
+  const testCase = selectedCase(context);
   const after = selectedStep(line);
-  const given = readDumpOrHash(line, LIMITS.file_bytes);
+  const actual = readDumpOrHash(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new UserProgram("PROGRAM", context.programSettings);
-  const reproduce = recordedLabCommands(context, program, one, after);
-  const expected = await expectedDumps.dumpOf(one, after);
-  const sha256 = "dump" in given ? hashInsteadOf(expected, given.dump) : null;
-  const input = sha256 === null ? given : { sha256 };
+  const reproduce = recordedLabCommands(context, program, testCase, after);
+  const expected = await expectedDumps.dumpOf(testCase, after);
+  const sha256 = "dump" in actual ? hashInsteadOf(expected, actual.dump) : null;
+  const input = sha256 === null ? actual : { sha256 };
   const ignored = [
     ...lab.ignored,
     ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),
@@ -34,8 +34,8 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const source = { ...(file && { name: file }), isSubmitted: true };
   const report =
     "sha256" in input
-      ? checkRecordedHash({ ...lab, ignored }, one, expected, input.sha256, reproduce)
-      : await checkRecordedDump(context, program, one, expected, input.dump, source);
-  const name = `${lab.id}/${one.name}`;
+      ? checkRecordedHash({ ...lab, ignored }, testCase, expected, input.sha256, reproduce)
+      : await checkRecordedDump(context, program, testCase, expected, input.dump, source);
+  const name = `${lab.id}/${testCase.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
 }

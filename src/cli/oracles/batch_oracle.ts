@@ -44,16 +44,16 @@ export class BatchOracle {
     const asked = cases.filter(({ outputs }) =>
       OUTPUT_NAMES.some((name) => givenOutput(outputs, name)),
     );
-    const texts = asked.map((one) => JSON.stringify(hashedCase(one)));
+    const texts = asked.map((testCase) => JSON.stringify(hashedCase(testCase)));
     const verdicts: OutputVerdicts[] = [];
     while (verdicts.length < asked.length) {
       const answer = await ask(this.endpoint, this.lab, firstBatch(texts.slice(verdicts.length)));
       if (answer === null || answer.verdicts.length === 0) break;
       verdicts.push(...answer.verdicts);
     }
-    const byCase = new Map(asked.map((one, at) => [one, verdicts[at]]));
-    return cases.map((one) =>
-      OUTPUT_NAMES.every((name) => agrees(one.outputs, name, byCase.get(one))),
+    const byCase = new Map(asked.map((testCase, at) => [testCase, verdicts[at]]));
+    return cases.map((testCase) =>
+      OUTPUT_NAMES.every((name) => agrees(testCase.outputs, name, byCase.get(testCase))),
     );
   }
 }
@@ -70,12 +70,12 @@ function hashedCase({ scenario, outputs }: ComparedCase): HashedCase {
 }
 
 function agrees(outputs: CaseOutputs, name: OutputName, verdicts?: OutputVerdicts): boolean {
-  const given = givenOutput(outputs, name);
-  if (given === undefined) return true;
+  const output = givenOutput(outputs, name);
+  if (output === undefined) return true;
   if (verdicts === undefined) return false;
   // Asked alone, the oracle might skip digests beyond its limits, and the case would pass.
-  if (verdicts[name] === null) return name === "digests" && given.isExpected === false;
-  return given.isExpected === (verdicts[name] === "match");
+  if (verdicts[name] === null) return name === "digests" && output.isExpected === false;
+  return output.isExpected === (verdicts[name] === "match");
 }
 
 const bodyOf = (cases: readonly string[]): string => `{"cases":[${cases.join(",")}]}`;

@@ -97,8 +97,8 @@ class RemoteExplainOracle implements ExplainOracle {
     timer_fits: readonly string[],
   ): Promise<ExplainResponse> {
     const hasTimers = this.takesTimers && timer_fits.length > 0;
-    const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
-    const sent = observations.map((one) => serialiseObservation(one, hasEvents));
+    const hasEvents = this.takesEvents && observations.some((runOutput) => runOutput.events_sha256);
+    const sent = observations.map((runOutput) => serialiseObservation(runOutput, hasEvents));
     const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
     const request = { path: "explain", body, type: "application/json" };
     try {

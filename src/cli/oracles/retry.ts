@@ -67,9 +67,9 @@ function waitBeforeDeadline(milliseconds: number): Promise<unknown> {
 
 /** Retry-After is in seconds or a date (RFC 9110, 10.2.3). */
 export function retryAfterOf(headers: Headers): number | null {
-  const given = headers.get("Retry-After") ?? "";
-  const seconds = /^\d+$/.test(given)
-    ? Number(given)
-    : Math.ceil((Date.parse(given) - Date.now()) / 1000);
+  const retryAfter = headers.get("Retry-After") ?? "";
+  const seconds = /^\d+$/.test(retryAfter)
+    ? Number(retryAfter)
+    : Math.ceil((Date.parse(retryAfter) - Date.now()) / 1000);
   return Number.isNaN(seconds) ? null : Math.max(0, seconds);
 }

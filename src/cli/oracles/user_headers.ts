@@ -11,8 +11,8 @@ export function extractUserHeaders(environment: NodeJS.ProcessEnv): void {
 }
 
 /** Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value. */
-export function withUserHeaders(own: RequestInit["headers"]): Headers {
-  const headers = new Headers(own);
+export function withUserHeaders(requestHeaders: RequestInit["headers"]): Headers {
+  const headers = new Headers(requestHeaders);
   for (const [i, line] of userHeaders.split("\n").entries()) {
     if (line.trim() === "") continue;
     const [, name = "", value = ""] =

@@ -16,7 +16,7 @@ const OLDEST_NODE = "22.19";
  * Starts the oracle that was built with the package, where this file replaces cli/oracles/local_oracle.ts. The Workers runtime
  * takes 150 MB, so it isn't part of the package; only `serve` needs it. Throws a UsageError if it isn't installed, or Node is too old.
  */
-export async function startOracle(given: OracleSettings = {}): Promise<Oracle> {
+export async function startOracle(settings: OracleSettings = {}): Promise<Oracle> {
   const { startWorker } = await import("../oracles/miniflare_oracle.ts").catch((error) => {
     const { node } = process.versions;
     // Checked only after a failure, because Miniflare also loads on some versions that it doesn't support.
@@ -32,7 +32,7 @@ export async function startOracle(given: OracleSettings = {}): Promise<Oracle> {
   const root = join(import.meta.dirname, "..");
   const compatibility: Compatibility = JSON.parse(readFileSync(join(root, SETTINGS), "utf8"));
   return startWorker({
-    ...given,
+    ...settings,
     scriptPath: join(root, WORKER),
     compatibility,
     page: join(root, PAGE),

@@ -18,7 +18,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Collected } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
 
-/** Runs the planned starts of a case in a user's own lab. Decides nothing. */
+/** Runs the planned executions of a case in a custom lab, leaving the verdict to the caller. */
 
 interface CollectOptions {
   readonly wantsDigests: boolean;
@@ -26,29 +26,29 @@ interface CollectOptions {
   readonly countSteps?: (() => Promise<number | undefined>) | undefined;
   /** False for a dump that is stored, because its ignored bytes may be uninitialised. */
   readonly isPerturbed?: boolean;
-  /** The starts that the case already had. */
+  /** Earlier executions of this case. */
   readonly known?: CaseStarts;
 }
 
 export interface CollectedCase extends Collected {
   readonly starts: CaseStarts;
-  /** The time of the start that gave the dump. */
+  /** The duration of the execution that produced the dump. */
   readonly seconds: number;
 }
 
 export async function collectCase(
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
   { wantsDigests, countSteps, isPerturbed = true, known }: CollectOptions,
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
-  const planned = plannedCaseOf(one, wantsDigests, program.command);
+  const planned = plannedCaseOf(testCase, wantsDigests, program.command);
   const mayChoose = planned.required === "either";
   const run: Starter = async ({ flags, output }, before) => {
-    if (output === null) return { start: await program.startWith({ ...one, flags }) };
+    if (output === null) return { start: await program.startWith({ ...testCase, flags }) };
     if (output === "digests") {
-      const start = await program.startWith(one, "--digests");
+      const start = await program.startWith(testCase, "--digests");
       let read = await readDigestList(start, dumpIn(before));
       // Several lines in another format count as digests if there is one for each step.
       if (countSteps && read.list === null && hasSeveralLines(start, dumpIn(before)))
@@ -58,8 +58,8 @@ export async function collectCase(
     }
     const began = performance.now();
     const start = await (mayChoose
-      ? program.startWith(one, output === "dump" ? "--dump" : "", isPerturbed)
-      : program.startForDump(one, { isPerturbed }));
+      ? program.startWith(testCase, output === "dump" ? "--dump" : "", isPerturbed)
+      : program.startForDump(testCase, { isPerturbed }));
     seconds = (performance.now() - began) / 1000;
     return { start, output: await readState(start, output, mayChoose) };
   };
@@ -93,30 +93,30 @@ function dumpIn(starts: CaseStarts): Uint8Array | null {
 /** Reads digests that decide no verdict, such as those of a reference. null for an input file, or a case that seems to have no steps. */
 export async function collectDigests(
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
   dump: Uint8Array | null = null,
 ): Promise<ReadDigests | null> {
-  if (one.input !== undefined || program.settings.without.includes("digests")) return null;
-  const start = await program.startWith(one, "--digests");
+  if (testCase.input !== undefined || program.settings.without.includes("digests")) return null;
+  const start = await program.startWith(testCase, "--digests");
   return isEmpty(start) ? null : readDigestList(start, dump);
 }
 
 /** The digests that a program prints; null if it prints none, or none that can be read. */
 export async function digestsOfProgram(
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): Promise<DigestList | null> {
-  return (await collectDigests(program, one))?.list ?? null;
+  return (await collectDigests(program, testCase))?.list ?? null;
 }
 
 export function commandForCase(
   program: UserProgram,
-  one: RecordedCase,
+  testCase: RecordedCase,
 ): (verdict: CaseVerdict) => string {
   return ({ shownBy }) =>
     shownBy === "digests"
-      ? program.digestsCommand(one)
-      : program.dumpCommand(shownBy === null ? one : askingFor(shownBy, one));
+      ? program.digestsCommand(testCase)
+      : program.dumpCommand(shownBy === null ? testCase : askingFor(shownBy, testCase));
 }
 
 /** An unfinished program may reject some valid inputs, so several are tried. */
@@ -135,8 +135,8 @@ export async function decideWithValidInput(
     return verdict;
   const stride = Math.ceil(valid.length / MAX_VALID_INPUTS);
   let acceptsInput = false;
-  for (const one of valid.filter((_, i) => i % stride === 0)) {
-    const start = await program.startForDump(one);
+  for (const testCase of valid.filter((_, i) => i % stride === 0)) {
+    const start = await program.startForDump(testCase);
     acceptsInput = start.kind === "output";
     if (start.kind === "output" || start.trouble.kind === "timed-out") break;
   }

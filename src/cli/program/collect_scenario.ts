@@ -16,7 +16,7 @@ import type { Effort } from "../effort.ts";
 import type { DigestChecker } from "./digest_checker.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
-/** Runs the planned starts of a scenario. Decides nothing. */
+/** Runs a scenario's planned executions, leaving the verdict to the caller. */
 
 /** A case's outputs, with the bytes that they stand for; null where the program gave none. */
 export interface Collected {
@@ -32,7 +32,7 @@ const MAX_DIGEST_LINE_BYTES = 80;
 
 interface CollectOptions
   extends Partial<Pick<PlannedCase, "outputs" | "isLarge" | "isProbe" | "dumpsIfWrong">> {
-  /** Share it between a program's cases, to save starts. */
+  /** Share this between a program's cases to avoid repeating executions. */
   readonly collector?: OutputCollector;
   /** Checks the hash of a final state. Without it, outputs can only be compared with each other, or with another program's. */
   readonly isCorrect?: (sha256: string) => Promise<boolean>;
@@ -71,13 +71,16 @@ export async function collectScenario(
     if (output.kind !== "given" || isCorrect === undefined) return { start, output };
     return { start, output: { ...output, isExpected: await isCorrect(output.sha256) } };
   };
-  const one = { ...plan, flags, scenario, required: "hash", outputs: wanted } as const;
-  const { outputs, starts } = await collector.collect(one, run);
+  const plannedCase = { ...plan, flags, scenario, required: "hash", outputs: wanted } as const;
+  const { outputs, starts } = await collector.collect(plannedCase, run);
   const dump = outputs.dump?.kind === "given" ? starts.dump?.start.stdout : null;
   return { outputs, dump: dump ?? null, digests };
 }
 
-/** Whether a start with `flag` after the scenario's `flags`, which gave nothing usable, shows that the program doesn't have it. */
+/**
+ * Checks whether the program lacks `flag`, given an execution that produced no usable output when
+ * `flag` was appended to the scenario's `flags`.
+ */
 export function lacksFlag(
   timed: TimedProgram,
   flags: string,

@@ -264,7 +264,7 @@ function checkRefusal(result: ProgramResult): Finding {
 async function isOrdered(parts: readonly Scenario[], step: number): Promise<boolean> {
   const run = (parts[0] as Scenario).start();
   while (run.step_index <= step) run.step();
-  const dumps = parts.map((one) => simulate(afterStep(one, String(step))));
+  const dumps = parts.map((part) => simulate(afterStep(part, String(step))));
   return Buffer.compare(Buffer.concat(dumps), run.digestInput()) === 0;
 }
 

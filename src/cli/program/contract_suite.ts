@@ -27,7 +27,7 @@ export interface BadScenario {
 /** The scenarios of the lab's largest suite. */
 export function contractScenarios(lab: Lab): Scenario[] {
   const largest = lab.suites.reduce((a, b) => (b.scenarios.length > a.scenarios.length ? b : a));
-  return largest.scenarios.map((one) => scenarioOfSuite(lab, one));
+  return largest.scenarios.map((listed) => scenarioOfSuite(lab, listed));
 }
 
 /** Runs the program until a scenario fails; null if none does. Refused scenarios don't count, because their flags may be optional. */
@@ -38,7 +38,9 @@ export async function findBadScenario(
 ): Promise<BadScenario | null> {
   let hasFailed = false;
   const collector = new OutputCollector(timed);
-  const allowed = scenarios.filter((one) => leftOutFlagOf(one, timed.without) === undefined);
+  const allowed = scenarios.filter(
+    (candidate) => leftOutFlagOf(candidate, timed.without) === undefined,
+  );
   const collected = await inParallel(allowed, jobs, async (scenario) => {
     if (hasFailed || interruption?.isOver) return [];
     const { outputs } = await collectScenario(timed, scenario, { collector });
@@ -87,9 +89,9 @@ export function withBadScenario(
   checks: readonly ContractCheck[],
   bad: BadScenario | null,
 ): ContractCheck[] {
-  return checks.map((one) =>
-    one.id === bad?.check.id && (one.outcome === "kept" || one.outcome === "absent")
-      ? { ...one, ...bad.check }
-      : one,
+  return checks.map((check) =>
+    check.id === bad?.check.id && (check.outcome === "kept" || check.outcome === "absent")
+      ? { ...check, ...bad.check }
+      : check,
   );
 }

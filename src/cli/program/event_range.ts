@@ -15,7 +15,7 @@ export function eventRangeOf(
   from: string | undefined,
   until: string | undefined,
   prefix = "--events-",
-  complete = (given: GivenBounds) => ({ from: given.from ?? 0, until: given.until ?? steps }),
+  complete = (bounds: GivenBounds) => ({ from: bounds.from ?? 0, until: bounds.until ?? steps }),
 ): EventRange {
   const bound = (name: string, text: string | undefined): number | null =>
     text === undefined ? null : readValue(prefix + name, text, u32(0, steps));

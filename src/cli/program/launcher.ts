@@ -93,7 +93,7 @@ export class StartedProgram {
     });
     // A stream without output may have closed already.
     const closed = streams.map(
-      (one) => one.closed || new Promise((resolve) => one.once("close", resolve)),
+      (stream) => stream.closed || new Promise((resolve) => stream.once("close", resolve)),
     );
     this.closed = Promise.all([this.ended, ...closed]).then(([ending]) => ending);
   }

@@ -106,10 +106,10 @@ export class EventsValidator {
     };
     try {
       const tick = readEvent(lab, line)["tick"] as number;
-      const found = `is of ${lab.step_name} ${tick}`;
-      if (tick >= steps) return refuse(`${found}; expected one below ${steps}`);
+      const stepPhrase = `is of ${lab.step_name} ${tick}`;
+      if (tick >= steps) return refuse(`${stepPhrase}; expected one below ${steps}`);
       if (tick >= previousTick) return tick;
-      return refuse(`${found}; expected ${previousTick}, as the line before, or a later one`);
+      return refuse(`${stepPhrase}; expected ${previousTick}, as the line before, or a later one`);
     } catch (error) {
       if (error instanceof LineParseError) return refuse(error.message);
       throw error;

@@ -15,7 +15,7 @@ export function programOf(line: CommandLine): string {
  */
 export function quoteProgram(command: string): string {
   const ends = [...command.matchAll(/ |$/g)].map(({ index }) => index);
-  const end = ends.find((one) => isFile(command.slice(0, one)));
+  const end = ends.find((offset) => isFile(command.slice(0, offset)));
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
 }
 

@@ -56,7 +56,7 @@ export class ProgramObserver {
   }
 
   get observations(): readonly Observation[] {
-    return [...this.seen.values()].map(({ printed: _, ...seen }) => seen);
+    return [...this.seen.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
   /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
@@ -66,17 +66,17 @@ export class ProgramObserver {
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
   fullObservation({ flags }: Scenario): Observation | null {
-    const { printed = null, ...seen } = this.seen.get(flags) ?? {};
-    return "scenario" in seen ? { ...seen, digests: printed } : null;
+    const { printed = null, ...runOutput } = this.seen.get(flags) ?? {};
+    return "scenario" in runOutput ? { ...runOutput, digests: printed } : null;
   }
 
   /** Runs the program on the scenarios that have no observation yet. Interrupted runs are discarded. */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
-    const fresh = scenarios.filter((one) => !this.seen.has(one.flags));
+    const fresh = scenarios.filter((scenario) => !this.seen.has(scenario.flags));
     await inParallel(fresh, jobs, async (scenario) => {
-      const seen =
+      const runOutput =
         this.isOver() || this.timeouts.isReached ? null : await this.runScenario(scenario);
-      if (seen !== null && !this.isOver()) this.seen.set(scenario.flags, seen);
+      if (runOutput !== null && !this.isOver()) this.seen.set(scenario.flags, runOutput);
     });
   }
 
@@ -84,9 +84,10 @@ export class ProgramObserver {
   includeDigests(scenarios: readonly Scenario[]): boolean {
     let hasShown = false;
     for (const { flags } of scenarios) {
-      const seen = this.seen.get(flags);
-      if (seen === undefined || seen.printed === null || seen.digests !== null) continue;
-      this.seen.set(flags, { ...seen, digests: seen.printed });
+      const runOutput = this.seen.get(flags);
+      if (runOutput === undefined || runOutput.printed === null || runOutput.digests !== null)
+        continue;
+      this.seen.set(flags, { ...runOutput, digests: runOutput.printed });
       hasShown = true;
     }
     return hasShown;
@@ -119,16 +120,16 @@ export class ProgramObserver {
     }
     const sha256 = givenOutput(outputs, "hash")?.sha256 ?? null;
     const digests_sha256 = printed && (givenOutput(outputs, "digests")?.sha256 ?? null);
-    const seen = { scenario, sha256, digests_sha256, digests: null, printed };
-    if (sha256 === null || !isShort) return seen;
-    return { ...seen, events_sha256: await this.eventsOf(scenario) };
+    const runOutput = { scenario, sha256, digests_sha256, digests: null, printed };
+    if (sha256 === null || !isShort) return runOutput;
+    return { ...runOutput, events_sha256: await this.eventsOf(scenario) };
   }
 
   private async eventsOf(scenario: Scenario): Promise<string | null> {
     if (lacks(this.offers, "events")) return null;
-    const found = await hashProgramEvents(this.timed, scenario);
-    this.offers = withAnswer(this.offers, "events", found === "none");
-    return found === "none" ? null : found;
+    const eventsHash = await hashProgramEvents(this.timed, scenario);
+    this.offers = withAnswer(this.offers, "events", eventsHash === "none");
+    return eventsHash === "none" ? null : eventsHash;
   }
 
   private addFailure(scenario: Scenario, flags: string, trouble: RunFailure): void {

@@ -67,8 +67,8 @@ export class UserProgram {
   }
 
   /** Runs a case and returns the dump: the final one, or that after a step. */
-  async dump(one: CaseArguments, after: number | null = null): Promise<Buffer | RunFailure> {
-    const start = await this.startForDump(one, { after });
+  async dump(testCase: CaseArguments, after: number | null = null): Promise<Buffer | RunFailure> {
+    const start = await this.startForDump(testCase, { after });
     return start.kind === "output" ? start.stdout : start.trouble;
   }
 
@@ -77,74 +77,80 @@ export class UserProgram {
     wanted: CaseArguments,
     { after = null, isPerturbed = false }: DumpOptions = {},
   ): Promise<ProgramResult> {
-    const one = this.permitted(wanted);
-    const start = await this.run(one, this.dumpFlag(one, after), readWrittenDump, isPerturbed);
-    if (start.kind === "output" && one.printsHash && after === null) {
+    const testCase = this.permitted(wanted);
+    const start = await this.run(
+      testCase,
+      this.dumpFlag(testCase, after),
+      readWrittenDump,
+      isPerturbed,
+    );
+    if (start.kind === "output" && testCase.printsHash && after === null) {
       const read = await readPrintedHash(null, start.stdout);
       return read.kind === "hash"
         ? start
         : { kind: "trouble", trouble: badOutput(read.message, start.stderr) };
     }
-    const isAsked = after === null ? needsDumpFlag(this.command, one) : !this.writesFile(one);
-    const dump = requireDump(start, one, isAsked ? outputFlag(after) : null);
-    const mayChoose = after === null && requiredOutput(this.command, one) === "either";
+    const isAsked =
+      after === null ? needsDumpFlag(this.command, testCase) : !this.writesFile(testCase);
+    const dump = requireDump(start, testCase, isAsked ? outputFlag(after) : null);
+    const mayChoose = after === null && requiredOutput(this.command, testCase) === "either";
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
-    const plain = await this.startWith(one, "", isPerturbed);
-    return plain.kind === "output" && printedHashOf(one, plain.stdout) !== null ? plain : dump;
+    const plain = await this.startWith(testCase, "", isPerturbed);
+    return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
   }
 
   /** Whether the program writes its dump to a file, not to standard output. */
-  writesFile(one: CaseArguments): boolean {
-    return writesFile(this.command, one);
+  writesFile(testCase: CaseArguments): boolean {
+    return writesFile(this.command, testCase);
   }
 
   /** Runs a case, perhaps with one more flag. */
-  startWith(one: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
-    return this.run(one, flag, undefined, isPerturbed);
+  startWith(testCase: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
+    return this.run(testCase, flag, undefined, isPerturbed);
   }
 
   /** Runs a case with one more flag, and gives its output to `sink` instead of keeping it. */
-  stream(one: CaseArguments, flag: string, sink: Sink): Promise<ProgramResult> {
-    return this.run(one, flag, undefined, false, sink);
+  stream(testCase: CaseArguments, flag: string, sink: Sink): Promise<ProgramResult> {
+    return this.run(testCase, flag, undefined, false, sink);
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
-  dumpCommand(one: CaseArguments, after: number | null = null): string {
+  dumpCommand(testCase: CaseArguments, after: number | null = null): string {
     const command = joinWords(
       this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
       withDumpPath({
-        ...one,
-        flags: joinWords(one.flags, this.dumpFlag(this.permitted(one), after)),
+        ...testCase,
+        flags: joinWords(testCase.flags, this.dumpFlag(this.permitted(testCase), after)),
       }),
     );
-    return one.input ? commandWithInput(command, one.input) : command;
+    return testCase.input ? commandWithInput(command, testCase.input) : command;
   }
 
   /** A command that the user can paste to get the digests. */
-  digestsCommand(one: CaseArguments): string {
-    return this.commandWith(one, "--digests");
+  digestsCommand(testCase: CaseArguments): string {
+    return this.commandWith(testCase, "--digests");
   }
 
   /** A command that the user can paste to run a case with one more flag. */
-  commandWith(one: CaseArguments, flag: string): string {
-    return joinWords(this.command, withDumpPath(one), flag);
+  commandWith(testCase: CaseArguments, flag: string): string {
+    return joinWords(this.command, withDumpPath(testCase), flag);
   }
 
   /** Where the program may choose, --without dump leaves only the hash. */
-  private permitted(one: CaseArguments): CaseArguments {
+  private permitted(testCase: CaseArguments): CaseArguments {
     const isHashOnly =
-      this.settings.without.includes("dump") && requiredOutput(this.command, one) === "either";
-    return isHashOnly ? askingFor("hash", one) : one;
+      this.settings.without.includes("dump") && requiredOutput(this.command, testCase) === "either";
+    return isHashOnly ? askingFor("hash", testCase) : testCase;
   }
 
-  private dumpFlag(one: CaseArguments, after: number | null): string {
-    const isImplied = after === null && !needsDumpFlag(this.command, one);
+  private dumpFlag(testCase: CaseArguments, after: number | null): string {
+    const isImplied = after === null && !needsDumpFlag(this.command, testCase);
     return isImplied ? "" : outputFlag(after);
   }
 
   /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
   private async run(
-    one: CaseArguments,
+    testCase: CaseArguments,
     flag: string,
     read?: typeof readWrittenDump,
     isPerturbed = false,
@@ -152,7 +158,7 @@ export class UserProgram {
   ): Promise<ProgramResult> {
     const refusal = refusalIfLeftOut(this.settings.without, flag);
     if (refusal !== null) return refusal;
-    const args = joinWords(one.flags, flag);
+    const args = joinWords(testCase.flags, flag);
     let folder: string | undefined;
     const temporary = (name: string): string => {
       folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
@@ -163,7 +169,7 @@ export class UserProgram {
         ? temporary(DUMP_FILE)
         : "";
       const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
-      const fed = one.input && (await provideInput(program, one.input, temporary));
+      const fed = testCase.input && (await provideInput(program, testCase.input, temporary));
       const timed = {
         ...this.settings,
         // The case's own flags are the user's, whatever they are called.
@@ -171,11 +177,15 @@ export class UserProgram {
         program,
         environment: this.environment,
         isPerturbed,
-        inputCase: one,
+        inputCase: testCase,
         ...fed,
       };
-      const ended = await runProgram(timed, withDumpPath({ ...one, flags: args }, path), output);
-      if (ended.kind === "trouble" || !this.writesFile(one) || !read || one.isRejected)
+      const ended = await runProgram(
+        timed,
+        withDumpPath({ ...testCase, flags: args }, path),
+        output,
+      );
+      if (ended.kind === "trouble" || !this.writesFile(testCase) || !read || testCase.isRejected)
         return ended;
       const written = read(path);
       return Buffer.isBuffer(written)
@@ -219,11 +229,11 @@ function joinWords(...parts: readonly string[]): string {
 /** The dump that a program wrote: a file, or the files of a folder, each after a line with its name and size. */
 function readWrittenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) {
     return badOutput(`the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there`);
   }
-  if (!found.isDirectory()) return found.size > LIMITS.file_bytes ? tooLarge : readFileSync(path);
+  if (!stats.isDirectory()) return stats.size > LIMITS.file_bytes ? tooLarge : readFileSync(path);
   const files = filesIn(path);
   if (files.length === 0) {
     return badOutput(`the folder that the program wrote at ${DUMP_PLACEHOLDER} is empty`);

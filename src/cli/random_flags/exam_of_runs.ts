@@ -35,23 +35,23 @@ export async function examOfRuns(
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
-    const one = caseOfFlags(flagText(flags), plan.context.lab);
-    const again = await examined.examine(one, tally);
-    const found = await detectNondeterminism(context, program, one, again);
-    if (!plan.isInterrupted()) differing = found;
+    const testCase = caseOfFlags(flagText(flags), plan.context.lab);
+    const again = await examined.examine(testCase, tally);
+    const differingRuns = await detectNondeterminism(context, program, testCase, again);
+    if (!plan.isInterrupted()) differing = differingRuns;
     if (differing !== null) break;
   }
   const cases: Case[] = [];
-  const found: NonNullable<Exam["random"]>["found"] = [];
+  const failingFlags: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
-    const { one, result } = await smallestCase(plan, examined, program, group, tally);
-    const { flags } = one;
+    const { one: testCase, result } = await smallestCase(plan, examined, program, group, tally);
+    const { flags } = testCase;
     // Two groups may shrink to the same flags.
-    if (found.some((known) => known.flags === flags)) continue;
-    first ??= one;
+    if (failingFlags.some((known) => known.flags === flags)) continue;
+    first ??= testCase;
     cases.push(result);
-    found.push({ flags, runs: group.runs });
+    failingFlags.push({ flags, runs: group.runs });
   }
   const lab = { ...context.lab, cases: first === null ? [] : [first] };
   const differed = groups.reduce((sum, group) => sum + group.runs, 0);
@@ -70,7 +70,7 @@ export async function examOfRuns(
       failure,
       differed,
       ways: groups.length,
-      found,
+      found: failingFlags,
     },
   };
 }
@@ -84,9 +84,9 @@ async function smallestCase(
   traits: ProgramTraits,
 ): Promise<ExaminedCase<RecordedCase>> {
   const { lab } = plan.context;
-  const one = caseOfFlags(flagText(await smallestFlags(plan, program, group, traits)), lab);
-  const result = await examined.examine(one, traits);
-  if (!plan.isInterrupted()) return { one, result };
+  const testCase = caseOfFlags(flagText(await smallestFlags(plan, program, group, traits)), lab);
+  const result = await examined.examine(testCase, traits);
+  if (!plan.isInterrupted()) return { one: testCase, result };
   const first = caseOfFlags(flagText(group.flags), lab);
   return { one: first, result: examined.caseOf(first, group.outputs, traits) };
 }

@@ -43,10 +43,10 @@ export function readPatternOf(folder: string, words: readonly string[]): FlagPat
 }
 
 /** Reads a pattern that a shell has already divided into words. `[--snow 1..5]` may be one word or several. */
-export function readPattern(given: readonly string[]): FlagPattern {
+export function readPattern(args: readonly string[]): FlagPattern {
   const groups: { words: PatternWord[]; isOptional: boolean }[] = [];
   let bracket: string | null = null;
-  for (const typed of given.flatMap(splitBracketed)) {
+  for (const typed of args.flatMap(splitBracketed)) {
     if (typed === "[]")
       throw new UsageError("[] is empty; expected an optional flag, such as [--snow]");
     let text = typed;

@@ -72,10 +72,10 @@ export async function randomRecordedLab(
     return crossRandomFlags(plan, interruption);
   }
   clearOutputs(line);
-  const found = await runRandomFlags(plan);
+  const randomRuns = await runRandomFlags(plan);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {
-    exams.push(await examOfRuns(plan, found, i, line.text("seed") ?? "1"));
+    exams.push(await examOfRuns(plan, randomRuns, i, line.text("seed") ?? "1"));
   }
   const storedNames = line.has("keep")
     ? await keepFindings(plan, exams, interruption.runContext)

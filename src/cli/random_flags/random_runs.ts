@@ -86,12 +86,15 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
     });
     const finished = collected.flat();
     for (const [program, result] of results.entries()) {
-      const own = finished.map(({ flags, row }) => ({ flags, ...(row[program] as RandomRun) }));
-      const compared = own.flatMap(({ outputs, referenceFailure }) =>
+      const programRuns = finished.map(({ flags, row }) => ({
+        flags,
+        ...(row[program] as RandomRun),
+      }));
+      const compared = programRuns.flatMap(({ outputs, referenceFailure }) =>
         referenceFailure ? [] : outputs,
       );
       result.tally = decideSuite(compared, result.tally).tally;
-      for (const run of own) tallyRun(result, run);
+      for (const run of programRuns) tallyRun(result, run);
     }
     runs += finished.length;
     showProgress(Math.min(runs, count - 1), count);
@@ -101,7 +104,10 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
   return {
     runs,
     isWhole,
-    programs: results.map((one) => ({ ...one, groups: mergePlaces(one.groups) })),
+    programs: results.map((programRuns) => ({
+      ...programRuns,
+      groups: mergePlaces(programRuns.groups),
+    })),
   };
 }
 
@@ -127,7 +133,7 @@ const MAX_PLACES = 5;
 function mergePlaces(groups: readonly FailureGroup[]): FailureGroup[] {
   return [...Map.groupBy(groups, ({ signature }) => signature).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
-    const runs = group.reduce((sum, one) => sum + one.runs, 0);
+    const runs = group.reduce((sum, failure) => sum + failure.runs, 0);
     return { ...(group[0] as FailureGroup), place: undefined, runs };
   });
 }
@@ -162,21 +168,21 @@ export async function collectRun(
   programs: readonly UserProgram[],
   drawn: DrawnFlags,
 ): Promise<RandomRun[] | null> {
-  const one = caseOfFlags(flagText(drawn), context.lab);
-  const dump = await reference.dump(one);
+  const testCase = caseOfFlags(flagText(drawn), context.lab);
+  const dump = await reference.dump(testCase);
   const referenceFailure = Buffer.isBuffer(dump) ? null : dump;
   requireStart(reference, referenceFailure);
   const expected: ExpectedOutput | null = Buffer.isBuffer(dump)
     ? {
-        dump: await expectedFrom(one, dump, "reference"),
-        digests: await context.expectedDumps.digestsOf(one, dump),
+        dump: await expectedFrom(testCase, dump, "reference"),
+        digests: await context.expectedDumps.digestsOf(testCase, dump),
       }
     : null;
   const row = await inParallel(programs, 1, async (program) => {
     const { outputs } = await collectAndCompare(
       context,
       program,
-      one,
+      testCase,
       expected && expectationFrom(expected),
       {
         reportsEqualDumps: false,
@@ -201,7 +207,9 @@ function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnF
     result.failure ??= errorSummary(stderr) || message;
   } else {
     const { signature, place } = comparison;
-    const known = result.groups.find((one) => one.signature === signature && one.place === place);
+    const known = result.groups.find(
+      (group) => group.signature === signature && group.place === place,
+    );
     if (known === undefined) result.groups.push({ signature, place, flags, outputs, runs: 1 });
     else known.runs++;
   }

@@ -9,9 +9,9 @@ const TIMEOUT_MS = 120_000;
 const MAX_BYTES = 256 * 1024 * 1024;
 
 /** By default, gdb runs scripts next to the program, and downloads debug information. */
-const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((one) => [
+const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((setting) => [
   "-iex",
-  one,
+  setting,
 ]);
 
 /** The gdb arguments that print the named types. */
@@ -36,8 +36,8 @@ export function gdbArguments(program: string, commands: readonly string[]): stri
 }
 
 /** Runs gdb and returns its output; null if gdb isn't installed. */
-export function askGdb(given: readonly string[]): string | null {
-  const { error, signal, stdout } = spawnSync("gdb", given, {
+export function askGdb(args: readonly string[]): string | null {
+  const { error, signal, stdout } = spawnSync("gdb", args, {
     encoding: "utf8",
     timeout: TIMEOUT_MS,
     maxBuffer: MAX_BYTES,
@@ -53,18 +53,20 @@ export function askGdb(given: readonly string[]): string | null {
 /** The full name of a type: `game::State` for `State`. */
 export function findStruct(program: string, name: string): string {
   const ofName = typesLike(program, `${name.replace(/[^\w:]/g, ".")}$`).map((type) => type.name);
-  const found = [...new Set(ofName.filter((type) => type === name || type.endsWith(`::${name}`)))];
-  const [only, ...others] = found;
+  const matches = [
+    ...new Set(ofName.filter((type) => type === name || type.endsWith(`::${name}`))),
+  ];
+  const [only, ...others] = matches;
   if (only !== undefined && others.length === 0) return only;
   if (only !== undefined) {
-    throw new UsageError(`${name} may be ${found.join(" or ")}; expected the full name`);
+    throw new UsageError(`${name} may be ${matches.join(" or ")}; expected the full name`);
   }
-  const own = typesLike(program, ".").flatMap((type) => (type.isOwn ? [type.name] : []));
-  const [example] = own;
+  const userTypes = typesLike(program, ".").flatMap((type) => (type.isOwn ? [type.name] : []));
+  const [example] = userTypes;
   const remedy =
     example === undefined
       ? "expected a program built with debug information (-g)"
-      : didYouMean(name, own, `expected one of its types, such as ${example}`);
+      : didYouMean(name, userTypes, `expected one of its types, such as ${example}`);
   throw new UsageError(`${program} has no type ${name}; ${remedy}`);
 }
 

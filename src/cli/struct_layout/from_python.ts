@@ -109,7 +109,7 @@ export function structFromPython(
   const [script, mark, type] = [SCRIPT, MARK, name].map((text) => JSON.stringify(text));
   const command = `python exec(${script}, {"MARK": ${mark}, "NAME": ${type}})`;
   const lines = askGdb(gdbArguments(program, [command]))?.split("\n");
-  const line = lines?.find((one) => one.startsWith(MARK));
+  const line = lines?.find((outputLine) => outputLine.startsWith(MARK));
   if (line === undefined) return "no Python";
   const answer = JSON.parse(line.slice(MARK.length)) as GdbReply;
   if ("error" in answer) throw new UsageError(`gdb can't describe ${name}: ${answer.error}`);

@@ -95,21 +95,25 @@ class TextReader {
     const members = text.members.map((member) =>
       this.memberOf(member, text, expression, start, isNeeded),
     );
-    const own: StructType = {
+    const struct: StructType = {
       kind: "struct",
       name: text.name || name,
       size: text.size ?? 0,
       members,
       unplaced: unplacedIn(text, members),
     };
-    const whole = text.bases.length === 0 ? withVirtualPointer(own) : this.withBases(own, text);
+    const whole =
+      text.bases.length === 0 ? withVirtualPointer(struct) : this.withBases(struct, text);
     this.open.delete(text);
     return whole;
   }
 
   /** A single base class is at offset 0, unless a vtable pointer comes first. Other bases stay unplaced. */
-  private withBases(own: StructType, { bases }: StructText): StructType {
-    const unplaced = { ...own, unplaced: [...own.unplaced, ...bases.map((base) => base.name)] };
+  private withBases(struct: StructType, { bases }: StructText): StructType {
+    const unplaced = {
+      ...struct,
+      unplaced: [...struct.unplaced, ...bases.map((base) => base.name)],
+    };
     const [base, ...others] = bases;
     if (base === undefined || base.isVirtual || others.length > 0) return unplaced;
     const text = this.lookUp(base.name, false);
@@ -117,12 +121,15 @@ class TextReader {
     const type = this.structOf(text, base.name, memberPrefix(text, base.name), 0, false);
     const parts = partsOf(type) ?? [];
     const end = parts.findLast((part) => part.kind !== "padding")?.to ?? 0;
-    const availableBits = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
+    const availableBits = Math.min(
+      8 * struct.size,
+      ...struct.members.map((member) => member.offsetBits),
+    );
     const isFirst = availableBits < end + MIN_POINTER_BITS;
     if (!isFirst || end > availableBits || type.unplaced.length > 0) return unplaced;
     return {
-      ...own,
-      members: [{ name: "", offsetBits: 0, widthBits: null, type }, ...own.members],
+      ...struct,
+      members: [{ name: "", offsetBits: 0, widthBits: null, type }, ...struct.members],
     };
   }
 
@@ -142,12 +149,12 @@ class TextReader {
         ? outerExpression.replace(/\.$/, "")
         : `${outerExpression}${name}${"[0]".repeat(counts.length)}`;
     const use = { expression, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
-    const type = applyDeclarator(declared, size, (one) => {
-      if (inner === null) return this.resolveName(declared.type, one, use);
+    const type = applyDeclarator(declared, size, (elementSize) => {
+      if (inner === null) return this.resolveName(declared.type, elementSize, use);
       return this.resolveStruct(
         inner,
         "",
-        one,
+        elementSize,
         use,
         counts.length === 0 ? member.offset : startInArray(inner),
       );
@@ -174,13 +181,13 @@ class TextReader {
       const other = readTypeName(text.text);
       if (plainName(other.type) === plain && !other.isPointer)
         return { kind: "opaque", size, what: `of type ${plain}` };
-      return applyDeclarator(other, size, (one) =>
-        this.resolveName(other.type, one, { ...use, typedefs: use.typedefs + 1 }),
+      return applyDeclarator(other, size, (elementSize) =>
+        this.resolveName(other.type, elementSize, { ...use, typedefs: use.typedefs + 1 }),
       );
     }
     // A typedef of a pointer or an array: `struct unit {...} *`.
-    return applyDeclarator(readInnerName(text.declarator), size, (one) =>
-      this.resolveStruct(text, isUnnamed ? "" : plain, one, use, 0),
+    return applyDeclarator(readInnerName(text.declarator), size, (elementSize) =>
+      this.resolveStruct(text, isUnnamed ? "" : plain, elementSize, use, 0),
     );
   }
 
@@ -222,7 +229,10 @@ class TextReader {
   private libraryType(name: string, size: number, use: TypeUse): DataType | null {
     if (isLibraryPointer(name, size)) return { kind: "pointer", size };
     const array = arrayOf(name);
-    return array && applyDeclarator(array, size, (one) => this.resolveName(array.type, one, use));
+    return (
+      array &&
+      applyDeclarator(array, size, (elementSize) => this.resolveName(array.type, elementSize, use))
+    );
   }
 
   private enumOf(text: EnumText, name: string, size: number, { isNeeded }: TypeUse): DataType {
@@ -273,8 +283,12 @@ function applyDeclarator(
   if (size === 0) return { kind: "array", size, count: 0, element: { kind: "unsigned", size: 1 } };
   if (size % count !== 0)
     return { kind: "opaque", size, what: "an array whose length doesn't fit its size" };
-  const one = applyDeclarator({ type: "", counts: inner, isPointer }, size / count, element);
-  return { kind: "array", size, count, element: one };
+  const elementType = applyDeclarator(
+    { type: "", counts: inner, isPointer },
+    size / count,
+    element,
+  );
+  return { kind: "array", size, count, element: elementType };
 }
 
 /** Adds the vtable pointer, the only member that gdb doesn't print. Without bases, nothing else precedes the first member. */
@@ -293,8 +307,9 @@ function withVirtualPointer(type: StructType): StructType {
 /** In an array of unnamed structs, gdb counts offsets from an arbitrary place. The struct's end tells where it starts. */
 function startInArray({ members, size, paddingBits }: StructText): number {
   const ends = members.map(
-    (one) =>
-      8 * one.offset + (one.bit === null ? 8 * one.size : one.bit + (bitsOf(one.declaration) ?? 0)),
+    (member) =>
+      8 * member.offset +
+      (member.bit === null ? 8 * member.size : member.bit + (bitsOf(member.declaration) ?? 0)),
   );
   return Math.ceil((Math.max(...ends) + paddingBits) / 8) - (size ?? 0);
 }

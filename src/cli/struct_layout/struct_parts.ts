@@ -83,11 +83,15 @@ function flattened(type: StructType): Pick<StructType, "members" | "unplaced"> {
     }
     const inner = flattened(member.type);
     unplaced.push(...inner.unplaced);
-    for (const one of inner.members) {
-      const name = [member.name, one.name.replace(/^_+/, "")]
+    for (const innerMember of inner.members) {
+      const name = [member.name, innerMember.name.replace(/^_+/, "")]
         .filter((part) => part !== "")
         .join("_");
-      members.push({ ...one, name, offsetBits: member.offsetBits + one.offsetBits });
+      members.push({
+        ...innerMember,
+        name,
+        offsetBits: member.offsetBits + innerMember.offsetBits,
+      });
     }
   }
   return { members, unplaced };

@@ -107,11 +107,12 @@ function readEnum(text: string): EnumText | null {
   if (inside === undefined) return null;
   const members: { name: string; value: bigint }[] = [];
   for (const part of splitList(inside)) {
-    const [, name, given] = /^(?:.*::)?(\w+)(?: = \(?(-?\d+)\)?)?$/.exec(part) ?? [];
+    const [, name, explicitValue] = /^(?:.*::)?(\w+)(?: = \(?(-?\d+)\)?)?$/.exec(part) ?? [];
     if (name === undefined) return null;
     members.push({
       name,
-      value: given === undefined ? (members.at(-1)?.value ?? -1n) + 1n : BigInt(given),
+      value:
+        explicitValue === undefined ? (members.at(-1)?.value ?? -1n) + 1n : BigInt(explicitValue),
     });
   }
   return { kind: "enum", members };
@@ -128,7 +129,7 @@ interface StructBlock {
 
 function readStruct(start: string, lines: Lines): StructBlock {
   const [, keyword = "struct", head = ""] = HEAD.exec(start) ?? [];
-  const [, name = "", given = "", bases = ""] =
+  const [, name = "", templateArgs = "", bases = ""] =
     /^(.*?)(?: \[with (.*?)\])?(?: : (.*))?$/.exec(head) ?? [];
   const members: StructMember[] = [];
   const others: string[] = [];
@@ -164,7 +165,7 @@ function readStruct(start: string, lines: Lines): StructBlock {
       isVirtual: /^(?:\w+ )?virtual /.test(base),
     })),
     templateArguments: new Map(
-      splitList(given).map((part) => part.split(" = ") as [string, string]),
+      splitList(templateArgs).map((part) => part.split(" = ") as [string, string]),
     ),
     members,
     size,

@@ -125,7 +125,7 @@ class LayoutWriter {
     if (inner !== type) return this.keysOf(inner, path);
     const parts = partsOf(type);
     if (parts === null) {
-      const names = type.members.map((one) => one.name).filter((name) => name !== "");
+      const names = type.members.map((member) => member.name).filter((name) => name !== "");
       return this.bytes(
         type.size,
         path,
