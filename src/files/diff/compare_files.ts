@@ -23,18 +23,18 @@ export async function compareFiles(
   settings: CompareSettings,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  const found = await compareOnce(files, layout, settings, runContext);
+  const findings = await compareOnce(files, layout, settings, runContext);
   const ignoresParts = layout?.hasIgnored || !selectionOf(settings).isEmpty;
-  if (found.comparison.verdict === "match" || settings.spans.length === 0 || !ignoresParts)
-    return found;
+  if (findings.comparison.verdict === "match" || settings.spans.length === 0 || !ignoresParts)
+    return findings;
   // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
   const whole = await compareOnce(files, layout, { ...settings, spans: [] }, runContext).catch(
     (error) => {
-      if (error instanceof NothingCompared || error instanceof LimitReached) return found;
+      if (error instanceof NothingCompared || error instanceof LimitReached) return findings;
       throw error;
     },
   );
-  return whole.comparison.verdict === "match" ? whole : found;
+  return whole.comparison.verdict === "match" ? whole : findings;
 }
 
 async function compareOnce(
@@ -44,7 +44,7 @@ async function compareOnce(
   runContext: RunContext | undefined,
 ): Promise<FilesFindings> {
   const [expected, actual] = files;
-  const given = {
+  const hashedFiles = {
     expected: { bytes: expected, sha256: await sha256Hex(expected) },
     actual: { bytes: actual, sha256: await sha256Hex(actual) },
   };
@@ -53,29 +53,37 @@ async function compareOnce(
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
-    let found = await compareRaw(compared, settings, runContext);
+    let findings = await compareRaw(compared, settings, runContext);
     // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its parse error.
-    if (spans.differing.length > 0 && looksLikeInvalidJson(found)) {
+    if (spans.differing.length > 0 && looksLikeInvalidJson(findings)) {
       const whole = await compareFiles(files, null, { ...settings, spans: [] }, runContext);
       const { text } = whole;
       if (text?.format === "json") {
         return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
       }
-      found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
+      findings = {
+        ...findings,
+        text: findings.text && { ...findings.text, broken: text?.broken ?? null },
+      };
     }
-    const comparison = withOriginalBytes(found.comparison, found.base - before, actual);
-    const named = ((found.binary?.diff ?? found.text)?.ignored ?? []).map(({ name, reason }) => ({
-      path: name,
-      reason,
-    }));
+    const comparison = withOriginalBytes(findings.comparison, findings.base - before, actual);
+    const named = ((findings.binary?.diff ?? findings.text)?.ignored ?? []).map(
+      ({ name, reason }) => ({
+        path: name,
+        reason,
+      }),
+    );
     const ignored = [...spans.differing, ...named];
     const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
-    const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];
-    const text = found.text && { ...found.text, notes };
-    const isAllIgnored = spans.isAllIgnored || (found.binary ?? text)?.isAllIgnored === true;
+    const notes = [
+      ...(findings.text?.notes ?? []),
+      ...(isMixed ? [{ why: "spans" } as const] : []),
+    ];
+    const text = findings.text && { ...findings.text, notes };
+    const isAllIgnored = spans.isAllIgnored || (findings.binary ?? text)?.isAllIgnored === true;
     return {
-      ...given,
-      ...found,
+      ...hashedFiles,
+      ...findings,
       comparison,
       text,
       ignored,
@@ -85,18 +93,18 @@ async function compareOnce(
   }
   const { compareByLayout } = await import("./layout/compare_by_layout.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
-  const found = await runInSlices(
+  const layoutComparison = await runInSlices(
     compareByLayout(compared, actual, layout, settings, limits),
     runContext,
   );
   return {
-    ...given,
-    ...found,
-    ignored: [...spans.differing, ...found.ignored],
-    ignored_total: spans.differing.length + found.ignored_total,
+    ...hashedFiles,
+    ...layoutComparison,
+    ignored: [...spans.differing, ...layoutComparison.ignored],
+    ignored_total: spans.differing.length + layoutComparison.ignored_total,
     layout: {
-      ...found.layout,
-      has_ignored: spans.differing.length > 0 || found.layout.has_ignored,
+      ...layoutComparison.layout,
+      has_ignored: spans.differing.length > 0 || layoutComparison.layout.has_ignored,
     },
   };
 }
@@ -139,7 +147,7 @@ export function maskIgnoredSpans(
     differing.push({ path: `bytes ${from} to ${until}`, reason: "--ignore" });
   }
   const firstCompared = spans
-    .toSorted((one, other) => one.from - other.from)
+    .toSorted((a, b) => a.from - b.from)
     .reduce((at, { from, until }) => (from <= at ? Math.max(at, until + 1) : at), before);
   const isAllIgnored =
     differing.length > 0 &&

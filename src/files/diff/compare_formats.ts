@@ -82,7 +82,9 @@ export async function compareFormats(
   const encodingsDiffer = !haveSameEncoding(contents);
   const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
   const ignored = [
-    ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
+    ...pass.diff.ignored.map((difference) =>
+      row.hasLines ? describeMask(difference) : difference,
+    ),
     ...(encodingsDiffer && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
   ];
   const notes: FormatNote[] = [
@@ -109,7 +111,7 @@ export async function compareFormats(
       `options only apply to values that are nested up to ${LIMITS.nested_values} deep`,
     );
   }
-  const { limit } = refusals.find((one) => one.limit) ?? {};
+  const { limit } = refusals.find((refusal) => refusal.limit) ?? {};
   if (limit && !isSame && notes.some(isUnappliedName)) throw new LimitReached(limit);
   const isPlainLineDiff =
     row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
@@ -126,7 +128,9 @@ export async function compareFormats(
     masks,
     changes: lines?.diff.hasSkippedEvents ? null : (lines?.places?.changes ?? null),
     // An excerpt of a valid JSON file need not be valid JSON.
-    broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
+    broken:
+      (start === undefined && [read, ...refusals].find((attempt) => attempt.broken)?.broken) ||
+      null,
     hasText: read.hasText === true,
     isSame,
     isAllIgnored:
@@ -145,16 +149,21 @@ export async function compareFormats(
  */
 async function matchAsJson(
   files: TwoFiles,
-  given: FormatSettings,
+  baseSettings: FormatSettings,
   runContext: RunContext | undefined,
 ) {
   const settings = {
-    ...given,
-    ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)),
+    ...baseSettings,
+    ignoredPaths: baseSettings.ignoredPaths.filter((name) => !isMaskName(name)),
   };
   if (selectionOf(settings).isEmpty) return null;
-  const found = await compareFormats(files, detectFormats(files, settings), settings, runContext);
-  return found?.isSame ? found : null;
+  const formatDiff = await compareFormats(
+    files,
+    detectFormats(files, settings),
+    settings,
+    runContext,
+  );
+  return formatDiff?.isSame ? formatDiff : null;
 }
 
 /** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
@@ -208,9 +217,9 @@ function* runDiffPass(
   const values = new WrongValues();
   const collect = values.collector(...trees, isPlain);
   const places = row.hasLines ? new LineTracker(trees, grouped, isPlain) : null;
-  const each = (found: DiffEvent) => {
-    collect(found);
-    places?.take(found);
+  const each = (event: DiffEvent) => {
+    collect(event);
+    places?.take(event);
   };
   // The tracker gives up on more changes anyway.
   const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
@@ -251,12 +260,12 @@ async function diffLines(
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
 function* noteUnappliedNames(
   { trees, selection, row }: ParsedFiles,
-  given: ParseOptions,
+  baseOptions: ParseOptions,
 ): Work<FormatNote[]> {
   if (row === TEXT_ROW) {
-    const { ignored, only } = given.selection;
+    const { ignored, only } = baseOptions.selection;
     const isApplied = (name: string) =>
-      selection.ignored.some((one) => one.text === name && one.path);
+      selection.ignored.some((rule) => rule.text === name && rule.path);
     return [
       ...ignored
         .filter((rule) => isPath(rule, true) && !isApplied(rule.text))
@@ -264,8 +273,8 @@ function* noteUnappliedNames(
       ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
     ];
   }
-  const uncompared = yield* selection.uncompared(trees, given.counter);
-  return yield* noteMissingPaths(trees, selection, uncompared, row.hasLines, given.counter);
+  const uncompared = yield* selection.uncompared(trees, baseOptions.counter);
+  return yield* noteMissingPaths(trees, selection, uncompared, row.hasLines, baseOptions.counter);
 }
 
 /** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */
@@ -283,12 +292,12 @@ export function* noteMissingPaths(
 ): Work<FormatNote[]> {
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
     const names = uncompared.map(({ text }) => text);
-    const orIgnored = selection.ignored.some((one) => isPath(one, hasLines))
+    const orIgnored = selection.ignored.some((rule) => isPath(rule, hasLines))
       ? ", or it is ignored"
       : "";
     throw new NothingCompared(names, `neither file has ${names.join(" or ")}${orIgnored}`);
   }
-  const absent = (yield* selection.absent(trees, counter)).filter((one) => isPath(one, hasLines));
+  const absent = (yield* selection.absent(trees, counter)).filter((rule) => isPath(rule, hasLines));
   return [...absent, ...uncompared].map((rule) => ({
     why: "not-found",
     name: rule.text,
@@ -311,7 +320,7 @@ function describeMask(ignored: IgnoredDifference): IgnoredDifference {
  * differing part.
  */
 function prepareForDisplay(
-  { diff: found, places }: DiffPass,
+  { diff: passDiff, places }: DiffPass,
   { row, shownPath = (path) => path }: ParsedFiles,
   contents: Contents,
 ): Diff {
@@ -338,5 +347,5 @@ function prepareForDisplay(
       actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
     };
   };
-  return mapPaths({ ...found, differences: found.differences.map(shown) }, shownPath);
+  return mapPaths({ ...passDiff, differences: passDiff.differences.map(shown) }, shownPath);
 }

@@ -185,8 +185,8 @@ export const COMPARE_OPTIONS = Object.entries(OPTIONS).map(([name, row]) => ({
 export function optionsFrom(
   read: (option: CompareOption) => OptionValue | undefined,
 ): CompareOptions {
-  const given = COMPARE_OPTIONS.map((option) => [option.name, read(option)]);
-  return Object.fromEntries(given.filter(([, value]) => value !== undefined));
+  const optionValues = COMPARE_OPTIONS.map((option) => [option.name, read(option)]);
+  return Object.fromEntries(optionValues.filter(([, value]) => value !== undefined));
 }
 
 /** Each given value, for a rerun command: a file by its name, a flag as 1. */
@@ -196,7 +196,9 @@ export function givenValues(options: CompareOptions): (readonly [CompareOption, 
     const value: OptionValue = options[option.name] ?? false;
     if (typeof value === "boolean") return value ? [[option, "1"] as const] : [];
     const values = typeof value === "string" ? [value] : value;
-    return values.map((one) => [option, typeof one === "string" ? one : one.name] as const);
+    return values.map(
+      (argument) => [option, typeof argument === "string" ? argument : argument.name] as const,
+    );
   });
 }
 

@@ -30,26 +30,28 @@ const MAX_LOOKBACK_BYTES = 1024;
 
 /** Compares two files without a layout: in a format of the table, or as bytes. */
 export async function compareRaw(
-  [expected, given]: TwoFiles,
+  [expected, originalActual]: TwoFiles,
   settings: CompareSettings,
   runContext: RunContext | undefined,
 ): Promise<RawFindings> {
-  const ends = equalEnds(expected, given);
-  const isEqual = ends.prefix === Math.max(expected.length, given.length);
-  const kind = await recogniseFiles([expected, given], settings, runContext);
+  const ends = equalEnds(expected, originalActual);
+  const isEqual = ends.prefix === Math.max(expected.length, originalActual.length);
+  const kind = await recogniseFiles([expected, originalActual], settings, runContext);
   const areTexts = kind.contents[0].encoding !== null;
-  const text = isEqual ? null : await compareFormats([expected, given], kind, settings, runContext);
+  const text = isEqual
+    ? null
+    : await compareFormats([expected, originalActual], kind, settings, runContext);
   // A part of a file has no binary format.
   const isPlain =
     isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("./binary/compare_binary.ts").then(({ compareBinary }) =>
-        compareBinary([expected, given], kind.binary, settings, runContext),
+        compareBinary([expected, originalActual], kind.binary, settings, runContext),
       );
   // If only ignored parts differ, treat the files as equal.
   const isSame = (binary ?? text)?.isSame === true;
-  const actual = isSame ? expected : given;
+  const actual = isSame ? expected : originalActual;
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
   const isUnexplained = !isEqual && !isSame && binary === null && settings.start === undefined;
@@ -171,9 +173,9 @@ function* alignRaw(
   }
   if (expected.length === 0) return { skipped: "too-different" };
   // No line has moved, but bytes may have within their lines.
-  if (isShort && changes.every((one) => one.expected_size === one.actual_size)) {
-    const found = yield* search;
-    if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
+  if (isShort && changes.every((change) => change.expected_size === change.actual_size)) {
+    const alignment = yield* search;
+    if ("skipped" in alignment && alignment.skipped === "by-offset-is-as-good") return alignment;
   }
   return yield* alignByChanges(changes, map, expected, actual);
 }

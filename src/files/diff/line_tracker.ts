@@ -49,17 +49,17 @@ export class LineTracker {
     return this.list?.list ?? null;
   }
 
-  take(found: DiffEvent): void {
-    const { what, form, actual, ignoredBy } = found;
-    if (what === "moved" && form === null) this.takeOrder(found);
+  take(event: DiffEvent): void {
+    const { what, form, actual, ignoredBy } = event;
+    if (what === "moved" && form === null) this.takeOrder(event);
     // Ignored lines shift the bytes after them too.
-    else if (this.list !== null) this.change(this.list, found);
+    else if (this.list !== null) this.change(this.list, event);
     if (ignoredBy !== null) return;
     const start = what === "moved" && form === null ? this.moved?.start : undefined;
-    const offsets = start === undefined ? found.offsets : ([start, start] as const);
+    const offsets = start === undefined ? event.offsets : ([start, start] as const);
     const isBefore = (known: LineDifference | null) =>
       known === null || offsets[1] < known.offsets[1];
-    const place = () => ({ what, offsets, isCell: "name" in (found.path().at(-1) ?? {}) });
+    const place = () => ({ what, offsets, isCell: "name" in (event.path().at(-1) ?? {}) });
     if (isBefore(this.first)) this.first = place();
     if (form !== null && this.grouped.includes(form)) {
       this.counts.set(form, (this.counts.get(form) ?? 0) + 1);

@@ -12,30 +12,30 @@ export interface PairedNames {
 export function pairNames(a: readonly string[], b: readonly string[]): PairedNames {
   const [left, right] = [new Set(a), new Set(b)];
   const pairs: (readonly [string, string])[] = [];
-  const pair = (one: string, other: string): void => {
-    pairs.push([one, other]);
-    left.delete(one);
-    right.delete(other);
+  const pair = (expectedName: string, actualName: string): void => {
+    pairs.push([expectedName, actualName]);
+    left.delete(expectedName);
+    right.delete(actualName);
   };
   for (const name of left) if (right.has(name)) pair(name, name);
   const notes: string[] = [];
   const near = Map.groupBy(right, normaliseName);
-  for (const one of left) {
-    const [other, ...more] = near.get(normaliseName(one)) ?? [];
-    if (other === undefined || more.length > 0 || !right.has(other)) continue;
-    const isCase = one.normalize("NFC") !== other.normalize("NFC");
+  for (const expectedName of left) {
+    const [actualName, ...more] = near.get(normaliseName(expectedName)) ?? [];
+    if (actualName === undefined || more.length > 0 || !right.has(actualName)) continue;
+    const isCase = expectedName.normalize("NFC") !== actualName.normalize("NFC");
     const how = isCase ? "letter case" : "Unicode normalisation";
-    notes.push(`${one} and ${other} differ in ${how}`);
-    pair(one, other);
+    notes.push(`${expectedName} and ${actualName} differ in ${how}`);
+    pair(expectedName, actualName);
   }
   // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming pattern.
   const words = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
   if (words !== null) {
-    for (const [one, other] of words.pairs) pair(one, other);
+    for (const [expectedName, actualName] of words.pairs) pair(expectedName, actualName);
     notes.push(`files were paired by the rest of their names: ${words.how}`);
   }
   const natural = new Intl.Collator("en", { numeric: true });
-  pairs.sort(([one], [other]) => natural.compare(one, other));
+  pairs.sort(([nameA], [nameB]) => natural.compare(nameA, nameB));
   return { pairs, only: [[...left], [...right]], notes };
 }
 
@@ -48,30 +48,35 @@ function normaliseName(name: string): string {
 function pairByWordSubstitution(expected: readonly string[], actual: readonly string[]) {
   const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
   /** For each substitution of a word, the file names that it pairs. */
-  const found = new Map<string, Map<string, string>>();
-  for (const [rest, one] of expectedNames) {
-    const other = actualNames.get(rest);
-    if (one === null || other == null || differOnlyInDigits(one.word, other.word)) continue;
-    const [word, otherWord] = [one.word, other.word];
+  const pairsBySubstitution = new Map<string, Map<string, string>>();
+  for (const [rest, inExpected] of expectedNames) {
+    const inActual = actualNames.get(rest);
+    if (
+      inExpected === null ||
+      inActual == null ||
+      differOnlyInDigits(inExpected.word, inActual.word)
+    )
+      continue;
+    const [word, otherWord] = [inExpected.word, inActual.word];
     const isWord = word !== "" && otherWord !== "";
     const how = isWord ? `${otherWord} stands for ${word}` : `without ${word || otherWord}`;
-    const pairs = found.get(how) ?? new Map<string, string>();
-    found.set(how, pairs.set(one.name, other.name));
+    const pairs = pairsBySubstitution.get(how) ?? new Map<string, string>();
+    pairsBySubstitution.set(how, pairs.set(inExpected.name, inActual.name));
   }
-  const [best, next] = [...found].sort(([, one], [, other]) => other.size - one.size);
+  const [best, next] = [...pairsBySubstitution].sort(([, a], [, b]) => b.size - a.size);
   // One pair shows no pattern: accepted.txt and rejected.txt differ in one word too.
   if (best === undefined || best[1].size < 2 || best[1].size === next?.[1].size) return null;
   return { how: best[0], pairs: best[1] };
 }
 
 /** step1 and step2 are two steps, not two projects. */
-function differOnlyInDigits(word: string, other: string): boolean {
-  return word.replaceAll(/\d+/g, "") === other.replaceAll(/\d+/g, "");
+function differOnlyInDigits(word: string, otherWord: string): boolean {
+  return word.replaceAll(/\d+/g, "") === otherWord.replaceAll(/\d+/g, "");
 }
 
 /** Indexes each name by what remains when one word is removed. A key that several names share maps to null. */
 function namesByRest(names: readonly string[]) {
-  const found = new Map<string, { readonly name: string; readonly word: string } | null>();
+  const byRest = new Map<string, { readonly name: string; readonly word: string } | null>();
   for (const name of names) {
     const rests = [{ rest: name, word: "" }];
     for (const { 0: word, index } of name.matchAll(/[^\s_./\\-]*\p{L}[^\s_./\\-]*/gu)) {
@@ -84,9 +89,9 @@ function namesByRest(names: readonly string[]) {
     for (const { rest, word } of rests) {
       // A shared extension isn't enough to pair two names.
       if (!/[\p{L}\d]/u.test(rest.replace(/\.[^.]*$/, ""))) continue;
-      const known = found.get(rest);
-      found.set(rest, known === undefined || known?.name === name ? { name, word } : null);
+      const known = byRest.get(rest);
+      byRest.set(rest, known === undefined || known?.name === name ? { name, word } : null);
     }
   }
-  return found;
+  return byRest;
 }

@@ -33,17 +33,19 @@ export class WrongValues {
   }
 
   /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */
-  collector(inExpected: Tree, inActual: Tree, areLines = false): (found: DiffEvent) => void {
+  collector(inExpected: Tree, inActual: Tree, areLines = false): (event: DiffEvent) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
     return ({ what, expected, actual, ignoredBy, path }) => {
       if (ignoredBy !== null || what === "moved" || what === "respelled") return;
       this.add(() => {
-        const [one, other] = [textOf(inExpected, expected), textOf(inActual, actual)];
+        const [expectedText, actualText] = [textOf(inExpected, expected), textOf(inActual, actual)];
         if (!areLines)
-          return [{ name: pathText(wildcardPath(path())), expected: one, actual: other }];
-        const isShort = Math.max(one.length, other.length) <= MAX_LINE_LENGTH;
-        const words = isShort ? wrongWords(one, other) : [];
+          return [
+            { name: pathText(wildcardPath(path())), expected: expectedText, actual: actualText },
+          ];
+        const isShort = Math.max(expectedText.length, actualText.length) <= MAX_LINE_LENGTH;
+        const words = isShort ? wrongWords(expectedText, actualText) : [];
         return words.length === 0 ? [NO_VALUE] : words;
       });
     };

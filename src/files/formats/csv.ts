@@ -37,19 +37,19 @@ const CELL: NodeInfo = {};
  * title or a truncated last line, is a single value.
  */
 export const CSV: Format = {
-  *open([one, other], options) {
+  *open([expectedBytes, actualBytes], options) {
     const { selection, isNamed, linesBefore, fileNames } = options;
     const [expected, actual] = withCommonHeader(
-      dialectOf(one, fileNames?.[0]),
-      dialectOf(other, fileNames?.[1]),
+      dialectOf(expectedBytes, fileNames?.[0]),
+      dialectOf(actualBytes, fileNames?.[1]),
     );
     const hasColumns = [expected, actual].every(({ columns }) => columns.length > 1);
-    if (!hasColumns && !isNamed && isTooWide(one, expected)) {
+    if (!hasColumns && !isNamed && isTooWide(expectedBytes, expected)) {
       return { trees: null, selection, limit: `a table may have ${MAX_COLUMNS} columns` };
     }
     // An excerpt from a file has no header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
-    const ambiguous = [expected, actual].find((one) => one.fittingSeparators.length > 1);
+    const ambiguous = [expected, actual].find((dialect) => dialect.fittingSeparators.length > 1);
     if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
     // If the header is ignored, both tables use the expected column names.
     const isLikeExpected =
@@ -67,8 +67,8 @@ export const CSV: Format = {
       : haveSameColumns(expected, { ...actual, columns });
     const treeOptions = { masks, areRowsAlike, counter: options.counter };
     const trees = [
-      yield* treeOf(one, expected, treeOptions),
-      yield* treeOf(other, { ...actual, columns }, treeOptions),
+      yield* treeOf(expectedBytes, expected, treeOptions),
+      yield* treeOf(actualBytes, { ...actual, columns }, treeOptions),
     ] as const;
     const inTable = (rule: Rule) => ({
       ...rule,
@@ -80,11 +80,11 @@ export const CSV: Format = {
   },
 };
 
-function haveSameColumns(one: Dialect, other: Dialect): boolean {
+function haveSameColumns(a: Dialect, b: Dialect): boolean {
   return (
-    one.separator === other.separator &&
-    one.columns.length === other.columns.length &&
-    one.columns.every((name, i) => name === other.columns[i])
+    a.separator === b.separator &&
+    a.columns.length === b.columns.length &&
+    a.columns.every((name, i) => name === b.columns[i])
   );
 }
 
@@ -117,10 +117,10 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
 
 /** Header detection is a guess, so `column2` also selects a named second column, if both files give it the same unique name. */
 function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Step {
-  const given = "name" in step ? step.name : "key" in step ? step.key : "";
-  const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === given) ?? -1;
+  const columnName = "name" in step ? step.name : "key" in step ? step.key : "";
+  const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === columnName) ?? -1;
   const name = headers[0]?.[index];
-  if (name === undefined || headers.flat().includes(given)) return step;
+  if (name === undefined || headers.flat().includes(columnName)) return step;
   if (headers.some((all) => all.indexOf(name) !== index || all.includes(name, index + 1)))
     return step;
   return "key" in step ? { ...step, key: name } : { name };
@@ -307,11 +307,11 @@ class CsvTree implements Tree {
         values.read(actualTree.bytes, actual.start, actual.end),
       );
     }
-    const [one, other] = [expected, actual].map(({ tree, start, end }) =>
+    const [expectedBytes, actualBytes] = [expected, actual].map(({ tree, start, end }) =>
       tree.bytes.subarray(start, end),
     ) as [Uint8Array, Uint8Array];
     if (region === "gap") {
-      const isEnd = [one, other].every((gap) =>
+      const isEnd = [expectedBytes, actualBytes].every((gap) =>
         gap.every((byte) => byte === RETURN || byte === LINE_FEED),
       );
       // Report a different separator only once per row.
@@ -324,7 +324,7 @@ class CsvTree implements Tree {
     );
     if (this.quotingOf(expected.node) !== actualTree.quotingOf(actual.node))
       forms.push(VALUE_SPELLING);
-    if (lineEndSignature(one) !== lineEndSignature(other)) forms.push(LINE_ENDS);
+    if (lineEndSignature(expectedBytes) !== lineEndSignature(actualBytes)) forms.push(LINE_ENDS);
     return [...new Set(forms)];
   }
 

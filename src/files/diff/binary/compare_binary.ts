@@ -199,12 +199,12 @@ class BinaryComparison {
     let waiting: Promise<void> | null = null;
     const compare = (pair: PackedPair) => this.comparePacked(pair);
     function* packed(pair: PackedPair): Work<Diff | null> {
-      let found: Diff | null = null;
+      let packedDiff: Diff | null = null;
       waiting = compare(pair).then((result) => {
-        found = result;
+        packedDiff = result;
       });
       yield;
-      return found;
+      return packedDiff;
     }
     const isGuessed =
       read.name === "protobuf" && settings.reader === undefined && !selection.isEmpty;
@@ -229,10 +229,10 @@ class BinaryComparison {
       waiting = null;
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
-    const found = mapPaths(named, (path) => this.shown(path));
+    const mappedDiff = mapPaths(named, (path) => this.shown(path));
     // After a parse error, a name that wasn't found may be in the unread rest.
     const uncompared =
-      parseErrors.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
+      parseErrors.length > 0 ? [] : await this.findUncompared(mappedDiff.isSame, counter);
     const notFound =
       parseErrors.length > 0
         ? []
@@ -242,14 +242,14 @@ class BinaryComparison {
           );
     // A nested archive may have the name. And the content's own note may suggest the intended one.
     const isSettledInside = (name: string) =>
-      found.ignored.some((one) => one.name === name) ||
+      mappedDiff.ignored.some((difference) => difference.name === name) ||
       hasNotFoundNote([...this.notes.values()], name);
-    const isSame = found.isSame && parseErrors.length === 0 && !selection.isEmpty;
+    const isSame = mappedDiff.isSame && parseErrors.length === 0 && !selection.isEmpty;
     return {
       format: read.name,
       sign: read.sign,
       inner: [...this.inner],
-      diff: found,
+      diff: mappedDiff,
       parseErrors,
       isSame,
       isAllIgnored: isSame && (await runInSlices(this.isAllIgnored(counter), runContext)),
@@ -259,7 +259,7 @@ class BinaryComparison {
       notes: [
         ...notFound.filter((note) => !("name" in note && isSettledInside(note.name))),
         ...this.notes.values(),
-        ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
+        ...(mappedDiff.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],
     };
   }
@@ -302,13 +302,13 @@ class BinaryComparison {
     const { givenAs, ...settings } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
-      const { found } = await compareContents([bytes, bytes], settings, {
+      const { found: comparison } = await compareContents([bytes, bytes], settings, {
         ...this.shared,
         isLookup: true,
       });
-      if (found === null || found.format === TEXT_ROW.name) return;
+      if (comparison === null || comparison.format === TEXT_ROW.name) return;
       this.noteCompared(
-        settings.only.filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
+        settings.only.filter((name) => !hasNotFoundNote(comparison.notes, name)).map(givenAs),
       );
     } catch (error) {
       if (error instanceof DecodeLimitError) throw new LimitReached(error.message);
@@ -375,7 +375,7 @@ class BinaryComparison {
     this.hasSameEntries = false;
     const { givenAs, ...inside } = this.innerSettings(packed, scope);
     try {
-      const found = await this.compareUnpacked(
+      const unpackedDiff = await this.compareUnpacked(
         [expected, actual],
         this.shown(path),
         inside,
@@ -383,8 +383,11 @@ class BinaryComparison {
         addParseError,
       );
       return {
-        ...found,
-        ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })),
+        ...unpackedDiff,
+        ignored: unpackedDiff.ignored.map((difference) => ({
+          ...difference,
+          name: givenAs(difference.name),
+        })),
       };
     } catch (error) {
       // Another packed file may have the chosen names, or a difference.
@@ -409,24 +412,34 @@ class BinaryComparison {
     givenAs: (name: string) => string,
     addParseError: (parseError: FileParseError) => void,
   ): Promise<Diff> {
-    const { found, text, binary, doubts } = await compareContents(files, settings, this.shared);
+    const {
+      found: comparison,
+      text,
+      binary,
+      doubts,
+    } = await compareContents(files, settings, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.
     const notes =
-      this.wrapped === "file" ? [...doubts, ...(found?.notes ?? unappliedNotes(settings))] : [];
+      this.wrapped === "file"
+        ? [...doubts, ...(comparison?.notes ?? unappliedNotes(settings))]
+        : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
     this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
-    if (found === null) return withByteDifference(files, NO_DIFF);
+    if (comparison === null) return withByteDifference(files, NO_DIFF);
     this.noteCompared(
-      (settings.only ?? []).filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
+      (settings.only ?? []).filter((name) => !hasNotFoundNote(comparison.notes, name)).map(givenAs),
     );
-    this.isContentIgnored = found.isAllIgnored;
+    this.isContentIgnored = comparison.isAllIgnored;
     for (const guess of binary?.guesses ?? [])
       this.guesses.add({ ...guess, path: [...path, ...guess.path] });
-    for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
+    for (const name of [comparison.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const parseError of binary?.parseErrors ?? []) addParseError(parseError);
-    const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;
-    const reported = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
-    return found.isSame || reported.total > 0 || binary?.parseErrors.length
+    const ignored = text !== null && binary === null ? text.ignored : comparison.diff.ignored;
+    const reported = {
+      ...comparison.diff,
+      ignored: ignored.map((difference) => ({ count: 1, ...difference })),
+    };
+    return comparison.isSame || reported.total > 0 || binary?.parseErrors.length
       ? reported
       : withByteDifference(files, reported);
   }
@@ -436,7 +449,7 @@ class BinaryComparison {
 const SHOWN_BYTES = 12;
 
 /** Adds the first different byte to a diff that has found nothing. */
-function withByteDifference([expected, actual]: TwoFiles, found: Diff): Diff {
+function withByteDifference([expected, actual]: TwoFiles, unpackedDiff: Diff): Diff {
   const at = firstDifference(expected, actual);
   const sideOf = (bytes: Uint8Array) => {
     const text = hexText(bytes.subarray(at), 0, SHOWN_BYTES);
@@ -458,5 +471,5 @@ function withByteDifference([expected, actual]: TwoFiles, found: Diff): Diff {
     order: null,
     region: "bytes",
   };
-  return { ...found, isSame: false, differences: [difference], total: 1, wrong: 1 };
+  return { ...unpackedDiff, isSame: false, differences: [difference], total: 1, wrong: 1 };
 }

@@ -5,8 +5,10 @@ import type { Step } from "../../../trees/path.ts";
 export function withFieldNumbers(diff: Diff): Diff {
   const mark = (step: Step): Step =>
     "name" in step && /^\d+$/.test(step.name) ? { ...step, isFieldNumber: true } : step;
-  const differences = diff.differences.map((one) =>
-    one.order === null ? one : { ...one, order: { ...one.order, hasFieldNumbers: true } },
+  const differences = diff.differences.map((difference) =>
+    difference.order === null
+      ? difference
+      : { ...difference, order: { ...difference.order, hasFieldNumbers: true } },
   );
   return mapPaths({ ...diff, differences }, (path) => path.map(mark));
 }

@@ -102,17 +102,17 @@ export function withoutContentStep(path: Path): Path {
  * what the user wrote.
  */
 export function innerNames(scope: Scope, { ignoredPaths }: FormatSettings) {
-  const given = new Map<string, string>();
+  const originalNames = new Map<string, string>();
   const textOf = ({ rule, rest }: ActiveRule) => {
     const text = rest.length === readPath(rule.text)?.length ? rule.text : pathText(rest);
-    given.set(text, rule.text);
+    originalNames.set(text, rule.text);
     return text;
   };
   const forms = ignoredPaths.filter((name) => FORMS.includes(name) || isMaskName(name));
   return {
     ignoredPaths: [...new Set([...forms, ...scope.ignored.map(textOf)])],
     only: scope.only.map(textOf),
-    givenAs: (name: string) => given.get(name) ?? name,
+    givenAs: (name: string) => originalNames.get(name) ?? name,
   };
 }
 

@@ -27,19 +27,19 @@ export interface FormatRecognition {
 
 /**
  * Parses one or two files in the first format that an option, magic number or file name indicates, or else in the only one that
- * fits. `given` replaces the reader of the format that the option names.
+ * fits. `explicitFormat` replaces the reader of the format that the option names.
  */
 export async function recognise(
   files: readonly Uint8Array[],
   candidates: readonly FormatCandidate[],
-  given?: BinaryFormat,
+  explicitFormat?: BinaryFormat,
   runContext?: RunContext,
 ): Promise<FormatRecognition> {
   const maxNodes = runContext?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
   const parsed: RecognisedFormat[] = [];
   let failed: RecognisedFormat | null = null;
   for (const { row, sign } of candidates) {
-    const format = (sign === "option" && given) || (await row.load());
+    const format = (sign === "option" && explicitFormat) || (await row.load());
     await runContext?.begin?.();
     // Most readers never yield, so yield before and after each long file.
     if (runContext?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await runContext.pause();
@@ -50,17 +50,17 @@ export async function recognise(
       if (runContext?.counter.shouldYieldAfter(bytes.length)) await runContext.pause();
       if (sign === "parsing" && !read.every(isPlausibleParse)) break;
     }
-    const found = { name: row.name, sign, files: read };
+    const recognised = { name: row.name, sign, files: read };
     if (sign === "parsing") {
-      if (read.every(isPlausibleParse)) parsed.push(found);
+      if (read.every(isPlausibleParse)) parsed.push(recognised);
     } else if (
       sign === "option" ||
       read.some(({ parseError }) => parseError === null || parseError.isLimit)
     ) {
-      return { read: found, possible: [], failed: null };
-    } else failed ??= found;
+      return { read: recognised, possible: [], failed: null };
+    } else failed ??= recognised;
   }
-  const possible = parsed.filter((one) => evidenceOf(one) >= MIN_BITS_TO_SUGGEST);
+  const possible = parsed.filter((format) => evidenceOf(format) >= MIN_BITS_TO_SUGGEST);
   const [only] = parsed;
   if (only !== undefined && parsed.length === 1 && evidenceOf(only) >= MIN_BITS_TO_RECOGNISE) {
     return { read: only, possible: [], failed: null };

@@ -38,7 +38,12 @@ export function throwIfNothingCompared(
     if (wrongConstant === null) continue;
     const { path, offset, rule } = wrongConstant;
     const steps = readPath(path) ?? [];
-    if (selection.ignored.some((one) => one.path !== null && covers(one.path, steps))) continue;
+    if (
+      selection.ignored.some(
+        (ignoreRule) => ignoreRule.path !== null && covers(ignoreRule.path, steps),
+      )
+    )
+      continue;
     const file = i === 0 ? "expected" : "actual";
     const why = `the layout doesn't fit the ${file} file: ${path} at byte ${offset} ${rule}`;
     throw new NothingCompared(only, why);

@@ -34,12 +34,12 @@ type LayoutComparison = Omit<FilesFindings, "expected" | "actual"> & {
 };
 
 /**
- * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
+ * Compares two dumps field by field, as their layout reads them. `originalActual` is the actual dump as the user gave it.
  * Equal blocks of `blockBytes` aren't read, if that changes no finding.
  */
 export function* compareByLayout(
   [expected, actual]: TwoFiles,
-  given: Uint8Array,
+  originalActual: Uint8Array,
   layout: LayoutFile,
   settings: CompareSettings,
   limits: AlignmentLimits,
@@ -54,25 +54,31 @@ export function* compareByLayout(
     kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
   if (mayDiffer) throwIfLimitReached(differences, difference);
   if (difference === null && kinds.hasIgnored && !haveSameUnread(expectedFields, actualFields)) {
-    for (const one of [expectedFields, actualFields]) one.release();
+    for (const parsedDump of [expectedFields, actualFields]) parsedDump.release();
     const [whole, nothing] = [
       { ...layout, hasIgnored: false },
       { ignoredPaths: [], spans: [] },
     ];
-    const found = yield* compareByLayout([expected, actual], given, whole, nothing, limits);
-    return { ...found, layout: { ...found.layout, ignores_nothing: true } };
+    const fullComparison = yield* compareByLayout(
+      [expected, actual],
+      originalActual,
+      whole,
+      nothing,
+      limits,
+    );
+    return { ...fullComparison, layout: { ...fullComparison.layout, ignores_nothing: true } };
   }
   const uncompared = yield* findUncomparedNames([expectedFields, actualFields], selection);
   if (difference === null)
     throwIfNothingCompared([expectedFields, actualFields], selection, uncompared);
   const first = difference && includeIgnoredTail(difference, differences);
   const leftovers = differingLeftovers([expectedFields, expected], [actualFields, actual]);
-  const shown = { expected: expectedFields.in(expected), actual: actualFields.in(given) };
+  const shown = { expected: expectedFields.in(expected), actual: actualFields.in(originalActual) };
   const described = first && describeWrongField(shown, first);
   // Bytes that no field of `seq` has may still belong to an instance.
   const placed =
     described?.first.leaf === kinds.leaves[0] && first?.verdict === "mismatch"
-      ? yield* findWrongInstance(layout, [expected, given], described.first)
+      ? yield* findWrongInstance(layout, [expected, originalActual], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
   const { moved, ...explained } = yield* explainFiles(differences, isFit);
@@ -89,7 +95,7 @@ export function* compareByLayout(
   const counted =
     (explained.widths ?? resized)?.differences ??
     (isFit ? differences : yield* recompareAtExpectedOffsets(differences, explained.cause));
-  const found: LayoutComparison = {
+  const comparison: LayoutComparison = {
     read_as: "layout",
     base: 0,
     left_out: 0,
@@ -123,15 +129,15 @@ export function* compareByLayout(
       [expectedFields, actualFields].every((fields) => fields.firstCompared(0) === fields.size),
     ignored_total: differences.ignoredTotal + leftovers.length,
   };
-  for (const one of [
+  for (const parsedDump of [
     expectedFields,
     actualFields,
     explained.widths?.corrected,
     explained.counted?.corrected,
   ]) {
-    one?.release();
+    parsedDump?.release();
   }
-  return found;
+  return comparison;
 }
 
 /** Throws if the dumps differ only beyond a parse limit, where the bytes might belong to ignored fields. */
@@ -243,12 +249,15 @@ function isShifted(alignment: Alignment | NoAlignment): boolean {
 type FieldsAndDump = readonly [fields: ParsedDump, dump: Uint8Array];
 
 /** The first fields whose bytes differ after the terminator, where the layout ignores those bytes. */
-function differingLeftovers(one: FieldsAndDump, other: FieldsAndDump): IgnoredField[] {
-  const [expected, actual] = [leftoversOf(one), leftoversOf(other)];
+function differingLeftovers(
+  expectedSide: FieldsAndDump,
+  actualSide: FieldsAndDump,
+): IgnoredField[] {
+  const [expected, actual] = [leftoversOf(expectedSide), leftoversOf(actualSide)];
   const reasons = new Map<string, string>();
   for (const [all, others, fields] of [
-    [expected, actual, one[0]],
-    [actual, expected, other[0]],
+    [expected, actual, expectedSide[0]],
+    [actual, expected, actualSide[0]],
   ] as const) {
     for (const [i, { at, bytes }] of all.entries()) {
       if (reasons.size === LIMITS.listed_ignored) break;

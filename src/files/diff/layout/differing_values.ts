@@ -55,23 +55,23 @@ type ValueOfKind = ListedValue & { readonly kind: FieldKind };
 /** The fields of one difference with their values; null for the dump that lacks a field. */
 function* valuesIn(
   { expected: inExpected, actual: inActual }: LayoutDifferences,
-  { what, ancestors, expected: one, actual: other }: LayoutDifference,
+  { what, ancestors, expected: expectedRows, actual: actualRows }: LayoutDifference,
 ): Generator<ValueOfKind> {
   if (what === "missing") {
     const around = ancestors.map((step) => step.expected);
-    for (const field of fieldsIn(inExpected, one, around)) {
+    for (const field of fieldsIn(inExpected, expectedRows, around)) {
       yield { ...field, ...excerptValues(inExpected.shown(field.at), null) };
     }
     return;
   }
   if (what === "added") {
     const around = ancestors.map((step) => step.actual);
-    for (const field of fieldsIn(inActual, other, around)) {
+    for (const field of fieldsIn(inActual, actualRows, around)) {
       yield { ...field, ...excerptValues(null, inActual.shown(field.at)) };
     }
     return;
   }
-  const [i, j] = [one[0], other[0]];
+  const [i, j] = [expectedRows[0], actualRows[0]];
   const kind = inExpected.kind(i);
   const path = pathOf(inExpected, ancestors, i);
   const [expected, actual] = [inExpected.bytes(i), inActual.bytes(j)];

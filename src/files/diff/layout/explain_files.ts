@@ -49,9 +49,9 @@ function* findWidths({
   fields,
 }: LayoutDifferences): Work<DifferentWidths | null> {
   let best: DifferentWidths | null = null;
-  for (const found of yield* findWidthCorrections(expected, actual)) {
-    if (!appliesToAllNumbers(found, actual.dump.length)) continue;
-    const differences = yield* compareFields(expected, found.corrected);
+  for (const correction of yield* findWidthCorrections(expected, actual)) {
+    if (!appliesToAllNumbers(correction, actual.dump.length)) continue;
+    const differences = yield* compareFields(expected, correction.corrected);
     const { total, stored, moved } = differences;
     const areValues = total === stored.length && stored.every(({ what }) => what === "different");
     if (
@@ -59,7 +59,7 @@ function* findWidths({
       moved.length === 0 &&
       differences.fields < (best?.differences.fields ?? fields)
     ) {
-      best = { ...found, differences };
+      best = { ...correction, differences };
     }
   }
   return best;
@@ -88,7 +88,10 @@ function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ParsedDum
   return (
     kind === "padding" &&
     kinds.all.some(
-      (one) => "fields" in one.type && fields.includes(one.type.name) && isInSubstream(one),
+      (candidate) =>
+        "fields" in candidate.type &&
+        fields.includes(candidate.type.name) &&
+        isInSubstream(candidate),
     )
   );
 }

@@ -26,7 +26,7 @@ export function pathByKeys(
     ...ancestors.slice(1).map((step) => [step[side], step.key] as const),
     [at, key] as const,
   ];
-  return steps.map(([one, by]) => nameByKey(fields, one, by)).join(".");
+  return steps.map(([row, by]) => nameByKey(fields, row, by)).join(".");
 }
 
 function nameByKey(fields: ParsedDump, at: number, key: string | null): string {

@@ -28,10 +28,13 @@ export interface FirstDifference {
  * The first difference of two dumps whose elements were compared by index; null if there is none. A dump that parses to its end
  * always differs from one that doesn't.
  */
-export function findFirstDifference(found: LayoutDifferences): FirstDifference | null {
-  const { first, excused } = found;
+export function findFirstDifference(differences: LayoutDifferences): FirstDifference | null {
+  const { first, excused } = differences;
   const hidden = rowsOf(excused);
-  const [expected, actual] = [found.expected.without(hidden[0]), found.actual.without(hidden[1])];
+  const [expected, actual] = [
+    differences.expected.without(hidden[0]),
+    differences.actual.without(hidden[1]),
+  ];
   const both = { expected, actual };
   if (first === null) {
     const isAlike = (expected.parseError === null) === (actual.parseError === null);
@@ -56,40 +59,48 @@ function nextCompared(fields: ParsedDump, from: number): number {
   return at;
 }
 
-function locateDifference(values: BothDumps, found: FieldPair): FirstDifference {
+function locateDifference(values: BothDumps, pair: FieldPair): FirstDifference {
   const { expected, actual } = values;
   const isUnread = (fields: ParsedDump, at: number) =>
     fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
-  const i = isUnread(expected, found.expected) ? expected.unread : found.expected;
-  const j = isUnread(actual, found.actual) ? actual.unread : found.actual;
+  const i = isUnread(expected, pair.expected) ? expected.unread : pair.expected;
+  const j = isUnread(actual, pair.actual) ? actual.unread : pair.actual;
   const order = compareLayoutOrder(expected, i, actual, j);
   const [isExpectedUnread, isActualUnread] = [isUnread(expected, i), isUnread(actual, j)];
   // A field that precedes the parse error still counts as missing or added.
   const isBefore =
     order < 0 ? !isExpectedUnread && i < expected.size : order > 0 && !isActualUnread;
   const isOnlyInOne = isBefore && isLayoutField(expected, i) && isLayoutField(actual, j);
-  if ((isExpectedUnread || isActualUnread) && !isOnlyInOne) return unreadDifference(values, found);
-  const one = order <= 0 ? firstLeaf(expected, i) : null;
+  if ((isExpectedUnread || isActualUnread) && !isOnlyInOne) return unreadDifference(values, pair);
+  const expectedLeaf = order <= 0 ? firstLeaf(expected, i) : null;
   // If the dumps have different types here, the fields of one aren't in the other.
   const isField =
     order > 0 ||
     (order === 0 &&
-      one === i &&
+      expectedLeaf === i &&
       actual.kind(j).leaf !== null &&
       expected.kind(i).pathId === actual.kind(j).pathId);
-  const other = isField ? firstLeaf(actual, j) : null;
-  const equal = one === null || other === null ? 0 : equalBytes(expected, one, actual, other);
+  const actualLeaf = isField ? firstLeaf(actual, j) : null;
+  const equal =
+    expectedLeaf === null || actualLeaf === null
+      ? 0
+      : equalBytes(expected, expectedLeaf, actual, actualLeaf);
   const first = {
-    expected: one,
-    actual: other,
+    expected: expectedLeaf,
+    actual: actualLeaf,
     expected_offset:
-      (expected.start(one ?? insertionRow(expected, i, actual, other ?? j)) >>> 3) + equal,
+      (expected.start(expectedLeaf ?? insertionRow(expected, i, actual, actualLeaf ?? j)) >>> 3) +
+      equal,
     actual_offset:
-      (actual.start(other ?? insertionRow(actual, j, expected, one ?? i)) >>> 3) + equal,
+      (actual.start(actualLeaf ?? insertionRow(actual, j, expected, expectedLeaf ?? i)) >>> 3) +
+      equal,
   };
   // An ignored length lets the last field be longer or shorter.
   const isResized =
-    expected.kinds.hasIgnored && one !== null && other !== null && hasSize(expected, one);
+    expected.kinds.hasIgnored &&
+    expectedLeaf !== null &&
+    actualLeaf !== null &&
+    hasSize(expected, expectedLeaf);
   return { ...first, verdict: isResized ? "mismatch" : verdictOf(expected, actual, first) };
 }
 
@@ -110,11 +121,11 @@ function insertionRow(
 ): number {
   if (!isLayoutField(others, lacking)) return next;
   let at = 1;
-  for (const one of [...others.structuresAround(lacking), lacking].slice(1)) {
-    const order = () => compareSiblingOrder(fields, at, others, one);
+  for (const otherRow of [...others.structuresAround(lacking), lacking].slice(1)) {
+    const order = () => compareSiblingOrder(fields, at, others, otherRow);
     const end = Math.min(next, fields.next(at - 1));
     while (at < end && order() < 0) at = fields.next(at);
-    if (at >= end || order() > 0 || one === lacking || fields.kind(at).leaf !== null) break;
+    if (at >= end || order() > 0 || otherRow === lacking || fields.kind(at).leaf !== null) break;
     at++;
   }
   // Never go back over a field that is compared and equal.
@@ -153,16 +164,16 @@ function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): First
     i < 0 || j < 0
       ? 0
       : firstDifference(expected.dump.subarray(start), actual.dump.subarray(other));
-  const found = {
+  const pair = {
     expected: i < 0 ? null : leafAt(expected, i, start + equal),
     actual: j < 0 ? null : leafAt(actual, j, other + equal),
     expected_offset: start + equal,
     actual_offset: other + equal,
   };
-  const verdict = verdictOf(expected, actual, found);
+  const verdict = verdictOf(expected, actual, pair);
   // Bytes after a field that doesn't parse are a mismatch, not trailing bytes.
   const isField = verdict === "trailing-bytes" && !isExpectedUnread && i >= 0;
-  return { ...found, verdict: isField ? "mismatch" : verdict };
+  return { ...pair, verdict: isField ? "mismatch" : verdict };
 }
 
 /** The leaf inside field `from` that holds byte `offset`, or else its last leaf; null if no case of its switch matches. */
@@ -187,9 +198,9 @@ function compareLayoutOrder(
     [...actual.structuresAround(j), j],
   ];
   for (let depth = 1; ; depth++) {
-    const [one, two] = [ancestors[depth], other[depth]];
-    if (one === undefined || two === undefined) return 0;
-    const order = compareSiblingOrder(expected, one, actual, two);
+    const [expectedRow, actualRow] = [ancestors[depth], other[depth]];
+    if (expectedRow === undefined || actualRow === undefined) return 0;
+    const order = compareSiblingOrder(expected, expectedRow, actual, actualRow);
     if (order !== 0) return order;
   }
 }
@@ -215,9 +226,9 @@ function equalBytes(expected: ParsedDump, i: number, actual: ParsedDump, j: numb
   const [start, other] = [expected.start(i), actual.start(j)];
   const [end, otherEnd] = [expected.start(i + 1), actual.start(j + 1)];
   if (((start | other | end | otherEnd) & 7) === 0) {
-    const [one, two] = [expected.bytes(i), actual.bytes(j)];
+    const [expectedBytes, actualBytes] = [expected.bytes(i), actual.bytes(j)];
     // Equal bytes in opposite byte orders are wrong from the start.
-    return areEqual(one, two) ? 0 : firstDifference(one, two);
+    return areEqual(expectedBytes, actualBytes) ? 0 : firstDifference(expectedBytes, actualBytes);
   }
   const size = Math.min(end - start, otherEnd - other);
   let bit = 0;

@@ -36,7 +36,7 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
     ),
   );
   if (!differences.areKeysUseful && reordered.size === 0) return null;
-  const found: KeyedDifference[] = [];
+  const keyed: KeyedDifference[] = [];
   const elements = new Set<unknown>();
   for (const difference of stored) {
     const { ancestors, key } = difference;
@@ -45,13 +45,13 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
       element !== undefined || key !== null
         ? siblingDifferences(differences, difference)
         : elementsInside(differences, difference);
-    for (const one of all) {
-      elements.add(element ?? one);
+    for (const keyedDifference of all) {
+      elements.add(element ?? keyedDifference);
       if (elements.size > LIMITS.listed_elements) break;
-      found.push(one);
+      keyed.push(keyedDifference);
     }
   }
-  return { differences: found, total: keyedTotal, reordered: [...reordered] };
+  return { differences: keyed, total: keyedTotal, reordered: [...reordered] };
 }
 
 /** Elements of a keyed list that only one dump has, or fields that differ inside an element. */
@@ -90,7 +90,7 @@ function* elementsInside(
   const outer = ancestors.map((step) => step[side]);
   for (const { at, around, key } of keyedElementsIn(fields, spans[side])) {
     const all = [...outer, ...around];
-    const steps = all.map((one) => ({ expected: one, actual: one, key: null }));
+    const steps = all.map((row) => ({ expected: row, actual: row, key: null }));
     const path = pathByKeys(fields, steps, side, at, key);
     yield { ...element(what, fields, at), path, place: fields.path(at, all) };
   }
@@ -114,11 +114,11 @@ function shownValues(
   i: number,
   j: number,
 ): [string, string] {
-  const [one, other] = [expected.bytes(i), actual.bytes(j)];
-  if (Math.max(one.length, other.length) <= WHOLE_BYTES)
+  const [expectedBytes, actualBytes] = [expected.bytes(i), actual.bytes(j)];
+  if (Math.max(expectedBytes.length, actualBytes.length) <= WHOLE_BYTES)
     return [expected.shown(i), actual.shown(j)];
-  const from = firstDifference(one, other);
-  return [hexExcerpt(one, from), hexExcerpt(other, from)];
+  const from = firstDifference(expectedBytes, actualBytes);
+  return [hexExcerpt(expectedBytes, from), hexExcerpt(actualBytes, from)];
 }
 
 function hexExcerpt(bytes: Uint8Array, from: number): string {

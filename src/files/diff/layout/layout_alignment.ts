@@ -110,14 +110,14 @@ export function* alignMisread(
   shifts.push({ until: size + end.length + 1, shift: at - size });
   const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...chunks, end]);
   const original = expectedFields.in(expectedFields.written);
-  const found = yield* alignFields(new LayoutFields(original), original.dump, actual, limits);
-  if ("skipped" in found || ignoredSpans.length === 0) return found;
+  const alignment = yield* alignFields(new LayoutFields(original), original.dump, actual, limits);
+  if ("skipped" in alignment || ignoredSpans.length === 0) return alignment;
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
   return {
-    ...found,
+    ...alignment,
     // The changes refer to the patched dump, so they omit the ignored fields.
     changes: null,
-    edits: found.edits.map((edit) => {
+    edits: alignment.edits.map((edit) => {
       const { actual_offset } = edit.root;
       const root = { ...edit.root, actual_offset: actual_offset + shiftAt(actual_offset) };
       return { ...edit, root };
@@ -174,7 +174,7 @@ function describeInsertion(
   const isBefore = isInList || before < 0;
   const isOne = actual.next(from) === until;
   const copy = isOne
-    ? [before, isInList ? at : -1].find((one) => one >= 0 && isCopy(expected, one, actual, from))
+    ? [before, isInList ? at : -1].find((row) => row >= 0 && isCopy(expected, row, actual, from))
     : undefined;
   return {
     site: siteOf(expected, ancestors, isBefore ? at : before),
@@ -187,12 +187,17 @@ function describeInsertion(
   };
 }
 
-function isCopy(expected: ParsedDump, one: number, actual: ParsedDump, other: number): boolean {
-  const [kind, copied] = [expected.kind(one), actual.kind(other)];
+function isCopy(
+  expected: ParsedDump,
+  expectedRow: number,
+  actual: ParsedDump,
+  actualRow: number,
+): boolean {
+  const [kind, copied] = [expected.kind(expectedRow), actual.kind(actualRow)];
   return (
     kind.origin === copied.origin &&
     kind.field?.repeat != null &&
-    haveSameBytes(expected, one, actual, other)
+    haveSameBytes(expected, expectedRow, actual, actualRow)
   );
 }
 

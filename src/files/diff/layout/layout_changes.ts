@@ -71,11 +71,16 @@ class EqualRangeChecker {
   skipTo(start: number, otherStart: number): boolean {
     const { at, other, expected, actual } = this;
     [this.at, this.other] = [start, otherStart];
-    const [one, two] = [expected.dump.subarray(at, start), actual.dump.subarray(other, otherStart)];
-    if (areEqual(one, two)) return true;
-    if (one.length !== two.length || !this.isIgnored(at, start, other)) return false;
+    const [expectedBytes, actualBytes] = [
+      expected.dump.subarray(at, start),
+      actual.dump.subarray(other, otherStart),
+    ];
+    if (areEqual(expectedBytes, actualBytes)) return true;
+    if (expectedBytes.length !== actualBytes.length || !this.isIgnored(at, start, other))
+      return false;
     if (this.changes === null) return true;
-    for (const change of changesBetween(one, two, at, other)) this.changes.push(change);
+    for (const change of changesBetween(expectedBytes, actualBytes, at, other))
+      this.changes.push(change);
     return true;
   }
 
@@ -111,9 +116,15 @@ export function countChangedBytes(edits: readonly Edit[]): { expected: number; a
 }
 
 /** The bytes that differ between two parts, which begin at `from` and `otherFrom`. */
-function changesBetween(one: Uint8Array, other: Uint8Array, from = 0, otherFrom = 0): Change[] {
+function changesBetween(
+  expectedBytes: Uint8Array,
+  actualBytes: Uint8Array,
+  from = 0,
+  otherFrom = 0,
+): Change[] {
   const changes = new ChangeList(from, otherFrom);
-  if (one.length === other.length) changes.compareByOffset(one, other);
-  else changes.replace(one, other);
+  if (expectedBytes.length === actualBytes.length)
+    changes.compareByOffset(expectedBytes, actualBytes);
+  else changes.replace(expectedBytes, actualBytes);
   return changes.list;
 }

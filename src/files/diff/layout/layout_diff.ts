@@ -67,18 +67,18 @@ class LayoutDiff {
     this.actual = new LayoutTree(actual, hidden[1]);
     this.found = new LayoutDifferences(expected, actual);
     this.namesElements = expected.kinds.selection.root.namesElements;
-    for (const one of excused) this.excuse(one);
+    for (const difference of excused) this.excuse(difference);
   }
 
   *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
-    const { expected, actual, found } = this;
+    const { expected, actual, found: differences } = this;
     // A server lacks the memory to search long lists for inserted or moved elements.
     const isServed = expected.fields.kinds.layout.max_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
     const { selection } = expected.fields.kinds;
     const work = diff(expected, actual, hasRules ? selection : selection.withRules([], []), {
       listed: 0,
-      each: (one) => this.take(one),
+      each: (event) => this.take(event),
       isByIndex:
         isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
       // Each structure may be in a list.
@@ -86,15 +86,16 @@ class LayoutDiff {
       ...(isServed && { maxPaired: LIMITS.waiting_elements }),
     });
     let step = work.next();
-    for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;
+    for (; !step.done && !(isInOrder && differences.first !== null); step = work.next()) yield;
     this.flush();
-    if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
+    if (step.done)
+      differences.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
     for (const tree of [expected, actual]) tree.release();
-    return found;
+    return differences;
   }
 
-  private take(found: DiffEvent): void {
-    const { what, place, expected, actual, ignoredBy } = found;
+  private take(event: DiffEvent): void {
+    const { what, place, expected, actual, ignoredBy } = event;
     if (this.replaced !== null && isInside(place, this.replaced)) return;
     const isUnmatched = expected === NONE || actual === NONE;
     if (!isUnmatched || this.unmatched?.list !== place.above || this.unmatched.what !== what)
@@ -104,10 +105,13 @@ class LayoutDiff {
     if (leftOut !== null) {
       this.flush();
       this.replaced = leftOut;
-      const [one, other] = [this.expected.rows(leftOut.one), this.actual.rows(leftOut.other)];
-      this.found.ignore(this.ancestorsOf(leftOut), one, other);
-    } else if (isUnmatched) this.takeUnmatched(found);
-    else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(found);
+      const [expectedRows, actualRows] = [
+        this.expected.rows(leftOut.one),
+        this.actual.rows(leftOut.other),
+      ];
+      this.found.ignore(this.ancestorsOf(leftOut), expectedRows, actualRows);
+    } else if (isUnmatched) this.takeUnmatched(event);
+    else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(event);
     else if (what === "moved") {
       // The cases of a switch have the same names in another order.
       this.replaced = place;
@@ -118,29 +122,31 @@ class LayoutDiff {
   /** The outermost position, at or above `place`, that a rule for specific elements excludes in both dumps; null if there is none. */
   private leftOutAround(place: TreePosition): TreePosition | null {
     const { expected, actual } = this.found;
-    let found: TreePosition | null = null;
+    let outermost: TreePosition | null = null;
     for (let at = place; at.above !== null; at = at.above) {
       if (at.one === NONE || at.other === NONE) continue;
-      const [one, other] = [this.expected.rows(at.one), this.actual.rows(at.other)];
-      const [kind, otherKind] = [expected.kind(one[0]), actual.kind(other[0])];
+      const [expectedRows, actualRows] = [this.expected.rows(at.one), this.actual.rows(at.other)];
+      const [kind, otherKind] = [expected.kind(expectedRows[0]), actual.kind(actualRows[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
       // The rule may exclude only a list's first element, not the whole list.
       if (
         at.one < 0 &&
-        (at !== place || hasComparedField(expected, one) || hasComparedField(actual, other))
+        (at !== place ||
+          hasComparedField(expected, expectedRows) ||
+          hasComparedField(actual, actualRows))
       )
         continue;
-      found = at;
+      outermost = at;
     }
-    return found;
+    return outermost;
   }
 
   private takePair(place: TreePosition, ignoredBy: string | null): void {
     const { expected, actual } = this.found;
-    const one = this.expected.rows(place.one);
-    const other = this.actual.rows(place.other);
-    const i = one[0];
-    const j = other[0];
+    const expectedRows = this.expected.rows(place.one);
+    const actualRows = this.actual.rows(place.other);
+    const i = expectedRows[0];
+    const j = actualRows[0];
     const kind = expected.kind(i);
     const otherKind = actual.kind(j);
     const areLists = place.one < 0 || place.other < 0;
@@ -149,7 +155,7 @@ class LayoutDiff {
     const ancestors = this.ancestorsOf(place);
     if (ignoredBy !== null && kind.pathId === otherKind.pathId) {
       if (!haveSameBytes(expected, i, actual, j))
-        this.found.ignore(ancestors, one, other, ignoredBy);
+        this.found.ignore(ancestors, expectedRows, actualRows, ignoredBy);
       return;
     }
     // A field whose index is ignored in only one of the dumps is still compared.
@@ -161,7 +167,14 @@ class LayoutDiff {
     else if (kind === otherKind || !haveSameBytes(expected, i, actual, j)) {
       const { key } = place;
       this.add(
-        { what: "different", ancestors, expected: one, actual: other, key, before: -1 },
+        {
+          what: "different",
+          ancestors,
+          expected: expectedRows,
+          actual: actualRows,
+          key,
+          before: -1,
+        },
         place,
       );
     }
@@ -185,9 +198,9 @@ class LayoutDiff {
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
     // A rule may leave out some elements of a list that one dump lacks.
     const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
-    for (const one of nodes) {
-      const rows = tree.rows(one);
-      const isExcused = one >= 0 && tree.fields.kind(one).isOptional;
+    for (const unmatchedNode of nodes) {
+      const rows = tree.rows(unmatchedNode);
+      const isExcused = unmatchedNode >= 0 && tree.fields.kind(unmatchedNode).isOptional;
       const { unmatched } = this;
       if (!isExcused && unmatched !== null && unmatched[side][1] === rows[0]) {
         this.unmatched = { ...unmatched, [side]: [unmatched[side][0], rows[1]] };
@@ -255,23 +268,26 @@ class LayoutDiff {
   }
 
   private add(difference: LayoutDifference, place: TreePosition | null): void {
-    const { found } = this;
+    const { found: differences } = this;
     const { what, ancestors, expected, actual } = difference;
     const isUnmatched = what !== "different";
-    if (isUnmatched && (isNothing(found.expected, expected) || isNothing(found.actual, actual)))
+    if (
+      isUnmatched &&
+      (isNothing(differences.expected, expected) || isNothing(differences.actual, actual))
+    )
       return;
     const isCompared =
       !isUnmatched ||
-      hasComparedField(found.expected, expected) ||
-      hasComparedField(found.actual, actual);
-    if (isCompared) found.first ??= difference;
+      hasComparedField(differences.expected, expected) ||
+      hasComparedField(differences.actual, actual);
+    if (isCompared) differences.first ??= difference;
     // Fields after a parse error are unknown, not missing.
-    if (what === "missing" && found.actual.isUnread(actual[0])) return;
-    if (what === "added" && found.expected.isUnread(expected[0])) return;
+    if (what === "missing" && differences.actual.isUnread(actual[0])) return;
+    if (what === "added" && differences.expected.isUnread(expected[0])) return;
     if (isCompared) {
-      found.add(difference);
+      differences.add(difference);
       this.markChanged(place);
-    } else found.ignore(ancestors, expected, actual);
+    } else differences.ignore(ancestors, expected, actual);
   }
 
   private noteByIndex(place: TreePosition): void {
@@ -292,10 +308,13 @@ class LayoutDiff {
   }
 
   /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */
-  private keyOf({ key, one, other }: TreePosition): string | null {
+  private keyOf({ key, one: expectedNode, other: actualNode }: TreePosition): string | null {
     const { expected, actual } = this.found;
-    if (key === null || key === expected.kind(one).field?.key) return key;
-    const [i, j] = [findChildField(expected, one, key), findChildField(actual, other, key)];
+    if (key === null || key === expected.kind(expectedNode).field?.key) return key;
+    const [i, j] = [
+      findChildField(expected, expectedNode, key),
+      findChildField(actual, actualNode, key),
+    ];
     return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
   }
 

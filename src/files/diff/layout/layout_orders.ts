@@ -77,10 +77,10 @@ function* findWrongSortKey(
 ): Work<string | null> {
   const [from, until] = list.expected;
   const wrong = new Set<string>();
-  for (const { what, ancestors, expected: one } of stored) {
+  for (const { what, ancestors, expected: expectedRows } of stored) {
     const element = ancestors.at(-1)?.expected ?? -1;
     const isInList = element >= from && element < until && isElement(expected, element, list);
-    if (what === "different" && isInList) wrong.add(expected.kind(one[0]).field?.id ?? "");
+    if (what === "different" && isInList) wrong.add(expected.kind(expectedRows[0]).field?.id ?? "");
   }
   for (const id of wrong) {
     const order = yield* directionOf(expected, list.expected, id);
@@ -118,9 +118,9 @@ function* findOrderCause(
 ): Work<FilesCause> {
   const isSignificant = field.key !== null || longest >= MIN_SORTED_ELEMENTS;
   const [order = null] = isSignificant ? orders : [];
-  const found =
+  const actualOrders =
     order && (yield* detectSortOrders(actualFields, field, [0, actualFields.size], key)).orders;
-  const actual = found?.find((one) => !orders.includes(one)) ?? null;
+  const actual = actualOrders?.find((orderName) => !orders.includes(orderName)) ?? null;
   return { kind: "element-order", fields: [field.id], key, expected: order, actual };
 }
 
@@ -135,16 +135,17 @@ function* findSortKey(
   fields: ParsedDump,
   list: LayoutField,
   span: FieldRange,
-  given: string | null,
+  explicitKey: string | null,
 ): Work<SortInfo> {
   const { type } = fields.kind(firstElement(fields, list, span));
-  const keys = given !== null ? [given] : list.key !== null ? [list.key] : candidateKeys(type);
+  const keys =
+    explicitKey !== null ? [explicitKey] : list.key !== null ? [list.key] : candidateKeys(type);
   if (keys.length === 0) return yield* detectSortOrders(fields, list, span, null);
   let other: SortInfo | null = null;
   for (const key of keys) {
-    const found = yield* detectSortOrders(fields, list, span, key);
-    if (found.orders.length > 0) return found;
-    if (found.isUnique) other ??= found;
+    const sortInfo = yield* detectSortOrders(fields, list, span, key);
+    if (sortInfo.orders.length > 0) return sortInfo;
+    if (sortInfo.isUnique) other ??= sortInfo;
   }
   return other ?? { key: null, orders: [], longest: 0 };
 }
@@ -156,7 +157,10 @@ const MAX_KEYS = 4;
 function candidateKeys(type: FieldKind["type"]): string[] {
   if (!("fields" in type)) return [];
   return type.fields
-    .filter(({ type: one, repeat }) => repeat === null && /^(integer|float|text)$/.test(one.kind))
+    .filter(
+      ({ type: fieldType, repeat }) =>
+        repeat === null && /^(integer|float|text)$/.test(fieldType.kind),
+    )
     .map(({ id }) => id)
     .slice(0, MAX_KEYS);
 }

@@ -103,10 +103,14 @@ function layoutFitsBoth(expected: ParsedDump, actual: ParsedDump): boolean {
 }
 
 /** Whether two dumps are equal, apart from what the layout lets differ. */
-export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
+export function haveSameValues(
+  layout: LayoutFile,
+  expectedDump: Uint8Array,
+  actualDump: Uint8Array,
+): boolean {
   const kinds = new FieldKinds(layout);
   const read = (dump: Uint8Array) => finished(ParsedDump.of(kinds, dump)).withoutLeftovers();
-  const [expected, actual] = [read(one), read(other)];
+  const [expected, actual] = [read(expectedDump), read(actualDump)];
   return (
     finished(compareByIndex(expected, actual)).first === null && haveSameUnread(expected, actual)
   );

@@ -18,12 +18,15 @@ export interface ReportedFields {
 const REPORTED_CHARACTERS = 256;
 
 /** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
-export function reportedFields(found: LayoutDifferences, max: number): ReportedFields {
-  const { expected, stored, total, moved } = found;
+export function reportedFields(layoutDifferences: LayoutDifferences, max: number): ReportedFields {
+  const { expected, stored, total, moved } = layoutDifferences;
   const isFollowing = derivedFieldTest(expected.kinds.layout);
-  const follows = (one: LayoutDifference) =>
-    one.what === "different" && isFollowing(expected.kind(one.expected[0]));
-  const [results, causes] = [stored.filter(follows), stored.filter((one) => !follows(one))];
+  const follows = (difference: LayoutDifference) =>
+    difference.what === "different" && isFollowing(expected.kind(difference.expected[0]));
+  const [results, causes] = [
+    stored.filter(follows),
+    stored.filter((difference) => !follows(difference)),
+  ];
   // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
   const isShifted = total > stored.length && stored[0]?.what !== "different";
   const isReordered =
@@ -31,7 +34,9 @@ export function reportedFields(found: LayoutDifferences, max: number): ReportedF
   // The first wrong field stays in the list.
   const maxCauses = isReordered && results.length > 0 ? max - 1 : max;
   const listed = [...causes.slice(0, maxCauses), ...results].slice(0, max);
-  const differences = listed.map((one) => differenceOf(found, one, follows(one)));
+  const differences = listed.map((difference) =>
+    differenceOf(layoutDifferences, difference, follows(difference)),
+  );
   return { differences, total, isReordered };
 }
 

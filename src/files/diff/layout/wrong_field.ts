@@ -42,9 +42,9 @@ export function describeWrongField(
     expected: expectedFields,
     actual: actualFields,
   }: Pick<LayoutDifferences, "expected" | "actual">,
-  found: FirstDifference,
+  difference: FirstDifference,
 ): FieldDivergence {
-  const { expected_offset, actual_offset } = found;
+  const { expected_offset, actual_offset } = difference;
   const isInPlace = expected_offset === actual_offset;
   const around = {
     offset: actual_offset,
@@ -58,11 +58,14 @@ export function describeWrongField(
       : [],
     head: new Uint8Array(0),
   };
-  const [one, other] = [sideOf(expectedFields, found.expected), sideOf(actualFields, found.actual)];
-  const isAtEnd = found.verdict === "trailing-bytes";
-  const side = one.leaf === null ? other : one;
+  const [expectedSide, actualSide] = [
+    sideOf(expectedFields, difference.expected),
+    sideOf(actualFields, difference.actual),
+  ];
+  const isAtEnd = difference.verdict === "trailing-bytes";
+  const side = expectedSide.leaf === null ? actualSide : expectedSide;
   const { leaf, fields, at } = side;
-  if (isAtEnd || leaf === null || (one.isUnread && other.isUnread)) {
+  if (isAtEnd || leaf === null || (expectedSide.isUnread && actualSide.isUnread)) {
     const rest = (dump: Uint8Array, from: number) => dump.subarray(from, from + SHOWN_BYTES);
     const first = {
       ...around,
@@ -73,30 +76,31 @@ export function describeWrongField(
       actual: rest(actualFields.dump, actual_offset),
       last_agreeing_field: pathBefore(
         expectedFields,
-        isAtEnd ? expectedFields.size : (found.expected ?? expectedFields.size),
+        isAtEnd ? expectedFields.size : (difference.expected ?? expectedFields.size),
       ),
     };
     return { first, wrong: null };
   }
-  const [expected, actual] = [one.bytes, other.bytes];
+  const [expected, actual] = [expectedSide.bytes, actualSide.bytes];
   const place = {
     ...around,
     leaf,
     path: fields.path(at),
-    field_offset: actual_offset - (side === one ? expected_offset : actual_offset) + side.start,
+    field_offset:
+      actual_offset - (side === expectedSide ? expected_offset : actual_offset) + side.start,
     last_agreeing_field: pathBefore(fields, at),
   };
-  const isPair = one.leaf !== null && other.leaf !== null;
+  const isPair = expectedSide.leaf !== null && actualSide.leaf !== null;
   const culprit = (isPair ? leftoverHint(leaf, expected, actual) : null) ?? leaf.culprit;
   const about = { kind: leaf.kind, doc: leaf.doc, culprit, runbookRow: leaf.culprit };
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return describeWrongBlock(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
-  const [expectedValue, actualValue] = [one.value(), other.value()];
+  const [expectedValue, actualValue] = [expectedSide.value(), actualSide.value()];
   // Only bytes that are no part of the value differ, such as those after a terminator.
   const isHidden = expectedValue !== null && expectedValue === actualValue;
   // Show an unexpected field in hex if it can't be decoded.
-  const shown = one.leaf === null ? (actualValue ?? hex(actual)) : actualValue;
+  const shown = expectedSide.leaf === null ? (actualValue ?? hex(actual)) : actualValue;
   const listed = isHidden
     ? excerptValues(hex(expected), hex(actual))
     : excerptValues(expectedValue, shown);
@@ -115,7 +119,7 @@ function describeWrongBlock(
   about: Pick<WrongField, "kind" | "doc" | "culprit" | "runbookRow">,
 ): FieldDivergence {
   const { leaf, path, field_offset } = place;
-  const [expected, actual] = blocks.map((one) => one.subarray(run.from, run.until)) as [
+  const [expected, actual] = blocks.map((block) => block.subarray(run.from, run.until)) as [
     Uint8Array,
     Uint8Array,
   ];

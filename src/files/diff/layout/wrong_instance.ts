@@ -32,10 +32,10 @@ export function* findWrongInstance(
   const inActual = yield* findInstanceField(
     layout,
     actual,
-    (found) => isSame(found) && found.path() === path,
+    (parsedField) => isSame(parsedField) && parsedField.path() === path,
   );
-  const bytes = (dump: Uint8Array, found: ParsedField | null) =>
-    dump.subarray(found?.start ?? 0, found?.end ?? 0);
+  const bytes = (dump: Uint8Array, parsedField: ParsedField | null) =>
+    dump.subarray(parsedField?.start ?? 0, parsedField?.end ?? 0);
   const { doc, culprit } = inExpected.field;
   return {
     first: {
@@ -58,7 +58,7 @@ export function* findWrongInstance(
 export function* findInstanceField(
   layout: LayoutFile,
   dump: Uint8Array,
-  isWanted: (found: ParsedField) => boolean,
+  isWanted: (parsedField: ParsedField) => boolean,
 ): Work<ParsedField | null> {
   if (!layout.hasPlaced) return null;
   const walk = new DumpWalk(layout, dump).withInstances().withValues();

@@ -49,8 +49,8 @@ export function* findLengthPrefixes(
 ): Work<LengthPrefixes | null> {
   if (files[0].length === files[1].length) return null;
   for (const [type, read] of READERS) {
-    const found = yield* matchPrefixes(files, from, read, counter);
-    if (found !== null) return { kind: "length-prefix", type, ...found };
+    const match = yield* matchPrefixes(files, from, read, counter);
+    if (match !== null) return { kind: "length-prefix", type, ...match };
   }
   return null;
 }

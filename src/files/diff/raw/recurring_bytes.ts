@@ -29,7 +29,11 @@ export function findRecurringBytes(
     return at;
   };
   const counts = new Map<number, number>();
-  for (let [at, start, seen] = [prefix, prefix, 0]; at < end && seen < SAMPLE_SIZE; seen++) {
+  for (
+    let [at, start, sampled] = [prefix, prefix, 0];
+    at < end && sampled < SAMPLE_SIZE;
+    sampled++
+  ) {
     const following = next(at + 1);
     if (following < end && following > at + 1) {
       counts.set(following - start, (counts.get(following - start) ?? 0) + 1);

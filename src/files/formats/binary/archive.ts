@@ -79,7 +79,7 @@ function dateText(days: number): string {
   const startOf = (year: number) =>
     365 * year + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400);
   const guess = Math.floor((400 * since) / startOf(400)) + 1;
-  const year = [guess, guess - 1].find((one) => startOf(one) <= since) ?? guess - 2;
+  const year = [guess, guess - 1].find((candidate) => startOf(candidate) <= since) ?? guess - 2;
   // From March on, each five months have 153 days.
   const month = Math.floor((5 * (since - startOf(year)) + 2) / 153);
   const day = since - startOf(year) - Math.floor((153 * month + 2) / 5) + 1;

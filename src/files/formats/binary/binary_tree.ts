@@ -167,13 +167,17 @@ export class BinaryTree implements Tree {
   }
 
   isReadAlike(node: number, other: this, otherNode: number): boolean {
-    const [one, two] = [this.table.type(node), other.table.type(otherNode)];
-    if (one.isScattered || two.isScattered) return false;
-    if (one.shape !== two.shape || one.style !== two.style || one.variant !== two.variant)
+    const [type, otherType] = [this.table.type(node), other.table.type(otherNode)];
+    if (type.isScattered || otherType.isScattered) return false;
+    if (
+      type.shape !== otherType.shape ||
+      type.style !== otherType.style ||
+      type.variant !== otherType.variant
+    )
       return false;
     const [value, otherValue] = [this.table.valueOf(node), other.table.valueOf(otherNode)];
     if (value instanceof Uint8Array && otherValue instanceof Uint8Array) {
-      return one.isText === two.isText && areEqual(value, otherValue);
+      return type.isText === otherType.isText && areEqual(value, otherValue);
     }
     if (isPacked(value) && isPacked(otherValue)) {
       if (value.shared && otherValue.shared) return value.shared.equals(otherValue.shared);
@@ -187,10 +191,10 @@ export class BinaryTree implements Tree {
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
     if (isPartlyRead && (this.parseError ?? actual.tree.parseError) !== null) return [];
     if (region !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
-    const [one, other] = [expected, actual].map(({ tree, node }) =>
+    const [expectedKey, actualKey] = [expected, actual].map(({ tree, node }) =>
       (tree as BinaryTree).wholeText(keyOf(tree, node)),
     );
-    return [one === other ? VALUE_SPELLING : KEY_TYPES];
+    return [expectedKey === actualKey ? VALUE_SPELLING : KEY_TYPES];
   }
 
   styles(region: Region, expected: NodeSpan, actual: NodeSpan, form?: string): [string, string] {
@@ -207,14 +211,14 @@ export class BinaryTree implements Tree {
       ),
     );
     if (region === "value" && this.isPacked(expected.node)) {
-      const [one = "", other = ""] = both(({ tree, node }) => tree.show(node)).map((size, i) =>
-        (styles[i] as string).replace(/(?=, |$)/, ` in ${size}`),
+      const [expectedStyle = "", actualStyle = ""] = both(({ tree, node }) => tree.show(node)).map(
+        (size, i) => (styles[i] as string).replace(/(?=, |$)/, ` in ${size}`),
       );
-      return [one, one === other ? "as many other bytes" : other];
+      return [expectedStyle, expectedStyle === actualStyle ? "as many other bytes" : actualStyle];
     }
     const ways = [...(region === "lead" ? [both(shownKey)] : []), styles];
     return (
-      ways.find(([one, other]) => one !== other && one !== "" && other !== "") ??
+      ways.find(([a, b]) => a !== b && a !== "" && b !== "") ??
       both(({ tree, start, end }) => hexText(tree.bytes.subarray(start, end)))
     );
   }
@@ -255,13 +259,13 @@ export class BinaryTree implements Tree {
 }
 
 /** Always keeps the first phrase, which the others only qualify. */
-function withoutCommonPhrases([one, other]: [string, string]): [string, string] {
+function withoutCommonPhrases([a, b]: [string, string]): [string, string] {
   const without = (style: string, common: Set<string>) =>
     style
       .split(", ")
       .filter((phrase, i) => i === 0 || !common.has(phrase))
       .join(", ");
-  return [without(one, new Set(other.split(", "))), without(other, new Set(one.split(", ")))];
+  return [without(a, new Set(b.split(", "))), without(b, new Set(a.split(", ")))];
 }
 
 function keyOf(tree: Tree, part: number): number {

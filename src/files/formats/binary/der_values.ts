@@ -122,9 +122,9 @@ function time(content: Uint8Array, isShort: boolean): DecodedPrimitive | null {
   if (content.length > MAX_TIME_BYTES) return null;
   const text = String.fromCharCode(...content);
   const century = !isShort ? "" : text < "50" ? "20" : "19";
-  const found = TIME.exec(century + text);
-  if (found === null) return null;
-  const [, year, month, day, hour, minute, second = "00", digits = "", zone] = found;
+  const match = TIME.exec(century + text);
+  if (match === null) return null;
+  const [, year, month, day, hour, minute, second = "00", digits = "", zone] = match;
   const fraction = `.${digits}`.replace(/\.?0*$/, "");
   const place = zone === undefined ? "local time" : zone === "Z" ? "UTC" : zone;
   return { value: `${year}-${month}-${day} ${hour}:${minute}:${second}${fraction} ${place}` };

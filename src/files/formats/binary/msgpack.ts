@@ -44,7 +44,8 @@ function defineFixed(
   style?: string,
 ) {
   const type = { ...TRAITS[family], ...(style && { style }) };
-  for (const [i, one] of held.entries()) HEADS[first + i] = { family, size: 0, held: one, type };
+  for (const [i, heldValue] of held.entries())
+    HEADS[first + i] = { family, size: 0, held: heldValue, type };
 }
 
 function defineSized(family: Family, first: number, sizes: readonly number[]) {

@@ -152,9 +152,9 @@ function modeOf(extended: ExtendedHeader): StyledValue {
 }
 
 function ownerOf(extended: ExtendedHeader): StyledValue {
-  const given = ["uid", "gid", "uname", "gname"].map((key) => extended.takeText(key));
-  const isExtended = given.some((one) => one !== undefined);
-  return [ownerText(extended.header, given), extended.styleOf(isExtended, ownerText, /^0:0$/)];
+  const paxValues = ["uid", "gid", "uname", "gname"].map((key) => extended.takeText(key));
+  const isExtended = paxValues.some((value) => value !== undefined);
+  return [ownerText(extended.header, paxValues), extended.styleOf(isExtended, ownerText, /^0:0$/)];
 }
 
 const TIME_LABELS = new Map([
@@ -182,15 +182,17 @@ function timeOf(extended: ExtendedHeader): StyledValue {
   return [value, style];
 }
 
-/** Formats an owner as `1000:100 (ada:users)`. `given` overrides the header's fields. */
-function ownerText(header: TarHeader, given: readonly (string | undefined)[] = []): string {
-  const own = [
+/** Formats an owner as `1000:100 (ada:users)`. `paxValues` overrides the header's fields. */
+function ownerText(header: TarHeader, paxValues: readonly (string | undefined)[] = []): string {
+  const headerValues = [
     `${header.uid}`,
     `${header.gid}`,
     escapeText(header.uname),
     escapeText(header.gname),
   ];
-  const [uid, gid, user, group] = own.map((one, i) => (given[i] ?? one).replaceAll(":", "\\:"));
+  const [uid, gid, user, group] = headerValues.map((value, i) =>
+    (paxValues[i] ?? value).replaceAll(":", "\\:"),
+  );
   return `${uid}:${gid}${user || group ? ` (${user}:${group})` : ""}`;
 }
 

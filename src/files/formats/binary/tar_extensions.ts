@@ -70,9 +70,9 @@ export class ExtendedHeader {
 
   /** Removes the last record with this key, which overrides earlier ones, and returns its value. */
   take(key: string): Uint8Array | undefined {
-    const found = this.records.findLast((one) => one.key === key);
-    this.records = this.records.filter((one) => one !== found);
-    return found?.value;
+    const lastRecord = this.records.findLast((record) => record.key === key);
+    this.records = this.records.filter((record) => record !== lastRecord);
+    return lastRecord?.value;
   }
 
   takeText(key: string): string | undefined {
@@ -87,7 +87,7 @@ export class ExtendedHeader {
   }
 
   /** Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values that match `usual` aren't listed. */
-  styleOf(isExtended: boolean, textOf: (one: TarHeader) => string, usual: RegExp): string {
+  styleOf(isExtended: boolean, textOf: (header: TarHeader) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));
     return joinPhrases([
       isExtended ? `an extension to ${textOf(this.header)}` : "a field of the header",
@@ -99,7 +99,9 @@ export class ExtendedHeader {
   stylesOf(owner: "time" | "entry"): string[] {
     const hasOnlyTimes = ({ records }: Extension) =>
       records.length > 0 && records.every(({ key }) => IS_TIME.test(key));
-    const chosen = this.extensions.filter((one) => hasOnlyTimes(one) === (owner === "time"));
+    const chosen = this.extensions.filter(
+      (extension) => hasOnlyTimes(extension) === (owner === "time"),
+    );
     return chosen.map(({ style }) => style);
   }
 }
@@ -112,7 +114,7 @@ function readExtension(input: Cursor, header: TarHeader): Extension {
     key === undefined
       ? paxRecords(data, start, header.type === "g" ? "global_" : "")
       : [{ key, value: hasEnd ? data.subarray(0, -1) : data, at: start }];
-  const keys = records.map((one) => one.key).filter((one) => !IS_TIME.test(one));
+  const keys = records.map((record) => record.key).filter((paxKey) => !IS_TIME.test(paxKey));
   const { name, prefix, link, device, mode, gnuTimes } = header;
   const quirks = joinPhrases([
     header.style,

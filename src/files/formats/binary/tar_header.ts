@@ -34,11 +34,11 @@ export function readHeader(input: Cursor) {
     return block.subarray(at, at + (length < 0 ? size : length));
   };
   const number = (name: string, at: number, size: number, usual = "00") => {
-    const found = readNumber(block.subarray(at, at + size));
-    if (found === null) throw new DecodeError(start + at, `the header's ${name} is not a number`);
-    if (found.ending !== usual)
-      quirks.push(`${name} ${found.ending.replace(/^\d/, "ending in $&")}`);
-    return found.value;
+    const parsed = readNumber(block.subarray(at, at + size));
+    if (parsed === null) throw new DecodeError(start + at, `the header's ${name} is not a number`);
+    if (parsed.ending !== usual)
+      quirks.push(`${name} ${parsed.ending.replace(/^\d/, "ending in $&")}`);
+    return parsed.value;
   };
   const checksum = number("checksum", CHECKSUM_AT, 8, "0020");
   if (checksum !== sumOf(block)) {

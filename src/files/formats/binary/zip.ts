@@ -79,7 +79,7 @@ function* readByDirectory(
       `the end record counts ${count} entries, the directory ${listed.length}`,
     );
   }
-  const sorted = listed.toSorted((one, other) => one.offset - other.offset);
+  const sorted = listed.toSorted((a, b) => a.offset - b.offset);
   const startOf = (header?: HeaderOffsets) =>
     header === undefined ? start : shift + header.offset;
   for (const [i, place] of sorted.entries()) {
@@ -107,7 +107,8 @@ function* readByDirectory(
   const places = new Map(sorted.map((header, i) => [header, i]));
   const isSorted = listed.every((header, i) => header === sorted[i]);
   const order =
-    !isSorted && `a directory in the order ${listed.map((one) => places.get(one)).join(" ")}`;
+    !isSorted &&
+    `a directory in the order ${listed.map((offsets) => places.get(offsets)).join(" ")}`;
   out.close(bytes.length, { ...ARCHIVE, style: joinPhrases([directory.style, order]) });
 }
 
@@ -171,7 +172,7 @@ function addEntry(
     descriptor,
     ((local.flags ^ flags) & HAS_DESCRIPTOR) !== 0 && "a data descriptor by one header only",
     descriptor !== false &&
-      DESCRIPTOR_FIELDS.some((one) => local[one] !== 0) &&
+      DESCRIPTOR_FIELDS.some((field) => local[field] !== 0) &&
       describeLocalFields(local),
     (flags & IS_UTF8) !== 0 && "a name in UTF-8",
     otherFlags !== 0 && `the flags 0x${otherFlags.toString(16)}`,
@@ -205,7 +206,7 @@ function addEntry(
 const DESCRIPTOR_FIELDS = ["checksum", "packedSize", "size"] as const;
 
 function describeLocalFields(local: ZipHeader): string {
-  return `a local ${DESCRIPTOR_FIELDS.filter((one) => local[one] !== 0)
+  return `a local ${DESCRIPTOR_FIELDS.filter((field) => local[field] !== 0)
     .map(describeField)
     .join(" and ")}`;
 }
@@ -216,16 +217,17 @@ function describeField(field: string): string {
 
 /** Where the local header contradicts the directory. */
 function describeHeaderConflicts(local: ZipHeader, central: ZipHeader): string {
-  const isLeftOut = (one: (typeof DESCRIPTOR_FIELDS)[number]) =>
-    local.flags & HAS_DESCRIPTOR && !local[one];
-  const fields = ["method", ...DESCRIPTOR_FIELDS.filter((one) => !isLeftOut(one))] as const;
+  const isLeftOut = (field: (typeof DESCRIPTOR_FIELDS)[number]) =>
+    local.flags & HAS_DESCRIPTOR && !local[field];
+  const fields = ["method", ...DESCRIPTOR_FIELDS.filter((field) => !isLeftOut(field))] as const;
   return joinPhrases([
     !areEqual(local.name, central.name) && `name "${escapeText(local.name)}"`,
     ((local.flags ^ central.flags) & ~HAS_DESCRIPTOR) !== 0 &&
       `flags ${local.flags} for ${central.flags}`,
     ...fields.map(
-      (one) =>
-        local[one] !== central[one] && `${describeField(one)} ${local[one]} for ${central[one]}`,
+      (field) =>
+        local[field] !== central[field] &&
+        `${describeField(field)} ${local[field]} for ${central[field]}`,
     ),
   ]);
 }

@@ -23,21 +23,22 @@ const OLD_TIMES_BYTES = 8;
 
 /** Describes a header's metadata. `isShortened` limits a local header to the parts that the central directory usually repeats. */
 export function metadataOf(header: ZipHeader, isShortened = false) {
-  const found = { time: [dosTime(header.time)], owner: [], extra: [], style: [] } as Record<
+  const phrases = { time: [dosTime(header.time)], owner: [], extra: [], style: [] } as Record<
     ReturnType<typeof topicOf>,
     string[]
   >;
   const zip64 = header.extra.find(({ id }) => id === ZIP64);
   for (const field of header.extra) {
     const { id, data } = field;
-    if (id === TIMES) found.time.push(unixTimes(isShortened ? data.subarray(0, 5) : data));
+    if (id === TIMES) phrases.time.push(unixTimes(isShortened ? data.subarray(0, 5) : data));
     else if (id === OLD_UNIX || id === PKWARE_UNIX) {
       const [times, owner] = [data.subarray(0, OLD_TIMES_BYTES), data.subarray(OLD_TIMES_BYTES)];
-      found.time.push(describeRawField({ id, data: times }));
-      if (owner.length > 0 && !isShortened) found.owner.push(describeRawField({ id, data: owner }));
+      phrases.time.push(describeRawField({ id, data: times }));
+      if (owner.length > 0 && !isShortened)
+        phrases.owner.push(describeRawField({ id, data: owner }));
     } else if (field !== zip64) {
       const words = id === NTFS ? ntfsTimes(data) : id === OWNER ? ownerIds(data) : null;
-      found[topicOf(field)].push(words ?? describeRawField(field));
+      phrases[topicOf(field)].push(words ?? describeRawField(field));
     }
   }
   const ids = header.extra.map(({ id }) => id);
@@ -46,12 +47,12 @@ export function metadataOf(header: ZipHeader, isShortened = false) {
     zip64 !== undefined && `zip64 for ${header.widened.join(" and ") || "nothing"}`,
     header.zip64Rest.length > 0 && `and for 0x${hex(header.zip64Rest)}`,
     !isSorted && `extra fields in the order ${ids.map(idText).join(" ")}`,
-    ...found.style,
+    ...phrases.style,
   ]);
   return {
-    time: joinPhrases(found.time),
-    owner: joinPhrases(found.owner),
-    extra: joinPhrases(found.extra),
+    time: joinPhrases(phrases.time),
+    owner: joinPhrases(phrases.owner),
+    extra: joinPhrases(phrases.extra),
     style,
   };
 }

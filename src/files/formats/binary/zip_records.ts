@@ -90,10 +90,10 @@ export function hasNumbers(
 ): boolean {
   let next = at;
   return numbers.every(([value, size]) => {
-    let found = 0;
-    for (let i = size - 1; i >= 0; i--) found = 256 * found + (bytes[next + i] ?? Number.NaN);
+    let actual = 0;
+    for (let i = size - 1; i >= 0; i--) actual = 256 * actual + (bytes[next + i] ?? Number.NaN);
     next += size;
-    return found === value;
+    return actual === value;
   });
 }
 
@@ -113,8 +113,8 @@ export interface Directory {
 export function findDirectory(bytes: Uint8Array): Directory | null {
   const last = bytes.length - END_BYTES;
   for (let at = last; at >= Math.max(0, last - 0xffff); at--) {
-    const found = bytes[at] === 0x50 && hasNumbers(bytes, at, [END, 4]) && readEnd(bytes, at);
-    if (found) return found;
+    const directory = bytes[at] === 0x50 && hasNumbers(bytes, at, [END, 4]) && readEnd(bytes, at);
+    if (directory) return directory;
   }
   return null;
 }

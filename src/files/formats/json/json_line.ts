@@ -20,7 +20,7 @@ export function collapseJson(value: Uint8Array, from = 0): Uint8Array {
     }
     while (isSpace(value[at] ?? 0)) at++;
     let spaces = at - start;
-    if (value.subarray(start, at).some((one) => one !== SPACE)) {
+    if (value.subarray(start, at).some((gapByte) => gapByte !== SPACE)) {
       spaces = isOpening(value[start - 1]) || isClosing(value[at]) ? 0 : 1;
     }
     line.fill(SPACE, size, size + spaces);

@@ -20,11 +20,14 @@ import { JsonTree, LINE } from "./json_tree.ts";
 
 /** JSON, or JSON lines if either file has several documents. */
 export const JSON_FORMAT: Format = {
-  *open([one, other], options) {
+  *open([expectedBytes, actualBytes], options) {
     const { selection, masks, linesBefore = 0, isNamed, counter } = options;
     const scalars = allowedScalars(options);
-    const expected = yield* JsonScan.of(one, scalars, counter);
-    const actual = one === other ? expected : yield* JsonScan.of(other, scalars, counter, expected);
+    const expected = yield* JsonScan.of(expectedBytes, scalars, counter);
+    const actual =
+      expectedBytes === actualBytes
+        ? expected
+        : yield* JsonScan.of(actualBytes, scalars, counter, expected);
     const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];

@@ -48,7 +48,7 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
   const head = bytes.subarray(0, SAMPLE_BYTES);
   const lineEnd = lineEndOf(head);
   const separators = /\.tsv$/i.test(fileName) ? [TAB] : [COMMA, SEMICOLON, TAB];
-  const fitting = bestSamples(separators.map((one) => sampleOf(head, one, lineEnd)));
+  const fitting = bestSamples(separators.map((candidate) => sampleOf(head, candidate, lineEnd)));
   const { separator = separators[0] as number, rows = [], isAll = false } = fitting[0] ?? {};
   const texts: Row[] = rows.map((row) => row.map(unquote));
   const [first = [""]] = texts;
@@ -60,7 +60,7 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
     separator,
     lineEnd,
     width: first.length,
-    fittingSeparators: fitting.map((one) => String.fromCharCode(one.separator)),
+    fittingSeparators: fitting.map((sample) => String.fromCharCode(sample.separator)),
     columns: first.map((_, i) => header?.[i]?.trim() || numberedColumn(i)),
     headerLine: 1 + countLines(head, 0, headerStart),
     hasNumbersInHeader: header?.some((name) => NOT_A_NAME.test(name)) ?? false,

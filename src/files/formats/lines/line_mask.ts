@@ -43,8 +43,8 @@ export class LineMask {
 
   /** Builds a mask from the names that pass {@link isMaskName}; null if none does. */
   static of(names: readonly string[]): LineMask | null {
-    const own = new Set(names.filter(isMaskName));
-    return own.size === 0 ? null : new LineMask([...own]);
+    const maskNames = new Set(names.filter(isMaskName));
+    return maskNames.size === 0 ? null : new LineMask([...maskNames]);
   }
 
   private constructor(names: readonly string[]) {
@@ -64,9 +64,9 @@ export class LineMask {
     const text = byteString(bytes, start, end);
     const table: number[] = [];
     pattern.lastIndex = 0;
-    for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
-      const name = words.length === 0 ? 0 : words.indexOf(found[1] ?? "") + 1;
-      table.push(start + found.index, start + pattern.lastIndex, name);
+    for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+      const name = words.length === 0 ? 0 : words.indexOf(match[1] ?? "") + 1;
+      table.push(start + match.index, start + pattern.lastIndex, name);
     }
     return table.length === 0
       ? NO_PARTS
@@ -81,10 +81,10 @@ export class LineMask {
   apply(line: Uint8Array): Uint8Array {
     const rest = new Uint8Array(line.length);
     let [from, to] = [0, 0];
-    for (const { index, 0: one } of this.partsIn(line)) {
+    for (const { index, 0: part } of this.partsIn(line)) {
       while (from < index) rest[to++] = line[from++] as number;
       rest[to++] = PLACEHOLDER.charCodeAt(0);
-      from += one.length;
+      from += part.length;
     }
     while (from < line.length) rest[to++] = line[from++] as number;
     return rest.subarray(0, to);
@@ -100,20 +100,21 @@ export class LineMask {
   /** Maps an offset in the masked line to the offset in the original line. */
   offsetIn(line: Uint8Array, offset: number): number {
     let at = offset;
-    for (const { index, 0: one } of this.partsIn(line)) if (index < at) at += one.length - 1;
+    for (const { index, 0: part } of this.partsIn(line)) if (index < at) at += part.length - 1;
     return at;
   }
 
   /** Compares the masked parts of two lines in order. Returns the first differing pair for each mask name. */
   differing(expected: Uint8Array, actual: Uint8Array): Map<string, readonly [string, string]> {
-    const found = new Map<string, readonly [string, string]>();
+    const pairsByMask = new Map<string, readonly [string, string]>();
     const actualParts = this.partsIn(actual);
-    for (const [one, word = ""] of this.partsIn(expected)) {
-      const other = actualParts.next().value?.[0] ?? one;
+    for (const [expectedPart, word = ""] of this.partsIn(expected)) {
+      const actualPart = actualParts.next().value?.[0] ?? expectedPart;
       const name = word || TIMESTAMPS;
-      if (other !== one && !found.has(name)) found.set(name, [one, other]);
+      if (actualPart !== expectedPart && !pairsByMask.has(name))
+        pairsByMask.set(name, [expectedPart, actualPart]);
     }
-    return found;
+    return pairsByMask;
   }
 
   private *partsIn(line: Uint8Array): Generator<RegExpExecArray, undefined> {
@@ -121,10 +122,10 @@ export class LineMask {
     for (let from = 0; ; ) {
       // Another search may have changed `lastIndex` since the last yield.
       this.pattern.lastIndex = from;
-      const found = this.pattern.exec(text);
-      if (found === null) return;
+      const match = this.pattern.exec(text);
+      if (match === null) return;
       from = this.pattern.lastIndex;
-      yield found;
+      yield match;
     }
   }
 }

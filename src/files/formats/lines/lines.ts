@@ -16,12 +16,15 @@ const CHUNK_BYTES = 1 << 16;
 
 /** Any text, as the list `line`. `--ignore` only takes paths such as `line[3]`, and `--only` doesn't apply. */
 export const LINES: Format = {
-  *open([one, other], options) {
+  *open([expectedBytes, actualBytes], options) {
     const { selection } = options;
     const rules = selection.ignored.map((rule) =>
       /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
     );
-    const trees = [yield* treeOf(one, options), yield* treeOf(other, options)] as const;
+    const trees = [
+      yield* treeOf(expectedBytes, options),
+      yield* treeOf(actualBytes, options),
+    ] as const;
     return { trees, selection: selection.withRules(rules, []), shownPath: asLinePath };
   },
 };

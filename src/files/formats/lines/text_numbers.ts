@@ -28,12 +28,12 @@ export function writeText(bytes: Uint8Array, start: number, end: number, into: V
   let lastWidth = 0;
   // matchAll would copy the expression for each line, which takes longer than searching a short one.
   NUMBER.lastIndex = 0;
-  for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) {
-    const from = start + found.index;
-    writeBetween(bytes, done, from, lastWidth, found[0].length, into);
-    lastWidth = found[0].length;
+  for (let match = NUMBER.exec(text); match !== null; match = NUMBER.exec(text)) {
+    const from = start + match.index;
+    writeBetween(bytes, done, from, lastWidth, match[0].length, into);
+    lastWidth = match[0].length;
     done = from + lastWidth;
-    const value = specialValue(found);
+    const value = specialValue(match);
     if (value !== null) into.number(value, "f8");
     else if (!writeDecimal(bytes, from, done, into)) into.addBytes(bytes, from, done);
   }
@@ -47,8 +47,8 @@ export function writeNoPadding(width: number, into: ValueSink): void {
 }
 
 /** The value of a number in a notation that JSON lacks; otherwise null. */
-function specialValue(found: RegExpExecArray): number | null {
-  const { 0: text, 1: digits, 2: power, 3: nan, 4: infinity } = found;
+function specialValue(match: RegExpExecArray): number | null {
+  const { 0: text, 1: digits, 2: power, 3: nan, 4: infinity } = match;
   if (nan !== undefined) return Number.NaN;
   if (infinity !== undefined) return text.startsWith("-") ? -Infinity : Infinity;
   if (digits === undefined) return null;

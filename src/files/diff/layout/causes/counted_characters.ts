@@ -146,14 +146,14 @@ export function* readByCharacters(
     try {
       while (walk.next()) {
         if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-        const { found } = walk;
-        const length = lengths.of(found);
+        const { found: parsedField } = walk;
+        const length = lengths.of(parsedField);
         if (length === null) continue;
-        const bytes = found.valueEnd - found.valueStart;
-        if (unitsIn(String(found.value()), unit) === bytes) continue;
+        const bytes = parsedField.valueEnd - parsedField.valueStart;
+        if (unitsIn(String(parsedField.value()), unit) === bytes) continue;
         writeLength(written, length, bytes);
-        const kind = lengthPath(found, length.field);
-        texts.add(`${kind} ${found.value()}`);
+        const kind = lengthPath(parsedField, length.field);
+        texts.add(`${kind} ${parsedField.value()}`);
         counts.set(kind, (counts.get(kind) ?? 0) + 1);
       }
     } catch (error) {
@@ -175,9 +175,10 @@ function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Wor
   const walk = new DumpWalk(kinds.layout, dump);
   while (missing.size > 0 && walk.next()) {
     if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-    const { found } = walk;
-    const length = lengths.of(found);
-    if (length !== null) missing.delete(`${lengthPath(found, length.field)} ${found.value()}`);
+    const { found: parsedField } = walk;
+    const length = lengths.of(parsedField);
+    if (length !== null)
+      missing.delete(`${lengthPath(parsedField, length.field)} ${parsedField.value()}`);
   }
   return missing.size === 0;
 }

@@ -39,14 +39,14 @@ export function* findEncodingMistake(
   try {
     while (guesses.length > 0 && walk.next()) {
       if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-      const { found } = walk;
-      const { start, end } = found;
+      const { found: parsedField } = walk;
+      const { start, end } = parsedField;
       if (done < start) keep((guess) => guess.matchBytes(done, start));
       // A bit field may begin in a byte that the last one covered.
       const from = Math.max(done, start);
-      while (row < fields.size - 1 && isBefore(fields, row, found)) row++;
-      const isIgnored = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
-      keep((guess) => guess.matchField(found, from, isIgnored));
+      while (row < fields.size - 1 && isBefore(fields, row, parsedField)) row++;
+      const isIgnored = parsedField.type.kind !== "bits" && fields.kind(row).ignored !== null;
+      keep((guess) => guess.matchField(parsedField, from, isIgnored));
       done = Math.max(done, end);
     }
   } catch (error) {

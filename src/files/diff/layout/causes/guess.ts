@@ -9,9 +9,9 @@ export interface Guess {
   /** The cause to report if every byte matches; null if too few fields support it. */
   readonly cause: () => FilesCause | null;
   /** The field's bytes with the mistake; null if the mistake doesn't change them. */
-  readonly written?: (found: ParsedField, bytes: Uint8Array) => Uint8Array | null;
+  readonly written?: (parsedField: ParsedField, bytes: Uint8Array) => Uint8Array | null;
   /** Bytes of padding before the field, or at the end of the dump for null. `at` is the offset in the actual dump. */
-  readonly padding?: (found: ParsedField | null, at: number) => number;
+  readonly padding?: (parsedField: ParsedField | null, at: number) => number;
 }
 
 /** Checks a guess against the actual dump field by field, tracking the offset in that dump. */
@@ -38,15 +38,16 @@ export class GuessChecker {
   }
 
   /** Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an earlier bit field covered. */
-  matchField(found: ParsedField, from: number, mayDiffer: boolean): boolean {
+  matchField(parsedField: ParsedField, from: number, mayDiffer: boolean): boolean {
     const { guess } = this;
-    if (guess.padding !== undefined) this.at += guess.padding(found, this.at);
-    const bytes = guess.written?.(found, this.expected.subarray(from, found.end)) ?? null;
+    if (guess.padding !== undefined) this.at += guess.padding(parsedField, this.at);
+    const bytes =
+      guess.written?.(parsedField, this.expected.subarray(from, parsedField.end)) ?? null;
     if (mayDiffer) {
-      this.at += bytes?.length ?? found.end - from;
+      this.at += bytes?.length ?? parsedField.end - from;
       return true;
     }
-    if (bytes === null) return this.matchBytes(from, found.end);
+    if (bytes === null) return this.matchBytes(from, parsedField.end);
     for (let i = 0; i < bytes.length; i++) if (bytes[i] !== this.actual[this.at + i]) return false;
     this.at += bytes.length;
     return true;

@@ -18,13 +18,13 @@ interface WidthCandidate {
 export function candidateWidths(types: readonly CountedType[], more: number): WidthCandidate[] {
   const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
   const groups = [
-    ...numbers.map((one) => [one]),
+    ...numbers.map((counted) => [counted]),
     ...[...Map.groupBy(numbers, ({ type }) => type.label).values()].filter((all) => all.length > 1),
   ];
   return groups.flatMap((group) => {
     const type = group[0]?.type as NumberType;
-    const count = group.reduce((sum, one) => sum + one.count, 0);
-    const width = WIDTHS[type.kind].find((one) => count * (one - type.bytes) === more);
+    const count = group.reduce((sum, counted) => sum + counted.count, 0);
+    const width = WIDTHS[type.kind].find((candidate) => count * (candidate - type.bytes) === more);
     return width === undefined ? [] : [{ group, type, width }];
   });
 }
@@ -40,7 +40,7 @@ export function labelOf({ label, isLittleEndian }: NumberType, width: number): s
 }
 
 function guessWidth({ group, type, width }: WidthCandidate): Guess {
-  const types = new Set<PlainType>(group.map((one) => one.type));
+  const types = new Set<PlainType>(group.map((counted) => counted.type));
   // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
   let anyValueFits = type.kind === "float" || width > type.bytes;
   return {
@@ -53,8 +53,8 @@ function guessWidth({ group, type, width }: WidthCandidate): Guess {
             actual: labelOf(type, width),
           }
         : null,
-    written: ({ type: found }: ParsedField, bytes) => {
-      if (!types.has(found)) return null;
+    written: ({ type: fieldType }: ParsedField, bytes) => {
+      if (!types.has(fieldType)) return null;
       const other = resizeNumber(bytes, type, width);
       anyValueFits ||= areEqual(resizeNumber(other, type, type.bytes), bytes);
       return other;

@@ -87,20 +87,24 @@ class PaddedStructs implements Guess {
     return { kind: "padding", fields: [...this.seen].map(({ name }) => name) } as const;
   }
 
-  padding(found: ParsedField | null, start: number): number {
+  padding(parsedField: ParsedField | null, start: number): number {
     let at = start;
-    const outer = found === null ? null : this.outerOf(found);
+    const outer = parsedField === null ? null : this.outerOf(parsedField);
     if (outer !== this.outer) {
       if (this.outer !== null) at = this.aligned(at, this.outer.type);
       this.outer = outer;
       this.base = at;
-    } else if (outer !== null && found?.holder !== this.holder) {
-      at = this.betweenStructs(at, this.holder as ParsedStruct, found?.holder as ParsedStruct);
+    } else if (outer !== null && parsedField?.holder !== this.holder) {
+      at = this.betweenStructs(
+        at,
+        this.holder as ParsedStruct,
+        parsedField?.holder as ParsedStruct,
+      );
     }
-    this.holder = found?.holder ?? null;
-    if (outer === null || found === null) return at - start;
-    const { type } = found.holder as ParsedStruct;
-    const alignment = this.structs.members(type).get(found.field as LayoutField) ?? 1;
+    this.holder = parsedField?.holder ?? null;
+    if (outer === null || parsedField === null) return at - start;
+    const { type } = parsedField.holder as ParsedStruct;
+    const alignment = this.structs.members(type).get(parsedField.field as LayoutField) ?? 1;
     return this.aligned(at, type, alignment) - start;
   }
 

@@ -10,9 +10,9 @@ import { addToInteger } from "./guess_numbers.ts";
  */
 export function guessTextEnds(types: readonly CountedType[], more: number): Guess[] {
   const texts = types.filter(({ type }) => type.kind === "text" && !hasFixedSize(type.extent));
-  const groups = [...texts.map((one) => [one]), ...(texts.length > 1 ? [texts] : [])];
+  const groups = [...texts.map((counted) => [counted]), ...(texts.length > 1 ? [texts] : [])];
   return groups.flatMap((group) => {
-    const count = group.reduce((sum, one) => sum + one.count, 0);
+    const count = group.reduce((sum, counted) => sum + counted.count, 0);
     if (count !== more && count !== -more) return [];
     const lengths = group.flatMap(lengthFieldOf);
     const change = more > 0 ? 1 : -1;

@@ -9,13 +9,18 @@ export function leftoverHint(
   expected: Uint8Array,
   actual: Uint8Array,
 ): string | null {
-  const found = leaf.read(expected, 0);
-  if (found === null || found.type.kind === "value" || !mayHaveLeftover(found.type)) return null;
-  const { field, type, valueEnd } = found;
+  const parsedField = leaf.read(expected, 0);
+  if (
+    parsedField === null ||
+    parsedField.type.kind === "value" ||
+    !mayHaveLeftover(parsedField.type)
+  )
+    return null;
+  const { field, type, valueEnd } = parsedField;
   if (!("extent" in type) || field?.ignoredLeftover !== null) return null;
   const end = valueEnd + (type.extent.include ? 0 : (type.extent.terminator?.length ?? 0));
   const isAfter = areEqual(expected.subarray(0, end), actual.subarray(0, end));
   if (!isAfter || expected.length !== actual.length) return null;
-  const value = type.kind === "text" ? `"${formatParsedField(found)}"` : "the same";
+  const value = type.kind === "text" ? `"${formatParsedField(parsedField)}"` : "the same";
   return `${field.id} is ${value} in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add ${IGNORE_LEFTOVER_KEY}: REASON to ${field.id} in the layout.`;
 }

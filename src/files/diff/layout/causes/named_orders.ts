@@ -46,7 +46,7 @@ function isInteger(key: ElementKey): key is number | bigint {
 function byBytes(a: ElementKey, b: ElementKey): number {
   // Not defined for fractions.
   if (!(isInteger(a) && isInteger(b))) return Number.NaN;
-  let [x, y] = [a, b].map((one) => BigInt.asUintN(BITS, BigInt(one))) as [bigint, bigint];
+  let [x, y] = [a, b].map((key) => BigInt.asUintN(BITS, BigInt(key))) as [bigint, bigint];
   for (; x !== y; x >>= 8n, y >>= 8n) {
     const order = Number(x & 255n) - Number(y & 255n);
     if (order !== 0) return order;
@@ -99,7 +99,8 @@ export class SortOrderDetector {
     if (last === null) return;
     for (const order of this.left) {
       // Not `>= 0`: NaN breaks the order, too.
-      if (!(order.compare(last, key) < 0)) this.left = this.left.filter((one) => one !== order);
+      if (!(order.compare(last, key) < 0))
+        this.left = this.left.filter((candidate) => candidate !== order);
     }
   }
 

@@ -32,29 +32,29 @@ export function* findWidthCorrections(
   actualFields: ParsedDump,
 ): Work<WidthCorrection[]> {
   const more = actualFields.dump.length - expectedFields.dump.length;
-  const found: WidthCorrection[] = [];
-  if (more === 0 || expectedFields.parseError !== null) return found;
+  const corrections: WidthCorrection[] = [];
+  if (more === 0 || expectedFields.parseError !== null) return corrections;
   const guesses = candidateWidths(countTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
     const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
-    const types = new Map(group.map((one) => [one.type, actual]));
+    const types = new Map(group.map((counted) => [counted.type, actual]));
     const written = yield* rewriteWidths(actualFields, types, type);
     if (written === null) continue;
     const corrected = yield* readDumpInSlices(expectedFields.kinds, written);
     if (corrected.parseError !== null || corrected.unnamed_end !== expectedFields.unnamed_end)
       continue;
     const names = { expected: type.label, actual: actual.label };
-    const numbers = new Set<unknown>(group.map((one) => one.type));
+    const numbers = new Set<unknown>(group.map((counted) => counted.type));
     let first = 0;
     while (!numbers.has(expectedFields.kind(first).type)) first++;
-    found.push({
+    corrections.push({
       fields: pathsOf(group),
       ...names,
       offset: expectedFields.start(first) >>> 3,
       corrected: corrected.withoutLeftovers(),
     });
   }
-  return found;
+  return corrections;
 }
 
 function isInSubstream(holder: ParsedStruct | null): boolean {

@@ -13,7 +13,7 @@ const SCALARS = new Map(
 
 /** All messages that the files declare, each before those nested in it. */
 export function messagesIn({ root }: Definitions): Type[] {
-  return descendantsOf(root).filter((one) => one instanceof protobuf.Type);
+  return descendantsOf(root).filter((declaration) => declaration instanceof protobuf.Type);
 }
 
 /** The name without its leading dot: `shop.Order`. */
@@ -34,8 +34,12 @@ class SchemaBuilder {
 
   constructor({ root, lacking }: Definitions) {
     this.lacking = lacking;
-    const extensions = descendantsOf(root).filter((one) => one instanceof protobuf.Field);
-    this.extensions = Map.groupBy(extensions, (one) => resolve(one.extend ?? "", one));
+    const extensions = descendantsOf(root).filter(
+      (declaration) => declaration instanceof protobuf.Field,
+    );
+    this.extensions = Map.groupBy(extensions, (extension) =>
+      resolve(extension.extend ?? "", extension),
+    );
   }
 
   build(top: Type): Message {
@@ -95,21 +99,21 @@ class SchemaBuilder {
   private typeOf(name: string, declared: FieldBase): Pick<Field, "kind" | "message" | "words"> {
     if (name === "bool") return { kind: PROTO_TYPES.bool, words: BOOL };
     if (SCALARS.has(name)) return { kind: SCALARS.get(name) as ProtoType };
-    const found = resolve(name, declared);
-    if (found === null) throw this.unknownType(name, declared);
+    const resolved = resolve(name, declared);
+    if (resolved === null) throw this.unknownType(name, declared);
     // protobufjs needs the resolved type to recognise a group.
-    declared.resolvedType = found;
-    if (found instanceof protobuf.Type)
-      return { kind: PROTO_TYPES.message, message: this.messageOf(found) };
+    declared.resolvedType = resolved;
+    if (resolved instanceof protobuf.Type)
+      return { kind: PROTO_TYPES.message, message: this.messageOf(resolved) };
     // If several names have the same number, the first wins.
     const words =
-      this.enums.get(found) ??
+      this.enums.get(resolved) ??
       new Map(
-        Object.entries(found.values)
+        Object.entries(resolved.values)
           .reverse()
           .map(([word, number]) => [number, word]),
       );
-    this.enums.set(found, words);
+    this.enums.set(resolved, words);
     return { kind: PROTO_TYPES.int32, words };
   }
 
@@ -133,14 +137,15 @@ function resolve(name: string, user: ReflectionObject): Type | protobuf.Enum | n
     scope;
     scope = scope.parent
   ) {
-    let found: ReflectionObject | null = scope;
-    for (const step of steps) found = found instanceof protobuf.Namespace ? found.get(step) : null;
-    if (found instanceof protobuf.Type || found instanceof protobuf.Enum) return found;
+    let resolved: ReflectionObject | null = scope;
+    for (const step of steps)
+      resolved = resolved instanceof protobuf.Namespace ? resolved.get(step) : null;
+    if (resolved instanceof protobuf.Type || resolved instanceof protobuf.Enum) return resolved;
   }
   return null;
 }
 
 function descendantsOf(scope: ReflectionObject): ReflectionObject[] {
   if (!(scope instanceof protobuf.Namespace)) return [];
-  return scope.nestedArray.flatMap((one) => [one, ...descendantsOf(one)]);
+  return scope.nestedArray.flatMap((child) => [child, ...descendantsOf(child)]);
 }

@@ -98,11 +98,11 @@ class Guesser {
   message(payloads: Payloads, depth: number): Message {
     const message = new Map<number, Field>();
     let previous = 0;
-    for (const [number, seen] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
-      const { byWireType } = seen;
-      const packable = packedWireType(seen);
+    for (const [number, occurrences] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
+      const { byWireType } = occurrences;
+      const packable = packedWireType(occurrences);
       // A text of one letter is likelier than a packed list of one number.
-      const packed = seen.isRepeated ? packable : null;
+      const packed = occurrences.isRepeated ? packable : null;
       if (packed !== null) byWireType.delete(LEN);
       const isMixed = byWireType.size > 1;
       for (const [wireType, tagPayloads] of byWireType) {
@@ -112,7 +112,7 @@ class Guesser {
         const field: Field = {
           name: String(number),
           kind,
-          isRepeated: seen.isRepeated,
+          isRepeated: occurrences.isRepeated,
           isImplicit: !isRecord,
           showsKind: isMixed && packable === null && kind.read !== undefined,
           isGuessed: true,
@@ -141,17 +141,17 @@ class Guesser {
         count++;
         wire.each(start, end, ({ tag, from, until }) => {
           if (--this.recordsLeft < 0) throw RECORD_LIMIT_REACHED;
-          const seen = fields.get(tag >>> 3) ?? {
+          const occurrences = fields.get(tag >>> 3) ?? {
             byWireType: new Map(),
             isRepeated: false,
             lastIn: 0,
           };
-          if (seen.lastIn === 0) fields.set(tag >>> 3, seen);
-          seen.isRepeated ||= seen.lastIn === count;
-          seen.lastIn = count;
-          if (!seen.byWireType.has(tag & 7))
-            seen.byWireType.set(tag & 7, new Payloads(payloads.wires));
-          seen.byWireType.get(tag & 7).add(file, from, until);
+          if (occurrences.lastIn === 0) fields.set(tag >>> 3, occurrences);
+          occurrences.isRepeated ||= occurrences.lastIn === count;
+          occurrences.lastIn = count;
+          if (!occurrences.byWireType.has(tag & 7))
+            occurrences.byWireType.set(tag & 7, new Payloads(payloads.wires));
+          occurrences.byWireType.get(tag & 7).add(file, from, until);
         });
       });
     } catch (error) {
@@ -171,7 +171,7 @@ function fieldNumberEvidence(number: number, previous: number): number {
 
 /** The wire type of the numbers that may be packed in some places and not in others; null if there are none. */
 function packedWireType({ byWireType, isRepeated }: FieldOccurrences): number | null {
-  const wireType = [VARINT, I32, I64].find((one) => byWireType.has(one));
+  const wireType = [VARINT, I32, I64].find((candidate) => byWireType.has(candidate));
   if (wireType === undefined || byWireType.size !== 2) return null;
   const isPacked = byWireType.get(LEN)?.every((wire, from, until) => {
     let at = from;

@@ -60,10 +60,10 @@ export function* parseWithImports(
       const isKnown = paths.has(path) || wellKnown(path).length > 0;
       paths.add(path);
       if (isKnown) continue;
-      const found = open(path, file);
-      if (found === null) lacking.push(path);
+      const imported = open(path, file);
+      if (imported === null) lacking.push(path);
       // Two paths may lead to the same file.
-      else if (files.every(({ text }) => text !== found.text)) files.push(found);
+      else if (files.every(({ text }) => text !== imported.text)) files.push(imported);
       if (files.length > LIMITS.proto_files) {
         throw new ProtoError(
           `${main.name} has more than ${LIMITS.proto_files} files with its imports`,

@@ -92,5 +92,5 @@ const DECODINGS = {
 
 /** The field types by their names in .proto files. An enum is an int32 with named values. */
 export const PROTO_TYPES = Object.fromEntries(
-  Object.entries(DECODINGS).map(([name, one]) => [name, { ...one, name }]),
+  Object.entries(DECODINGS).map(([name, wireDecoding]) => [name, { ...wireDecoding, name }]),
 ) as Readonly<Record<keyof typeof DECODINGS, ProtoType>>;

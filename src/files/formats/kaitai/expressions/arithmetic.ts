@@ -116,7 +116,9 @@ export function compareValues(left: LayoutValue, right: LayoutValue): number {
 export function bytesIn(value: LayoutValue): Uint8Array | null {
   if (value instanceof Uint8Array) return value;
   if (!Array.isArray(value)) return null;
-  const isBytes = value.every((one) => typeof one === "number" && one >= 0 && one < 256);
+  const isBytes = value.every(
+    (element) => typeof element === "number" && element >= 0 && element < 256,
+  );
   return isBytes ? Uint8Array.from(value as number[]) : null;
 }
 

@@ -131,8 +131,8 @@ export class DumpExpressions implements ExpressionHost {
   ): FieldType | null {
     return this.with(struct, field, index, null, (scope) => {
       const value = evaluate(on, scope);
-      const found = cases.find(([key]) => areSame(evaluate(key, scope), value, scope));
-      return found === undefined ? other : found[1];
+      const matchingCase = cases.find(([key]) => areSame(evaluate(key, scope), value, scope));
+      return matchingCase === undefined ? other : matchingCase[1];
     });
   }
 
@@ -146,7 +146,7 @@ export class DumpExpressions implements ExpressionHost {
       };
       return field.valid.every((rule) => {
         if (rule.kind === "in-enum") return value instanceof EnumValue && value.name !== null;
-        if (rule.kind === "one-of") return rule.rules.some((one) => order(one) === 0);
+        if (rule.kind === "one-of") return rule.rules.some((allowed) => order(allowed) === 0);
         if (rule.kind === "holds") return requireBoolean(evaluate(rule.rule, scope));
         if (rule.kind === "equals") return order(rule.rule) === 0;
         return rule.kind === "at-least" ? order(rule.rule) >= 0 : order(rule.rule) <= 0;
@@ -164,12 +164,12 @@ export class DumpExpressions implements ExpressionHost {
     return this.once(of, "_is_le", () => {
       const scope = { self: of, item: null, index: -1, host: this };
       const value = evaluate(endian.on, scope);
-      const found = endian.cases.find(
+      const matchingCase = endian.cases.find(
         ([key]) => key === null || areSame(evaluate(key, scope), value, scope),
       );
-      if (found === undefined)
+      if (matchingCase === undefined)
         throw new Error(`no byte order is given for ${describeValue(value)}`);
-      return found[1];
+      return matchingCase[1];
     }) as boolean;
   }
 
@@ -204,8 +204,8 @@ export class DumpExpressions implements ExpressionHost {
     const scope = { self: of, item: null, index: -1, host: this };
     const instance = of.type.instances.get(name)?.();
     if (instance === undefined) {
-      const given = of.holder === null && of.type.params.find(({ id }) => id === name)?.value;
-      if (given) return evaluate(given, scope);
+      const argument = of.holder === null && of.type.params.find(({ id }) => id === name)?.value;
+      if (argument) return evaluate(argument, scope);
       throw new Error(whyUnknown(of.type, name));
     }
     if (instance.condition !== null && !requireBoolean(evaluate(instance.condition, scope)))
@@ -238,10 +238,10 @@ export function rangeOf(instance: LayoutInstance, scope: ExpressionScope): ByteR
   return aside;
 }
 
-function areSame(one: LayoutValue, other: LayoutValue, scope: ExpressionScope): boolean {
-  spendOn(one, scope);
-  spendOn(other, scope);
-  return compareValues(one, other) === 0;
+function areSame(a: LayoutValue, b: LayoutValue, scope: ExpressionScope): boolean {
+  spendOn(a, scope);
+  spendOn(b, scope);
+  return compareValues(a, b) === 0;
 }
 
 function whyUnknown({ fields, params }: LayoutType, name: string): string {

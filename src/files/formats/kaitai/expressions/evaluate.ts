@@ -86,8 +86,8 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
     case "member": {
       const size = expression.name === "_sizeof" ? sizeOfField(expression.of, scope) : null;
       if (size !== null) return size;
-      const given = expression.given.map((one) => evaluate(one, scope));
-      return memberOf(evaluate(expression.of, scope), expression.name, given, scope);
+      const args = expression.given.map((argument) => evaluate(argument, scope));
+      return memberOf(evaluate(expression.of, scope), expression.name, args, scope);
     }
   }
 }
@@ -175,13 +175,13 @@ function memberOfEnum(path: readonly string[], { self, host }: ExpressionScope):
 function element(of: LayoutValue, index: LayoutValue): LayoutValue {
   if (typeof index !== "number") throw new Error(`an index is ${describeValue(index)}`);
   const list = listOf(of);
-  const found = list?.[index];
-  if (found === undefined) {
+  const selected = list?.[index];
+  if (selected === undefined) {
     throw new Error(
       `there is no element ${index} in ${list === null ? describeValue(of) : `a list of ${list.length}`}`,
     );
   }
-  return found;
+  return selected;
 }
 
 function listOf(value: LayoutValue): ArrayLike<LayoutValue> | null {
@@ -191,7 +191,7 @@ function listOf(value: LayoutValue): ArrayLike<LayoutValue> | null {
 function memberOf(
   of: LayoutValue,
   name: string,
-  given: readonly LayoutValue[],
+  args: readonly LayoutValue[],
   scope: ExpressionScope,
 ): LayoutValue {
   if (of !== null && typeof of === "object" && "struct" in of) {
@@ -199,16 +199,16 @@ function memberOf(
   }
   // `reverse` costs more, because it builds an array of characters.
   if (typeof of === "string") scope.host.budget.spend(of.length >> (name === "reverse" ? 0 : 2));
-  const found =
+  const memberValue =
     of instanceof ByteRange
       ? memberOfRange(of, name)
       : typeof of === "string"
-        ? memberOfText(of, name, given)
+        ? memberOfText(of, name, args)
         : listOf(of) !== null
-          ? memberOfList(of, name, given, scope)
+          ? memberOfList(of, name, args, scope)
           : memberOfNumber(of, name);
-  if (found === undefined) throw new Error(`${describeValue(of)} has no ${name}`);
-  return found;
+  if (memberValue === undefined) throw new Error(`${describeValue(of)} has no ${name}`);
+  return memberValue;
 }
 
 function memberOfRange(range: ByteRange, name: string): LayoutValue | undefined {
@@ -242,13 +242,13 @@ function memberOfList(
   if (name === "min" || name === "max") {
     scope.host.budget.spend(list.length);
     const sign = name === "min" ? 1 : -1;
-    let found = element(of, 0);
+    let best = element(of, 0);
     for (let i = 1; i < list.length; i++) {
       const other = list[i] as LayoutValue;
       spendOn(other, scope);
-      if (sign * compareValues(other, found) < 0) found = other;
+      if (sign * compareValues(other, best) < 0) best = other;
     }
-    return found;
+    return best;
   }
   if (name !== "to_s") return undefined;
   spendOn(of, scope);

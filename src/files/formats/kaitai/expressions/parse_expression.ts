@@ -94,7 +94,7 @@ class Parser {
     if (operators === undefined) return this.unary();
     let left = this.binary(level + 1);
     for (;;) {
-      const operator = operators.find((one) => this.take(one));
+      const operator = operators.find((candidate) => this.take(candidate));
       if (operator === undefined) return left;
       left = { kind: "binary", operator, left, right: this.binary(level + 1) };
     }
@@ -108,7 +108,7 @@ class Parser {
   }
 
   private unary(): Expression {
-    const operator = ["-", "+", "~"].find((one) => this.take(one));
+    const operator = ["-", "+", "~"].find((candidate) => this.take(candidate));
     return operator === undefined ? this.postfixed(this.atom()) : this.prefixed(operator, null);
   }
 

@@ -31,8 +31,8 @@ export function tokenize(source: string): Token[] {
 function tokenAt(source: string, at: number): Token | null {
   for (const [kind, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at;
-    const found = pattern.exec(source);
-    if (found !== null) return { kind, text: found[0] };
+    const match = pattern.exec(source);
+    if (match !== null) return { kind, text: match[0] };
   }
   return null;
 }

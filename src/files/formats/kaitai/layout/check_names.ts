@@ -13,13 +13,16 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
     if (type.kind === "own") {
       const { params, name } = names.typeOf(type.path, from, field);
-      const given = type.given.length;
-      if (given !== params.length) {
-        refuse(field, `${field.id} gives ${given} params; expected ${params.length} for ${name}`);
+      const argumentCount = type.given.length;
+      if (argumentCount !== params.length) {
+        refuse(
+          field,
+          `${field.id} gives ${argumentCount} params; expected ${params.length} for ${name}`,
+        );
       }
     }
     if (type.kind !== "switch") return;
-    for (const [, one] of type.cases) checkType(one, field, from);
+    for (const [, caseType] of type.cases) checkType(caseType, field, from);
     if (type.other !== null) checkType(type.other, field, from);
   };
   function* check(type: LayoutType): Work<void> {
@@ -45,10 +48,10 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
     refuse(field, `${field.id} has -assay-key; expected that only on a list of structures`);
   }
   const element = names.typeOf(type.path, from, field);
-  const found = element.fields.find(({ id }) => id === key);
+  const keyField = element.fields.find(({ id }) => id === key);
   // A computed byte order is a switch between two numbers.
   const isKey =
-    found?.repeat === null && /^(integer|float|text|bits|switch|own)$/.test(found.type.kind);
+    keyField?.repeat === null && /^(integer|float|text|bits|switch|own)$/.test(keyField.type.kind);
   if (!isKey)
     refuse(
       field,
@@ -132,15 +135,15 @@ function expressionsOf({ condition, repeat, valid, type }: LayoutField): Express
     rule.kind === "one-of" ? rule.rules : rule.kind === "in-enum" ? [] : [rule.rule],
   );
   const others = [condition, repeat?.kind === "to-end" ? null : (repeat?.rule ?? null)];
-  return [...others.filter((one) => one !== null), ...rules, ...expressionsIn(type)];
+  return [...others.filter((expression) => expression !== null), ...rules, ...expressionsIn(type)];
 }
 
 function expressionsIn(type: FieldType): readonly Expression[] {
   if (type.kind === "switch") {
-    const all = type.cases.flatMap(([key, one]) => [key, ...expressionsIn(one)]);
+    const all = type.cases.flatMap(([key, caseType]) => [key, ...expressionsIn(caseType)]);
     return [type.on, ...all, ...(type.other === null ? [] : expressionsIn(type.other))];
   }
   const size = "extent" in type ? (type.extent?.size ?? null) : null;
-  const given = type.kind === "own" ? type.given : [];
-  return size === null ? given : [size, ...given];
+  const args = type.kind === "own" ? type.given : [];
+  return size === null ? args : [size, ...args];
 }

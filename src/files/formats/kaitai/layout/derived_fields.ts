@@ -34,7 +34,7 @@ export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => bo
 }
 
 function sizesOf(type: FieldType): (Expression | null)[] {
-  if (type.kind === "switch") return type.cases.flatMap(([, one]) => sizesOf(one));
+  if (type.kind === "switch") return type.cases.flatMap(([, caseType]) => sizesOf(caseType));
   return "extent" in type ? [type.extent?.size ?? null] : [];
 }
 

@@ -36,8 +36,8 @@ function partsOf(caption: string, node: YamlNode): TemplatePart[] | null {
   try {
     return caption.split(/\{([^{}]*)\}/).map((part, i): TemplatePart => {
       if (i % 2 === 0) return { text: part, value: null, format: null };
-      const [, name = "", given] = /^([^:]*)(?::([^:]*))?/.exec(part) ?? [];
-      const format = given === "hex" || given === "str" ? given : null;
+      const [, name = "", formatName] = /^([^:]*)(?::([^:]*))?/.exec(part) ?? [];
+      const format = formatName === "hex" || formatName === "str" ? formatName : null;
       return { text: name, value: parseExpression(name, node), format };
     });
   } catch (error) {

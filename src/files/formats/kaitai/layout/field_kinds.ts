@@ -26,8 +26,8 @@ export function leafAtBit(leaf: LayoutLeaf, firstBit: number): LayoutLeaf {
   return { ...leaf, shown: (bytes) => formatOrHex(bytes, leaf.read(bytes, firstBit)) };
 }
 
-function formatOrHex(bytes: Uint8Array, found: ParsedField | null): string {
-  return found === null ? hex(bytes) : formatParsedField(found);
+function formatOrHex(bytes: Uint8Array, parsedField: ParsedField | null): string {
+  return parsedField === null ? hex(bytes) : formatParsedField(parsedField);
 }
 
 /** The properties shared by all fields or structures at one path without indexes, such as `units[].hp`. */
@@ -190,10 +190,10 @@ export class FieldKinds {
       this.last = likely;
       return likely;
     }
-    const found = this.find(outer, field, type, holder);
-    this.last.following = found;
-    this.last = found;
-    return found;
+    const kind = this.find(outer, field, type, holder);
+    this.last.following = kind;
+    this.last = kind;
+    return kind;
   }
 
   private find(

@@ -20,8 +20,8 @@ export const IGNORE_LEFTOVER_KEY = "-assay-ignore-after-terminator";
 /** Whether a field of this type may have bytes after its terminator. */
 export function mayHaveLeftover(type: FieldType): boolean {
   if (type.kind === "switch") {
-    return [...type.cases.map(([, one]) => one), type.other].some(
-      (one) => one !== null && mayHaveLeftover(one),
+    return [...type.cases.map(([, caseType]) => caseType), type.other].some(
+      (caseType) => caseType !== null && mayHaveLeftover(caseType),
     );
   }
   if (type.kind !== "text" && type.kind !== "bytes") return false;

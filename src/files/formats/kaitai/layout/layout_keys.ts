@@ -67,7 +67,7 @@ export function checkKeys(
     const isAssayKey = key.startsWith("-assay-");
     if (keys.has(key) || ASSAY_KEYS.includes(key) || (key.startsWith("-") && !isAssayKey)) continue;
     const known = isAssayKey ? ASSAY_KEYS : [...keys];
-    if (isAssayKey || parsingKeysNear(keys).some((one) => mayMean(key, one))) {
+    if (isAssayKey || parsingKeysNear(keys).some((candidate) => mayMean(key, candidate))) {
       const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
       refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
     }

@@ -64,13 +64,13 @@ export function findType(
   [first = "", ...rest]: readonly string[],
   files: Files,
 ): LayoutType | null {
-  let found: LayoutType | null = null;
-  for (let at: LayoutType | null = from; at !== null && found === null; at = at.outer) {
-    found = at.types.get(first) ?? (at.name === first ? at : null);
+  let resolved: LayoutType | null = null;
+  for (let at: LayoutType | null = from; at !== null && resolved === null; at = at.outer) {
+    resolved = at.types.get(first) ?? (at.name === first ? at : null);
   }
-  found ??= files.get(first) ?? null;
-  for (const name of rest) found = found?.types.get(name) ?? null;
-  return found;
+  resolved ??= files.get(first) ?? null;
+  for (const name of rest) resolved = resolved?.types.get(name) ?? null;
+  return resolved;
 }
 
 export function findEnum(
@@ -81,8 +81,8 @@ export function findEnum(
   const name = path.at(-1) ?? "";
   if (path.length > 1) return findType(from, path.slice(0, -1), files)?.enums.get(name) ?? null;
   for (let at: LayoutType | null = from; at !== null; at = at.outer) {
-    const found = at.enums.get(name);
-    if (found !== undefined) return found;
+    const layoutEnum = at.enums.get(name);
+    if (layoutEnum !== undefined) return layoutEnum;
   }
   return null;
 }

@@ -19,7 +19,7 @@ export function mainLayout(layouts: readonly LayoutText[]): LayoutText | undefin
 }
 
 function importsOf({ file, text }: LayoutText): string[] {
-  const imports = importsIn(readYaml(file, text)).map((one) => textOf(one, "an import"));
+  const imports = importsIn(readYaml(file, text)).map((node) => textOf(node, "an import"));
   return imports.map(importedFile).filter((other) => other !== file);
 }
 

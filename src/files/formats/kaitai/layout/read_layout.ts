@@ -95,18 +95,18 @@ export function* readLayoutInSlices(
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
       const path = textOf(item, "an import");
-      const found = readImport(path, name);
-      if (found === null) {
+      const imported = readImport(path, name);
+      if (imported === null) {
         const place = path.startsWith("/")
           ? `${path.slice(1)}.ksy beside the layout, or in a folder above`
           : `${path}.ksy`;
         refuse(item, `the import ${path} isn't there; expected the file ${place}`);
       }
-      if (seen.has(found.file)) continue;
-      seen.add(found.file);
+      if (seen.has(imported.file)) continue;
+      seen.add(imported.file);
       if (seen.size > LIMITS.layout_files)
         refuse(item, `more than ${LIMITS.layout_files} files; expected fewer imports`);
-      yield* readSource(found.file, found.text);
+      yield* readSource(imported.file, imported.text);
     }
     return type;
   }
@@ -169,7 +169,7 @@ function* readType(
     outer,
     file,
     line,
-    params: itemsOf(entries.get("params"), "params").map((one) => paramOf(one, warn)),
+    params: itemsOf(entries.get("params"), "params").map((param) => paramOf(param, warn)),
     fields,
     types,
     enums: enumsOf(entries.get("enums"), warn),
@@ -216,7 +216,7 @@ function computedEndian(node: YamlNode | undefined, warn: Warn): ComputedEndian 
         const value = key === "_" ? null : parseExpression(key, order);
         return [value, orderOf(order, key) === "le"] as const;
       })
-      .toSorted(([one], [other]) => Number(one === null) - Number(other === null)),
+      .toSorted(([a], [b]) => Number(a === null) - Number(b === null)),
   };
 }
 
@@ -282,13 +282,13 @@ function instancesOf(
   defaults: FieldDefaults,
 ): LayoutType["instances"] {
   const instances = new Map<string, () => LayoutInstance>();
-  for (const [name, given] of all) {
-    const members = membersOf(given, name);
+  for (const [name, node] of all) {
+    const members = membersOf(node, name);
     if (members.has("value")) checkKeys(name, members, KEYS.value, defaults.warn);
     else checkFieldKeys(name, members, true, defaults.warn);
     let known: LayoutInstance | null = null;
     instances.set(name, () => {
-      known ??= instanceOf(name, given, defaults);
+      known ??= instanceOf(name, node, defaults);
       return known;
     });
   }
@@ -298,8 +298,8 @@ function instancesOf(
 function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): LayoutInstance {
   const members = membersOf(node, name);
   const at = (key: string) => {
-    const found = members.get(key);
-    return found === undefined ? null : expressionOf(found, key);
+    const valueNode = members.get(key);
+    return valueNode === undefined ? null : expressionOf(valueNode, key);
   };
   const place: SourceLocation = { file: node.file, line: node.line };
   const value = at("value");

@@ -38,9 +38,9 @@ function bitsOfStruct(type: LayoutType, files: Files, level: number): number {
   if (level > LIMITS.layout_levels) {
     throw new Error(`${type.name} is nested in more than ${LIMITS.layout_levels} types`);
   }
-  const found = sizeCache.get(type);
-  if (typeof found === "number") return found;
-  if (found !== undefined) throw new Error(found);
+  const cached = sizeCache.get(type);
+  if (typeof cached === "number") return cached;
+  if (cached !== undefined) throw new Error(cached);
   sizeCache.set(type, `${type.name} has no size: it contains itself`);
   try {
     const bits = bitsOfFields(type, type.fields, files, level);
@@ -77,14 +77,16 @@ function fieldBits(type: FieldType, from: LayoutType, files: Files, level: numbe
   if (type.kind === "bits") return type.bits;
   if (type.kind === "contents") return 8 * type.expected.length;
   if (type.kind === "switch") {
-    const all = [...type.cases.map(([, one]) => one), type.other];
-    const sizes = all.map((one) => (one === null ? null : fieldBits(one, from, files, level)));
+    const all = [...type.cases.map(([, caseType]) => caseType), type.other];
+    const sizes = all.map((caseType) =>
+      caseType === null ? null : fieldBits(caseType, from, files, level),
+    );
     return sizes.every((size) => size === sizes[0]) ? (sizes[0] ?? null) : null;
   }
   if ("extent" in type && type.extent !== null) {
     const { size } = type.extent;
     return size?.kind === "value" && typeof size.value === "number" ? 8 * size.value : null;
   }
-  const own = type.kind === "own" ? findType(from, type.path, files) : null;
-  return own && bitsOfStruct(own, files, level + 1);
+  const userType = type.kind === "own" ? findType(from, type.path, files) : null;
+  return userType && bitsOfStruct(userType, files, level + 1);
 }

@@ -37,5 +37,5 @@ export function withUnusedBits(fields: readonly LayoutField[]): LayoutField[] {
 
 export function mayBeBits(type: FieldType | null): boolean {
   if (type?.kind !== "switch") return type?.kind === "bits";
-  return mayBeBits(type.other) || type.cases.some(([, one]) => mayBeBits(one));
+  return mayBeBits(type.other) || type.cases.some(([, caseType]) => mayBeBits(caseType));
 }

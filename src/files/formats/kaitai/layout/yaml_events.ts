@@ -36,7 +36,7 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
     refuse({ file, line: text.slice(0, at).split("\n").length }, `this is not YAML: ${words}`);
   }
   if (events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
-    const line = text.split("\n").findLastIndex((one) => /^(---|\.\.\.)/.test(one)) + 1;
+    const line = text.split("\n").findLastIndex((lineText) => /^(---|\.\.\.)/.test(lineText)) + 1;
     refuse({ file, line }, "a second document begins here; expected one layout in a file");
   }
   return { text, events };
@@ -46,16 +46,16 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
 function explainYamlError(
   reason: string,
   text: string,
-  found: number,
+  errorOffset: number,
 ): { at: number; words: string } {
   const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf("\n") + 1;
   // A key without a colon goes on in the next line, where the parser stops.
-  const above = text.slice(0, lineStart(found)).trimEnd();
+  const above = text.slice(0, lineStart(errorOffset)).trimEnd();
   const isKeyAbove =
     reason.includes("multiline key") ||
-    (/^[ \w-]+:$/.test(text.slice(lineStart(found), found + 1)) &&
+    (/^[ \w-]+:$/.test(text.slice(lineStart(errorOffset), errorOffset + 1)) &&
       /^[ -]*\w[\w-]*(:[^ ]| [^:]*$)/.test(above.slice(lineStart(above.length))));
-  const at = isKeyAbove ? above.length : found;
+  const at = isKeyAbove ? above.length : errorOffset;
   const before = text.slice(lineStart(at), at);
   const errorHere = (words: string) => ({ at, words });
   if (reason.startsWith("nesting"))

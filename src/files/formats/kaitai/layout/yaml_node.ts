@@ -90,12 +90,13 @@ class Converter {
 
   /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
   private resolveAlias(name: string, place: SourceLocation, level: number): YamlNode {
-    const found = this.anchors.get(name);
-    if (found === undefined) refuse(place, `*${name} names no anchor; expected &${name} before it`);
-    if (found === null)
+    const anchored = this.anchors.get(name);
+    if (anchored === undefined)
+      refuse(place, `*${name} names no anchor; expected &${name} before it`);
+    if (anchored === null)
       refuse(place, `more than ${MAX_YAML_DEPTH} levels: *${name} is inside &${name}`);
-    this.add(found.count, level + found.levels, place);
-    return found.node;
+    this.add(anchored.count, level + anchored.levels, place);
+    return anchored.node;
   }
 
   private convert(
@@ -107,15 +108,21 @@ class Converter {
     const place = { file: this.file, line: start < 0 ? line : this.lineAt(start) };
     this.add(1, level, place);
     // Members that are spread into an object take more memory, and a layout may have 200,000 nodes.
-    const { file, line: own } = place;
+    const { file, line: nodeLine } = place;
     if (event.type === EVENT_ID.SCALAR) {
       const isQuoted = event.style !== SCALAR_STYLE.PLAIN;
-      return { kind: "text", text: getScalarValue(this.text, event), isQuoted, file, line: own };
+      return {
+        kind: "text",
+        text: getScalarValue(this.text, event),
+        isQuoted,
+        file,
+        line: nodeLine,
+      };
     }
     if (event.type === EVENT_ID.SEQUENCE) {
       const items: YamlNode[] = [];
       while (!this.consumeEnd()) items.push(this.node(place.line, level + 1));
-      return { kind: "list", items, file, line: own };
+      return { kind: "list", items, file, line: nodeLine };
     }
     const entries = new Map<string, YamlNode>();
     while (!this.consumeEnd()) {
@@ -128,7 +135,7 @@ class Converter {
       if (entries.has(name.text)) refuse(name, `${name.text} is given twice; expected it once`);
       entries.set(name.text, this.node(name.line, level + 1));
     }
-    return { kind: "map", entries, file, line: own };
+    return { kind: "map", entries, file, line: nodeLine };
   }
 
   /** In `{doc: Trees, grown}`, the parser takes `grown` for a key without a value. */

@@ -20,10 +20,15 @@ export function* annotateAsText(
   const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
     lines.add(start, end, `@${hexOffset(start)}`);
   });
-  yield* listFields(walkFor(layout, dump).withValues(), parsed, lines.text, (found, ...path) => {
-    unnamed.name(found.start, found.end);
-    lines.add(found.start, found.end, ...path, " = ", shownValue(found));
-  });
+  yield* listFields(
+    walkFor(layout, dump).withValues(),
+    parsed,
+    lines.text,
+    (parsedField, ...path) => {
+      unnamed.name(parsedField.start, parsedField.end);
+      lines.add(parsedField.start, parsedField.end, ...path, " = ", shownValue(parsedField));
+    },
+  );
   unnamed.end();
   yield lines.text.take();
 }
@@ -55,13 +60,13 @@ export function* listNamesAndValues(
     addParts(start, end, (at) => `@${hexOffset(at)}`);
   });
   const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
-  yield* listFields(walkFor(layout, dump).withValues(), parsed, text, (found, ...path) => {
-    const { start, end, type } = found;
-    unused.take(found);
+  yield* listFields(walkFor(layout, dump).withValues(), parsed, text, (parsedField, ...path) => {
+    const { start, end, type } = parsedField;
+    unused.take(parsedField);
     unnamed.name(start, end);
     if (type.kind !== "bytes" || end - start <= PART_BYTES) {
-      const bytes = hidesBytes(found, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
-      add(...path, " = ", shownValue(found), bytes);
+      const bytes = hidesBytes(parsedField, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
+      add(...path, " = ", shownValue(parsedField), bytes);
     } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
   });
   unused.end();
@@ -74,11 +79,11 @@ function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
   return new DumpWalk(layout, dump).withInstances();
 }
 
-function shownValue(found: ParsedField): string {
-  const { kind, label } = found.type;
+function shownValue(parsedField: ParsedField): string {
+  const { kind, label } = parsedField.type;
   if (label === "nothing") return "nothing";
-  if (kind === "text") return `"${formatParsedField(found)}"`;
-  const value = found.value();
+  if (kind === "text") return `"${formatParsedField(parsedField)}"`;
+  const value = parsedField.value();
   if (kind === "value" && typeof value === "string") return `"${formatLayoutValue(value)}"`;
   if (kind !== "contents" || !(value instanceof Uint8Array)) return formatLayoutValue(value);
   // Constants are mostly text.
@@ -98,14 +103,14 @@ export function* annotateAsJson(
   let separator = "\n";
   text.add('{"fields":[');
   // JSON is for programs, so single-value structures aren't collapsed.
-  yield* listFields(walkFor(layout, dump), parsed, text, (found, ...path) => {
-    const value = found.value();
+  yield* listFields(walkFor(layout, dump), parsed, text, (parsedField, ...path) => {
+    const value = parsedField.value();
     const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
     const members = [
-      `"offset":${found.start}`,
-      `"size_bytes":${found.end - found.start}`,
+      `"offset":${parsedField.start}`,
+      `"size_bytes":${parsedField.end - parsedField.start}`,
       `"field":${JSON.stringify(path.join(""))}`,
-      `"type":${JSON.stringify(found.type.label)}`,
+      `"type":${JSON.stringify(parsedField.type.label)}`,
       `"value":${jsonOf(value)}${name}`,
     ];
     text.add(`${separator}{${members.join(",")}}`);

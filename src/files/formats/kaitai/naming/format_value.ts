@@ -28,12 +28,12 @@ export function formatLayoutValue(value: LayoutValue): string {
 }
 
 /** Formats a parsed field for display. Invalid UTF-8 bytes are escaped rather than replaced. */
-export function formatParsedField(found: ParsedField): string {
-  const { field, type, bits } = found;
+export function formatParsedField(parsedField: ParsedField): string {
+  const { field, type, bits } = parsedField;
   // Unused bits are shown in binary, because they don't represent a number.
   if (field?.after && type.kind === "bits") return `0b${bits.toString(2).padStart(type.bits, "0")}`;
-  const bytes = found.utf8();
-  return bytes === null ? formatLayoutValue(found.value()) : utf8Text(bytes);
+  const bytes = parsedField.utf8();
+  return bytes === null ? formatLayoutValue(parsedField.value()) : utf8Text(bytes);
 }
 
 /** The shortest digits that read back as the same number. */

@@ -4,18 +4,18 @@ import type { FieldExtent } from "../layout/field_type.ts";
 import type { ParsedField } from "../walk/parsed_field.ts";
 
 /** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
-export function hidesBytes(found: ParsedField, dump: Uint8Array): boolean {
-  const { type, valueStart, valueEnd, end } = found;
+export function hidesBytes(parsedField: ParsedField, dump: Uint8Array): boolean {
+  const { type, valueStart, valueEnd, end } = parsedField;
   if (type.kind === "value") return true;
   if (type.kind === "float") {
-    const value = found.value();
+    const value = parsedField.value();
     return value instanceof FloatValue && Number.isNaN(value.value);
   }
   if (!("extent" in type)) return false;
   if (!isUsualEnd(dump.subarray(valueEnd, end), type.extent)) return true;
-  if (type.kind !== "text" || found.utf8() !== null) return false;
+  if (type.kind !== "text" || parsedField.utf8() !== null) return false;
   // Decoders replace or drop invalid bytes, and Shift JIS has several codes for some characters.
-  const text = String(found.value());
+  const text = String(parsedField.value());
   const unit = Number(/^UTF-(16|32)/.exec(type.encoding)?.[1] ?? 8) / 8;
   const units = unit === 4 ? [...text].length : text.length;
   return /[\ufffd\p{Surrogate}]/u.test(text) || units * unit !== valueEnd - valueStart;
@@ -46,12 +46,12 @@ export class UnusedBitLines {
   }
 
   /** Takes the next field, and lists the unused bits before it. */
-  take(found: ParsedField): void {
-    const { type, firstBit } = found;
+  take(parsedField: ParsedField): void {
+    const { type, firstBit } = parsedField;
     if (type.kind !== "bits" || firstBit !== this.last?.endBit) this.end();
     if (type.kind !== "bits") return;
     const [endBit, { isLittleEndian }] = [firstBit + type.bits, type];
-    this.last = endBit % 8 === 0 ? null : { path: found.path(), endBit, isLittleEndian };
+    this.last = endBit % 8 === 0 ? null : { path: parsedField.path(), endBit, isLittleEndian };
   }
 
   /** Lists the unused bits after the last field. */

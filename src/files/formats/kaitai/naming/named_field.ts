@@ -26,7 +26,7 @@ interface FieldOnPath {
 export function describeUnknownField(layout: LayoutFile, name: string): string | null {
   const path = readPath(name) ?? [];
   const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
-  const unknown = [path, ...keys].find((one) => fieldsAlong(layout, one) === null);
+  const unknown = [path, ...keys].find((candidate) => fieldsAlong(layout, candidate) === null);
   if (unknown === undefined) return null;
   const text = unknown === path ? name : pathText(wildcardPath(unknown));
   const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
@@ -69,16 +69,16 @@ function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | n
     // The last step may name a whole list: `units`.
     const fits = ({ id, repeat }: LayoutField) =>
       id === step.name && (next === undefined || isElement === (repeat !== null));
-    const found = types.flatMap((within) =>
+    const matches = types.flatMap((within) =>
       withUnusedBits(within.fields)
         .filter(fits)
         .map((field) => ({ path: path.slice(0, i + 1), field, within })),
     );
-    if (found.length === 0) return null;
-    passed.push(...found);
+    if (matches.length === 0) return null;
+    passed.push(...matches);
     // Many cases of a switch may have the same type, at each level.
     types = [
-      ...new Set(found.flatMap(({ field, within }) => typesOf(field.type, field, within, names))),
+      ...new Set(matches.flatMap(({ field, within }) => typesOf(field.type, field, within, names))),
     ];
   }
   return passed.length === 0 ? null : passed;
@@ -98,17 +98,17 @@ function typesOf(
 
 /** The paths of all fields, without following recursive types. */
 function namesIn({ main, names }: LayoutFile): string[] {
-  const found: string[] = [];
+  const paths: string[] = [];
   const add = (type: LayoutType, prefix: string, around: readonly LayoutType[]): void => {
     for (const field of type.fields) {
-      if (found.length >= MAX_NAMES || around.includes(type)) return;
+      if (paths.length >= MAX_NAMES || around.includes(type)) return;
       const name = `${prefix}${field.id}${field.repeat === null ? "" : "[]"}`;
-      found.push(name);
+      paths.push(name);
       for (const inner of typesOf(field.type, field, type, names)) {
         add(inner, `${name}.`, [...around, type]);
       }
     }
   };
   add(main, "", []);
-  return found;
+  return paths;
 }

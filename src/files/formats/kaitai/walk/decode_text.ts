@@ -21,15 +21,15 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The usual name of an encoding, however it is written: `utf-16-le` is `UTF-16LE`. Throws an Error if it is unknown. */
-export function encodingNamed(given: string): string {
-  const plain = given
+export function encodingNamed(label: string): string {
+  const plain = label
     .toLowerCase()
     .replace(/[-_\s]/g, "")
     .replace(/^cs(?=.)/, "");
-  const [pattern, name] = NAMES.find(([one]) => one.test(plain)) ?? [];
+  const [pattern, name] = NAMES.find(([candidate]) => candidate.test(plain)) ?? [];
   const known =
     pattern === undefined || name === undefined
-      ? given
+      ? label
       : plain
           .replace(pattern, name)
           .replace(/(?<=^(?:UTF|EUC)-.*)[a-z]+/, (end) => end.toUpperCase());

@@ -77,8 +77,8 @@ export class FieldPlan implements ExpressionInput {
 
   /** An earlier field of the same structure. */
   earlier(name = ""): FieldPlan | undefined {
-    const found = this.siblings.get(name);
-    return found !== undefined && found.place < this.place ? found : undefined;
+    const sibling = this.siblings.get(name);
+    return sibling !== undefined && sibling.place < this.place ? sibling : undefined;
   }
 }
 
@@ -137,8 +137,8 @@ export class ElementPlans {
     if (known !== undefined) return known;
     const { field, outer, condition, choice, valid } = plan;
     const read = type?.kind === "own" ? this.typeOf(type, plan) : type;
-    const hasType = (one: FieldKind) =>
-      type === null ? one.leaf?.label === "nothing" : one.type === read;
+    const hasType = (candidate: FieldKind) =>
+      type === null ? candidate.leaf?.label === "nothing" : candidate.type === read;
     const kind = outer.inner.get(field)?.find(hasType);
     if (kind === undefined) return null;
     const made = tryPlan(() => this.typePlan(plan, kind, type));
@@ -198,15 +198,22 @@ export class ElementPlans {
     const { field } = plan;
     const { type, valid } = field;
     const types =
-      type.kind === "switch" ? [type.other, ...type.cases.map(([, one]) => one)] : [type];
+      type.kind === "switch" ? [type.other, ...type.cases.map(([, caseType]) => caseType)] : [type];
     // Sizes are planned lazily with their types, after their inputs were scanned, so mark those inputs now.
-    const sizes = types.flatMap((one) => (one && "extent" in one && one.extent?.size) || []);
+    const sizes = types.flatMap(
+      (possibleType) =>
+        (possibleType && "extent" in possibleType && possibleType.extent?.size) || [],
+    );
     for (const [name] of sizes.flatMap(namesIn)) {
       const earlier = plan.earlier(name);
       if (earlier !== undefined) earlier.isNeeded = true;
     }
     if (type.kind === "switch") {
-      if (types.some((one) => one?.kind === "bits" || one?.kind === "switch"))
+      if (
+        types.some(
+          (possibleType) => possibleType?.kind === "bits" || possibleType?.kind === "switch",
+        )
+      )
         throw new CannotPlan();
       const rules = [type.on, ...type.cases.map(([key]) => key)];
       plan.choice = this.results(plan, rules, (self) =>
@@ -230,36 +237,36 @@ export class ElementPlans {
     return this.results(plan, [rule], (self) => this.expressions.number(rule, self, plan.field));
   }
 
-  /** Creates a cached evaluator for `rules`. `own` holds the field itself if the rules may refer to it as `_`. */
+  /** Creates a cached evaluator for `rules`. `selfFields` holds the field itself if the rules may refer to it as `_`. */
   private results<Result>(
     plan: FieldPlan,
     rules: readonly Expression[],
     evaluate: (self: ParsedStruct) => Result,
-    own: readonly FieldPlan[] = [],
+    selfFields: readonly FieldPlan[] = [],
   ): ExpressionCache<Result> {
-    const fields = new Set(own);
+    const fields = new Set(selfFields);
     const outer = new Set<ExpressionInput>();
     for (const names of rules.flatMap(namesIn)) {
       const [name = ""] = names;
       const earlier = plan.earlier(name);
       if (earlier !== undefined) fields.add(markAsInput(earlier));
-      else if (name !== "_" || own.length === 0) outer.add(this.outerValue(plan, names));
+      else if (name !== "_" || selfFields.length === 0) outer.add(this.outerValue(plan, names));
     }
     const type = plan.outer.type as LayoutType;
     return new ExpressionCache([...fields, ...outer], () => {
       const { holder } = this;
       if (plan.level === 0) return evaluate(holder);
-      const values = new Map([...fields].map((one) => [one.field.id, this.valueOf(one)]));
+      const values = new Map([...fields].map((input) => [input.field.id, this.valueOf(input)]));
       return evaluate({ ...holder, type, values, parent: holder, root: holder.root ?? holder });
     });
   }
 
-  private outerValue(plan: FieldPlan, given: readonly string[]): OuterValue {
+  private outerValue(plan: FieldPlan, path: readonly string[]): OuterValue {
     const { level } = plan;
-    const isParent = level === 1 && given[0] === "_parent";
-    const names = isParent ? given.slice(1) : given;
+    const isParent = level === 1 && path[0] === "_parent";
+    const names = isParent ? path.slice(1) : path;
     // An imported type has another root.
-    let isRoot = given[0] === "_root";
+    let isRoot = path[0] === "_root";
     for (let at: FieldPlan | null = plan; at !== null; at = at.around) {
       isRoot &&= mainOf(at.outer.type as LayoutType) === mainOf(this.holder.type);
     }

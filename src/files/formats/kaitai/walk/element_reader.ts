@@ -215,7 +215,7 @@ export class ElementReader {
     const { kind, isLittleEndian } = this.bits as TypePlan;
     const type = unusedBitsType(-at & 7, isLittleEndian);
     const kinds = kind.field && outer.inner.get(unusedBitsAfter(kind.field));
-    const unused = kinds?.find((one) => one.type === type);
+    const unused = kinds?.find((candidate) => candidate.type === type);
     return unused !== undefined && this.add(unused, -1, at) ? at + (-at & 7) : NEEDS_WALK;
   }
 

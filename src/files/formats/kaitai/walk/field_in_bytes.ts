@@ -18,18 +18,18 @@ export function parseFieldBytes(
   firstBit: number,
 ): ParsedField | null {
   if (field === null || holder === null) return null;
-  const found = new ParsedField(bytes, names);
-  found.enter(holder, field, -1, type, 0, bytes.length);
+  const parsedField = new ParsedField(bytes, names);
+  parsedField.enter(holder, field, -1, type, 0, bytes.length);
   const range = new ByteRange(0, bytes.length);
   if (type.kind === "bits") {
     if (8 * bytes.length < firstBit + type.bits) return null;
     if (firstBit > 0) readBits(range, bytes, firstBit, type.isLittleEndian);
-    found.bits = readBits(range, bytes, type.bits, type.isLittleEndian);
+    parsedField.bits = readBits(range, bytes, type.bits, type.isLittleEndian);
   } else if ("bytes" in type && bytes.length < type.bytes) return null;
   const value = "extent" in type ? measure(bytes, range, type.extent, bytes.length) : null;
   if (value !== null) {
-    found.valueStart = value.start;
-    found.valueEnd = value.end;
+    parsedField.valueStart = value.start;
+    parsedField.valueEnd = value.end;
   }
-  return found;
+  return parsedField;
 }

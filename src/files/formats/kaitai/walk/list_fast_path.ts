@@ -83,14 +83,14 @@ export class ListFastPath {
     plans.enter(struct);
     if (plans.outerValues.some(({ key }) => key === undefined)) return null;
     const end = Math.min(io.end, isEqual ? equal.end : equal.start);
-    const found = isEqual
+    const elements = isEqual
       ? this.skipRun(list, frame, element, end, max)
       : reader.read(io.at, end, frame.element, max, io.bitsLeft > 0);
     // Only the walk records bytes after a terminator.
-    const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
+    const isRead = elements.count > 0 && (isEqual || !plans.hasLeftovers);
     list.failures = isRead ? 0 : list.failures + 1;
     list.waiting = Math.min(list.failures >> 2, MAX_BACKOFF);
-    return isRead ? found : null;
+    return isRead ? elements : null;
   }
 
   /** The bytes around or after `at` that may be skipped. */
@@ -146,8 +146,12 @@ export class ListFastPath {
     const { dump, kinds } = this;
     const typeOf = (type: FieldType, plan: FieldPlan) => {
       if (type.kind !== "own") return null;
-      const own = kinds.layout.names.typeOf(type.path, plan.outer.type as LayoutType, plan.field);
-      return kinds.hasValues && own.shown !== null ? null : own;
+      const userType = kinds.layout.names.typeOf(
+        type.path,
+        plan.outer.type as LayoutType,
+        plan.field,
+      );
+      return kinds.hasValues && userType.shown !== null ? null : userType;
     };
     const place = [struct, outer, element.field as LayoutField] as const;
     const plans = new ElementPlans(dump, this.expressions, typeOf, place);

@@ -18,7 +18,7 @@ export interface DumpParseResult {
 }
 
 /** Writes one field. The path comes in segments, because joining them for millions of fields is slow. */
-type WriteField = (found: ParsedField, ...path: readonly string[]) => void;
+type WriteField = (parsedField: ParsedField, ...path: readonly string[]) => void;
 
 /** Text is yielded in chunks of about this size. */
 const CHUNK_BYTES = 1 << 16;
@@ -34,15 +34,15 @@ export function* listFields(
   let prefix = "";
   try {
     while (walk.next()) {
-      const { found } = walk;
-      const { id } = found.field as LayoutField;
-      if (found.holder !== holder) {
-        holder = found.holder as ParsedStruct;
+      const { found: parsedField } = walk;
+      const { id } = parsedField.field as LayoutField;
+      if (parsedField.holder !== holder) {
+        holder = parsedField.holder as ParsedStruct;
         prefix = pathIn(holder, "", -1);
       }
-      if (found.index < 0) write(found, prefix, id);
-      else write(found, prefix, id, `[${found.index}]`);
-      parsed.end = Math.max(parsed.end, found.end);
+      if (parsedField.index < 0) write(parsedField, prefix, id);
+      else write(parsedField, prefix, id, `[${parsedField.index}]`);
+      parsed.end = Math.max(parsed.end, parsedField.end);
       if (text.length >= CHUNK_BYTES) yield text.take();
     }
   } catch (error) {

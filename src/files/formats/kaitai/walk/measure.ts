@@ -17,19 +17,19 @@ export function measure(
 ): FieldBounds | null {
   const { terminator, include, consume, isToEnd } = extent;
   if (size === null && !isToEnd) {
-    const found = findTerminator(dump, at, limit, terminator as readonly number[]);
-    if (found < 0) {
+    const terminatorAt = findTerminator(dump, at, limit, terminator as readonly number[]);
+    if (terminatorAt < 0) {
       return extent.mustTerminate ? null : { start: at, end: limit, next: limit };
     }
-    const after = found + (terminator as readonly number[]).length;
-    return { start: at, end: include ? after : found, next: consume ? after : found };
+    const after = terminatorAt + (terminator as readonly number[]).length;
+    return { start: at, end: include ? after : terminatorAt, next: consume ? after : terminatorAt };
   }
   const next = size === null ? limit : at + size;
   let end = next;
   if (extent.pad !== null) while (end > at && dump[end - 1] === extent.pad) end--;
   if (terminator !== null) {
-    const found = findTerminator(dump, at, end, terminator);
-    if (found >= 0) end = include ? found + terminator.length : found;
+    const terminatorAt = findTerminator(dump, at, end, terminator);
+    if (terminatorAt >= 0) end = include ? terminatorAt + terminator.length : terminatorAt;
   }
   return { start: at, end, next };
 }
@@ -50,8 +50,8 @@ function findTerminator(
   if (terminator.length === 1) {
     const near = Math.min(until, from + INLINE_SEARCH_BYTES);
     for (let at = from; at < near; at++) if (dump[at] === first) return at;
-    const found = near < until ? dump.subarray(near, until).indexOf(first) : -1;
-    return found < 0 ? -1 : near + found;
+    const index = near < until ? dump.subarray(near, until).indexOf(first) : -1;
+    return index < 0 ? -1 : near + index;
   }
   for (let at = from; at + terminator.length <= until; at += terminator.length) {
     if (terminator.every((byte, i) => dump[at + i] === byte)) return at;

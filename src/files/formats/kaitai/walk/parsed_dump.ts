@@ -294,7 +294,7 @@ export class ParsedDump {
   path(at: number, around: readonly number[] = this.structuresAround(at)): string {
     if (this.kind(at).field === null) return this.name(at);
     // Skip the root structure.
-    return [...around.slice(1), at].map((one) => this.name(one)).join(".");
+    return [...around.slice(1), at].map((row) => this.name(row)).join(".");
   }
 
   /** The structures around a field, the outermost first. */
@@ -309,18 +309,18 @@ export class ParsedDump {
 
   /** The row with the same path and indexes as row `other` of another dump; -1 if there is none. */
   correspondingRow(others: ParsedDump, other: number): number {
-    let found = 0;
-    for (const one of [...others.structuresAround(other), other].slice(1)) {
-      const [{ field }, index] = [others.kind(one), others.index(one)];
-      const end = this.next(found);
-      let at = found + 1;
+    let row = 0;
+    for (const otherRow of [...others.structuresAround(other), other].slice(1)) {
+      const [{ field }, index] = [others.kind(otherRow), others.index(otherRow)];
+      const end = this.next(row);
+      let at = row + 1;
       while (at < end && !(this.kind(at).field === field && this.index(at) === index)) {
         at = this.next(at);
       }
       if (at >= end) return -1;
-      found = at;
+      row = at;
     }
-    return found;
+    return row;
   }
 
   /** Whether `count` rows have the same types and relative positions in both dumps. */
@@ -343,19 +343,19 @@ export class ParsedDump {
     return ((this.dump[bit >>> 3] as number) >> place) & 1;
   }
 
-  private take(found: ParsedField): void {
-    const { field, holder, type, index } = found;
+  private take(parsedField: ParsedField): void {
+    const { field, holder, type, index } = parsedField;
     if (field === null || holder === null) return;
-    this.skipTo(found.start);
+    this.skipTo(parsedField.start);
     const { kind } = this.enter(holder);
-    const start = type.kind === "bits" ? found.firstBit : 8 * found.start;
+    const start = type.kind === "bits" ? parsedField.firstBit : 8 * parsedField.start;
     const at = this.add(this.kinds.of(kind, field, type, holder), index, start);
     if (field.ignoredLeftover !== null && "extent" in type && mayHaveLeftover(type)) {
-      this.addLeftover(at, found, type.extent);
+      this.addLeftover(at, parsedField, type.extent);
     }
     this.holder = holder;
-    this.end = Math.max(this.end, found.end);
-    this.endBit = type.kind === "bits" ? start + type.bits : 8 * found.end;
+    this.end = Math.max(this.end, parsedField.end);
+    this.endBit = type.kind === "bits" ? start + type.bits : 8 * parsedField.end;
   }
 
   /** Adds the next elements of a list without the walk, and moves the frame past them. Returns the number of their rows. */
@@ -363,16 +363,16 @@ export class ParsedDump {
     const { struct, io } = frame;
     const holder = this.open[struct.depth];
     if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return 0;
-    const found = fastPath.next(frame, holder.kind, list);
-    if (found === null) return 0;
+    const elements = fastPath.next(frame, holder.kind, list);
+    if (elements === null) return 0;
     this.skipTo(io.at);
     this.enter(struct);
     const before = this.size;
-    if ("rows" in found) this.addBatch(found.rows);
-    else this.addRun(found, frame.element);
+    if ("rows" in elements) this.addBatch(elements.rows);
+    else this.addRun(elements, frame.element);
     alignToByte(io);
-    io.at = "rows" in found ? found.end : io.at + found.end - found.start;
-    frame.element += found.count;
+    io.at = "rows" in elements ? elements.end : io.at + elements.end - elements.start;
+    frame.element += elements.count;
     this.end = io.at;
     this.endBit = 8 * io.at;
     return this.size - before;

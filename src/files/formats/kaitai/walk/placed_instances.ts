@@ -71,9 +71,9 @@ export class PlacedInstances {
       }
       host.budget.beginExpression();
       try {
-        const found = this.locate(of, name, host);
+        const placed = this.locate(of, name, host);
         this.instance++;
-        if (found !== null) return found;
+        if (placed !== null) return placed;
       } catch (error) {
         // This instance is retried after its dependency has been read.
         if (error instanceof UnreadInstance) return error;
@@ -94,9 +94,9 @@ export class PlacedInstances {
     if (instance.condition !== null && !requireBoolean(evaluate(instance.condition, scope)))
       return null;
     const range = rangeOf(instance, scope);
-    const seen = this.seen.get(instance.field) ?? new Set();
-    if (seen.has(range.at)) return null;
-    this.seen.set(instance.field, seen.add(range.at));
+    const seenOffsets = this.seen.get(instance.field) ?? new Set();
+    if (seenOffsets.has(range.at)) return null;
+    this.seen.set(instance.field, seenOffsets.add(range.at));
     return { of, field: instance.field, range };
   }
 }

@@ -125,7 +125,7 @@ function toleranceOf(
 
 function mayBeFloat(type: FieldType | null): boolean {
   if (type?.kind !== "switch") return type?.kind === "float";
-  return mayBeFloat(type.other) || type.cases.some(([, one]) => mayBeFloat(one));
+  return mayBeFloat(type.other) || type.cases.some(([, caseType]) => mayBeFloat(caseType));
 }
 
 function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {
@@ -230,10 +230,10 @@ class TypeReader {
     }
     const number = NUMBER.exec(name);
     if (number !== null && !/^f[12]/.test(name)) return this.number(name, number, node);
-    const own = USER_TYPE.exec(name);
-    if (own === null) refuse(node, `the type ${JSON.stringify(name)} can't be read`);
-    const [, path = "", given] = own;
-    const list = given === undefined ? null : parseExpression(`[${given}]`, node);
+    const userTypeMatch = USER_TYPE.exec(name);
+    if (userTypeMatch === null) refuse(node, `the type ${JSON.stringify(name)} can't be read`);
+    const [, path = "", argsText] = userTypeMatch;
+    const list = argsText === undefined ? null : parseExpression(`[${argsText}]`, node);
     return {
       kind: "own",
       label: path,
@@ -248,9 +248,9 @@ class TypeReader {
     const bytes = Number(size) as 1 | 2 | 4 | 8;
     const endian = order ?? this.defaults.endian;
     if (bytes > 1 && endian === "computed") {
-      const [little, big] = ["le", "be"].map((one) => {
-        const found = NUMBER.exec(`${name}${one}`) as RegExpExecArray;
-        return this.number(name, found, at);
+      const [little, big] = ["le", "be"].map((suffix) => {
+        const match = NUMBER.exec(`${name}${suffix}`) as RegExpExecArray;
+        return this.number(name, match, at);
       }) as [FieldType, FieldType];
       const yes = { kind: "value", value: true } as const;
       const on = { kind: "name", name: "_is_le" } as const;
@@ -269,8 +269,9 @@ class TypeReader {
   }
 
   private text(name: "str" | "strz", at: YamlNode): FieldType {
-    const given = this.members.get("encoding");
-    const encoding = given === undefined ? this.defaults.encoding : readEncoding(given);
+    const encodingNode = this.members.get("encoding");
+    const encoding =
+      encodingNode === undefined ? this.defaults.encoding : readEncoding(encodingNode);
     if (encoding === null) {
       return refuse(at, `${this.id} has no encoding; expected encoding: UTF-8 here or in meta`);
     }
@@ -285,8 +286,8 @@ class TypeReader {
     const { members } = this;
     const size = optionalExpression(members, "size");
     const isToEnd = flagOf(members.get("size-eos"), "size-eos", false);
-    const given = members.get("terminator");
-    const terminator = given === undefined ? zero : [...bytesOf(given)];
+    const terminatorNode = members.get("terminator");
+    const terminator = terminatorNode === undefined ? zero : [...bytesOf(terminatorNode)];
     if (size === null && !isToEnd && terminator === null) return null;
     const pad = members.get("pad-right");
     return {

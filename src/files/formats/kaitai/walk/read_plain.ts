@@ -35,47 +35,49 @@ export class PlainReader {
     this.written = written;
   }
 
-  /** Reads a field into `found`. Returns an error message if a constant has the wrong bytes, else null. */
+  /** Reads a field into `parsedField`. Returns an error message if a constant has the wrong bytes, else null. */
   read(
-    found: ParsedField,
+    parsedField: ParsedField,
     struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
-    given: ElementaryType | null,
+    declaredType: ElementaryType | null,
   ): string | null {
     const type =
-      given === null || this.written.size === 0 ? given : (this.written.get(given) ?? given);
+      declaredType === null || this.written.size === 0
+        ? declaredType
+        : (this.written.get(declaredType) ?? declaredType);
     if (type?.kind === "bits") {
       const isBegun = io.bitsLeft > 0 && io.lowFirst === type.isLittleEndian;
       const start = isBegun ? io.at - 1 : io.at;
       const size = Math.ceil((type.bits - (isBegun ? io.bitsLeft : 0)) / 8);
       this.requireBytes(struct, field, io, index, size);
-      found.firstBit = 8 * start + (isBegun ? 8 - io.bitsLeft : 0);
-      found.bits = readBits(io, this.dump, type.bits, type.isLittleEndian);
-      found.enter(struct, field, index, type, start, io.at);
+      parsedField.firstBit = 8 * start + (isBegun ? 8 - io.bitsLeft : 0);
+      parsedField.bits = readBits(io, this.dump, type.bits, type.isLittleEndian);
+      parsedField.enter(struct, field, index, type, start, io.at);
       return null;
     }
     // After bit fields, other fields begin at the next whole byte.
     io.bitsLeft = 0;
     if (type === null) {
-      found.enter(struct, field, index, type, io.at, io.at);
+      parsedField.enter(struct, field, index, type, io.at, io.at);
       return null;
     }
     if ("extent" in type) {
       const counted = type.kind === "text" && type.extent.size?.kind === "name" ? type : null;
       const { start, end, next } = this.measure(struct, field, io, index, type.extent, counted);
-      found.enter(struct, field, index, type, io.at, next);
-      found.valueStart = start;
-      found.valueEnd = end;
+      parsedField.enter(struct, field, index, type, io.at, next);
+      parsedField.valueStart = start;
+      parsedField.valueEnd = end;
       io.at = next;
       return null;
     }
     const size = type.kind === "contents" ? type.expected.length : type.bytes;
     this.requireBytes(struct, field, io, index, size);
-    found.enter(struct, field, index, type, io.at, io.at + size);
+    parsedField.enter(struct, field, index, type, io.at, io.at + size);
     io.at += size;
-    return type.kind === "contents" ? this.wrongConstant(found, type.expected) : null;
+    return type.kind === "contents" ? this.wrongConstant(parsedField, type.expected) : null;
   }
 
   /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
@@ -88,18 +90,18 @@ export class PlainReader {
     counted: { readonly encoding: string } | null = null,
   ): FieldBounds {
     const { size: rule } = extent;
-    const given = rule === null ? null : this.expressions.number(rule, struct, field, index);
-    const isCount = given !== null && counted !== null && this.unit !== null;
+    const declaredSize = rule === null ? null : this.expressions.number(rule, struct, field, index);
+    const isCount = declaredSize !== null && counted !== null && this.unit !== null;
     const size = isCount
-      ? bytesOfUnits(this.dump, io.at, given, this.unit, counted.encoding)
-      : given;
+      ? bytesOfUnits(this.dump, io.at, declaredSize, this.unit, counted.encoding)
+      : declaredSize;
     if (size !== null) this.requireBytes(struct, field, io, index, size);
-    const found = measure(this.dump, io, extent, size);
-    if (found === null) {
+    const bounds = measure(this.dump, io, extent, size);
+    if (bounds === null) {
       throw parseErrorAt(struct, field, index, "has no end: its terminator isn't there", io.at);
     }
-    this.budget.spend((found.next - io.at) >> 5);
-    return found;
+    this.budget.spend((bounds.next - io.at) >> 5);
+    return bounds;
   }
 
   private requireBytes(
@@ -124,10 +126,10 @@ export class PlainReader {
     const bytes = this.dump.subarray(start, end);
     if (areEqual(bytes, expected)) return null;
     const areTexts = isPrintable(bytes) && isPrintable(expected);
-    const [found, constant] = [bytes, expected].map((one) =>
-      areTexts ? `"${ascii(one)}"` : hex(one),
+    const [actual, constant] = [bytes, expected].map((content) =>
+      areTexts ? `"${ascii(content)}"` : hex(content),
     );
-    return `is ${found}, expected ${constant} (${field?.file}:${field?.line})`;
+    return `is ${actual}, expected ${constant} (${field?.file}:${field?.line})`;
   }
 }
 

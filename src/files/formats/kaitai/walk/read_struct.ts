@@ -52,7 +52,7 @@ export class StructReader {
     field: LayoutField,
     io: ByteRange,
     index: number,
-    { path, extent, given, parent: chosenParent }: UserType,
+    { path, extent, given: args, parent: chosenParent }: UserType,
   ): ParsedStruct {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {
@@ -73,7 +73,7 @@ export class StructReader {
       try {
         this.expressions.with(struct, field, index, null, (scope) => {
           for (const [i, { id }] of type.params.entries()) {
-            const argument = given[i];
+            const argument = args[i];
             if (argument === undefined) throw new Error(`the parameter ${id} isn't given`);
             values.set(id, evaluate(argument, scope));
           }

@@ -76,12 +76,14 @@ export function differingBytes(
  * consumed the bytes of later fields.
  */
 export function haveSameUnread(expected: ParsedDump, actual: ParsedDump): boolean {
-  const [one, other] = [expected, actual].map((fields) => {
+  const [expectedRest, actualRest] = [expected, actual].map((fields) => {
     let at = fields.unread;
     // Bytes without a name may be inside an ignored structure.
     const isSure = (kind: FieldKind) => kind.field !== null && isComparedLeaf(kind);
     while (at > 1 && !isSure(fields.kind(at - 1))) at--;
     return at < 0 ? null : fields.written.subarray(fields.start(at) >>> 3);
   });
-  return one == null || other == null ? one === other : areEqual(one, other);
+  return expectedRest == null || actualRest == null
+    ? expectedRest === actualRest
+    : areEqual(expectedRest, actualRest);
 }

@@ -33,13 +33,13 @@ export class ValueFields {
   }
 
   /** Reads a structure that begins here; null if its fields must be read instead. */
-  read(given: ParsedStruct, dump: Uint8Array): ValueField | null {
-    const { type, io } = given;
+  read(unreadStruct: ParsedStruct, dump: Uint8Array): ValueField | null {
+    const { type, io } = unreadStruct;
     if (type.shown === null || type.params.length > 0 || io.bitsLeft > 0) return null;
     this.walk ??= this.walkOf(dump);
     // One byte more shows that the structure is too large.
     const part = new ByteRange(io.at, Math.min(io.end, io.at + MAX_BYTES + 1));
-    const struct = tryReadValue(this.walk, { ...given, io: part, values: new Map() });
+    const struct = tryReadValue(this.walk, { ...unreadStruct, io: part, values: new Map() });
     if (struct === null || struct.size === 0) return null;
     const value = this.walk.valueOfStruct(struct);
     return { type: this.typeOf(type), struct, value, size: struct.size as number };
@@ -60,9 +60,9 @@ export class ValueFields {
 }
 
 /** null if the structure can't be read, or has no single value. */
-function tryReadValue(walk: Walk, given: ParsedStruct): ParsedStruct | null {
+function tryReadValue(walk: Walk, unreadStruct: ParsedStruct): ParsedStruct | null {
   try {
-    const struct = walk.readAlone(given);
+    const struct = walk.readAlone(unreadStruct);
     return walk.valueOfStruct(struct) === null ? null : struct;
   } catch (error) {
     if (error instanceof DumpParseError) return null;
@@ -81,9 +81,9 @@ export function valueOfStruct(struct: ParsedStruct, host: ExpressionHost): Layou
   let text = "";
   try {
     for (const { text: words, value: rule, format } of shown) {
-      const given = rule === null ? words : evaluate(rule, scope);
-      const isStruct = given !== null && typeof given === "object" && "struct" in given;
-      const value = isStruct ? valueOfStruct(given.struct, host) : given;
+      const evaluated = rule === null ? words : evaluate(rule, scope);
+      const isStruct = evaluated !== null && typeof evaluated === "object" && "struct" in evaluated;
+      const value = isStruct ? valueOfStruct(evaluated.struct, host) : evaluated;
       if (value === null || Array.isArray(value)) return null;
       const part = formatted(value, format, text);
       if (shown.length === 1) return part;

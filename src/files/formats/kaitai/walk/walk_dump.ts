@@ -272,11 +272,11 @@ export class DumpWalk {
     return this.asides === 0 && (this.placed === null || this.placed.isNew(this.found));
   }
 
-  private enterStruct(...given: ConstructorParameters<typeof WalkFrame>): void {
+  private enterStruct(...frameArgs: ConstructorParameters<typeof WalkFrame>): void {
     this.depth++;
     const known = this.frames[this.depth];
-    if (known === undefined) this.frames[this.depth] = new WalkFrame(...given);
-    else known.reuse(...given);
+    if (known === undefined) this.frames[this.depth] = new WalkFrame(...frameArgs);
+    else known.reuse(...frameArgs);
   }
 
   private endStruct({ struct, aside }: WalkFrame): void {
@@ -317,10 +317,11 @@ export class DumpWalk {
   }
 
   private valueOf(struct: ParsedStruct, field: LayoutField, index: number): LayoutValue {
-    const { found } = this;
-    if (found.type.label === "nothing") return null;
-    if (found.type.kind === "text") this.budget.spend((found.end - found.start) >> 2);
-    return this.expressions.with(struct, field, index, null, () => found.value());
+    const { found: parsedField } = this;
+    if (parsedField.type.label === "nothing") return null;
+    if (parsedField.type.kind === "text")
+      this.budget.spend((parsedField.end - parsedField.start) >> 2);
+    return this.expressions.with(struct, field, index, null, () => parsedField.value());
   }
 
   /** Starts reading an instance that an expression needs. The current field is restored afterwards. */
@@ -336,8 +337,11 @@ export class DumpWalk {
   }
 
   private refuse(): never {
-    const { found, budget, layout } = this;
-    const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
+    const { found: parsedField, budget, layout } = this;
+    const last =
+      parsedField.field === null
+        ? ""
+        : `; it stopped at ${parsedField.path()}, byte ${parsedField.start}`;
     throw new DumpLimitError(
       budget.isCapped
         ? `the dump takes more than ${layout.max_steps} steps to read${last}. That is the limit here (served_layout_steps)`
