@@ -15,10 +15,10 @@ import { respondAsVersion02, VERSION_02 } from "./http/version_02.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
-/** The application: all endpoints for the labs of a registry. Middleware runs in the order in which it is added. */
+/** Creates the Hono app that serves a registry's labs. Middleware runs in registration order. */
 export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
   const app = new Hono<AppEnv>({ strict: true });
-  // Before the middleware, because the forwarded request passes through it.
+  // Registered first: this route re-enters the app, so the middleware would otherwise run twice.
   app.all(`${VERSION_02}/v1/*`, ({ req, env }) => respondAsVersion02(req.raw, env, app.fetch));
 
   app.use(commonHeaders);
@@ -32,16 +32,16 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
   for (const endpoint of ENDPOINTS) {
     const { method, path, operationId } = endpoint;
     app.on(method, path, requestLog(operationId, registry));
-    if (method === "POST") app.post(path, allowOrigin(accessOf(path)));
+    if (method === "POST") app.post(path, allowOrigin(buildPathAccess(path)));
     // A cached response costs so little that it doesn't count toward the rate limit.
     if (isExpensive(endpoint)) app.on(method, path, cache, rateLimit);
     app.on(method, path, (c) => endpoint.respond(c, registry));
   }
-  app.get(`${PAGE_FILES}:file`, webFile);
-  for (const folder of MANUAL_FOLDERS) app.get(`${folder}/*`, manual);
+  app.get(`${PAGE_FILES}:file`, serveWebFile);
+  for (const folder of MANUAL_FOLDERS) app.get(`${folder}/*`, serveManual);
   for (const path of new Set(ENDPOINTS.map((endpoint) => endpoint.path))) {
-    app.options(path, preflight(accessOf(path)));
-    app.all(path, methodNotAllowed(accessOf(path)));
+    app.options(path, preflight(buildPathAccess(path)));
+    app.all(path, methodNotAllowed(buildPathAccess(path)));
   }
 
   app.notFound((c) => notFound(c, registry));
@@ -54,18 +54,18 @@ function isExpensive({ method, takes }: Endpoint): boolean {
   return method === "POST" || takes === "run" || takes === "state";
 }
 
-function accessOf(path: string): PathAccess {
-  const endpoints = ENDPOINTS.filter((one) => one.path === path);
+function buildPathAccess(path: string): PathAccess {
+  const endpoints = ENDPOINTS.filter((endpoint) => endpoint.path === path);
   return {
     methods: endpoints.flatMap(({ method }) => (method === "GET" ? ["GET", "HEAD"] : [method])),
-    isForOwnPages: endpoints.some((one) => one.isForOwnPages),
+    isForOwnPages: endpoints.some((endpoint) => endpoint.isForOwnPages),
   };
 }
 
-async function webFile(c: AppContext): Promise<Response> {
+async function serveWebFile(c: AppContext): Promise<Response> {
   return (await pageFile(c, c.req.path, { "Cache-Control": CACHE_FOREVER })) ?? c.notFound();
 }
 
-async function manual(c: AppContext): Promise<Response> {
+async function serveManual(c: AppContext): Promise<Response> {
   return (await manualFile(c)) ?? c.notFound();
 }

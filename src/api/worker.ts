@@ -15,7 +15,10 @@ async function respond(request: Request, env: Bindings): Promise<Response> {
   return withDrainedBody(request.body, response);
 }
 
-/** Runs the app where a request has 30 s of CPU; a Worker on the free plan has 10 ms. It stores nothing. */
+/**
+ * Runs the app in a Durable Object, where a request gets 30 s of CPU time instead of the 10 ms of a
+ * free-plan Worker. It stores nothing.
+ */
 export class Oracle extends DurableObject<Env> {
   override fetch(request: Request): Response | Promise<Response> {
     return respond(request, this.env);

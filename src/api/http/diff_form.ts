@@ -59,16 +59,16 @@ export async function readDiffForm(
   const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER_FILES_HINT}`;
   const body = await readWholeBody(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
-  const given = Map.groupBy(parts, ({ name }) => name);
-  const problems = [...given].flatMap(([name, all]) => validateParts(name, all));
-  const [expected] = given.get("expected") ?? [];
-  const [actual] = given.get("actual") ?? [];
+  const partsByName = Map.groupBy(parts, ({ name }) => name);
+  const problems = [...partsByName].flatMap(([name, all]) => validateParts(name, all));
+  const [expected] = partsByName.get("expected") ?? [];
+  const [actual] = partsByName.get("actual") ?? [];
   if (expected === undefined) problems.push(partIssue("expected", missing("expected")));
   if (actual === undefined) problems.push(partIssue("actual", missing("actual")));
   if (problems.length > 0 || expected === undefined || actual === undefined) {
     throw new Problem("invalid-body", problems);
   }
-  const options = optionsFrom((option) => valueIn(given.get(option.name) ?? [], option));
+  const options = optionsFrom((option) => valueIn(partsByName.get(option.name) ?? [], option));
   return { expected, actual, options };
 }
 

@@ -49,11 +49,11 @@ export function choiceOf<const T extends string | null>(...values: readonly T[])
   return fromPredicate((value) => (values as readonly unknown[]).includes(value));
 }
 
-export function either<A, B>(one: BodyShape<A>, other: BodyShape<B>): BodyShape<A | B> {
+export function either<A, B>(first: BodyShape<A>, second: BodyShape<B>): BodyShape<A | B> {
   return (value, path, issues) => {
     const firstIssues: ValidationIssue[] = [];
-    const read = one(value, path, firstIssues);
-    return firstIssues.length === 0 ? read : other(value, path, issues);
+    const read = first(value, path, firstIssues);
+    return firstIssues.length === 0 ? read : second(value, path, issues);
   };
 }
 
@@ -61,7 +61,7 @@ export function listOf<T>(entry: BodyShape<T>, max: number): BodyShape<T[]> {
   return (value, path, issues) => {
     if (!Array.isArray(value)) issues.push({ path, what: null });
     else if (value.length > max) issues.push({ path, what: { entries: value.length, max } });
-    else return value.map((one, index) => entry(one, [...path, index], issues));
+    else return value.map((element, index) => entry(element, [...path, index], issues));
     return [];
   };
 }
@@ -74,7 +74,10 @@ export function recordOf<T>(member: BodyShape<T>): BodyShape<Record<string, T>> 
       return {};
     }
     return Object.fromEntries(
-      Object.entries(value).map(([name, one]) => [name, member(one, [...path, name], issues)]),
+      Object.entries(value).map(([name, fieldValue]) => [
+        name,
+        member(fieldValue, [...path, name], issues),
+      ]),
     );
   };
 }
@@ -92,8 +95,8 @@ export function membersOf<T extends Record<string, unknown>>(
     const read = Object.entries(members).map(([name, member]) => {
       const isGiven = Object.hasOwn(value, name);
       if (!isGiven && Object.hasOwn(optional, name)) return [name, optional[name]];
-      const given = isGiven ? value[name] : undefined;
-      return [name, member(given, [...path, name], issues)];
+      const fieldValue = isGiven ? value[name] : undefined;
+      return [name, member(fieldValue, [...path, name], issues)];
     });
     const unknown = Object.keys(value).filter((name) => !Object.hasOwn(members, name));
     if (unknown.length > 0) issues.push({ path, what: { unknown } });

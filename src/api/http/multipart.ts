@@ -80,9 +80,9 @@ function parameterOf(disposition: string, name: string): string | null {
   // RFC 8187. Rust's reqwest uses it for a name with a slash.
   const extended = new RegExp(`;\\s*${name}\\*=utf-8'[\\w-]*'([^\\s;]*)`, "i");
   const pattern = new RegExp(`;\\s*${name}=(?:"((?:\\\\.|[^"\\\\])*)"|([^\\s;]*))`, "i");
-  const found = pattern.exec(disposition);
-  if (found === null) return percentDecoded(extended.exec(disposition)?.[1]);
-  const text = found[1]?.replace(/\\(["\\])/g, "$1") ?? found[2] ?? "";
+  const match = pattern.exec(disposition);
+  if (match === null) return percentDecoded(extended.exec(disposition)?.[1]);
+  const text = match[1]?.replace(/\\(["\\])/g, "$1") ?? match[2] ?? "";
   return text.replaceAll("%22", '"');
 }
 

@@ -9,10 +9,10 @@ export function findOrThrow<T extends { readonly id: string }>(
   id: string,
   parameter: string,
   lacking: string,
-  known = `one of ${all.map((one) => one.id).join(", ")}`,
+  known = `one of ${all.map((candidate) => candidate.id).join(", ")}`,
 ): T {
-  const found = all.find((one) => one.id === id);
-  if (found !== undefined) return found;
+  const match = all.find((candidate) => candidate.id === id);
+  if (match !== undefined) return match;
   const shown = JSON.stringify(id.slice(0, 80));
   throw new Problem("not-found", [{ parameter, detail: `${lacking} ${shown}; expected ${known}` }]);
 }

@@ -62,7 +62,7 @@ export function readQuery<D extends QueryDeclaration>(
   declaration: D,
   others: readonly string[],
 ): Query<D> {
-  const given = valuesByName(url);
+  const queryValues = valuesByName(url);
   const problems: ProblemItem[] = [];
   const values: Record<string, unknown> = {};
   const rest = new Map<string, string>();
@@ -72,7 +72,7 @@ export function readQuery<D extends QueryDeclaration>(
       older === undefined ? [] : [[older, name]],
     ),
   );
-  for (const [name, texts] of given) {
+  for (const [name, texts] of queryValues) {
     const text = texts[0] as string;
     const declared = renamed.get(name) ?? name;
     if (!known.includes(declared)) {
@@ -87,7 +87,7 @@ export function readQuery<D extends QueryDeclaration>(
         parameter: name,
         detail: `${name} is given ${texts.length} times; expected it once`,
       });
-    } else if (declared !== name && given.has(declared)) {
+    } else if (declared !== name && queryValues.has(declared)) {
       problems.push({
         parameter: name,
         detail: `${name} is an older name of ${declared}, and both are given; expected one of them`,
@@ -110,15 +110,15 @@ const PLAIN_QUERY = /^[^?#]*\?([A-Za-z0-9_.,:;~*&=-]*)$/;
 
 /** All values of each parameter, in order. */
 function valuesByName(url: string): Map<string, string[]> {
-  const given = new Map<string, string[]>();
+  const queryValues = new Map<string, string[]>();
   const plain = PLAIN_QUERY.exec(url)?.[1];
   const pairs = plain === undefined ? new URL(url).searchParams : plainPairs(plain);
   for (const [name, text] of pairs) {
-    const texts = given.get(name);
-    if (texts === undefined) given.set(name, [text]);
+    const texts = queryValues.get(name);
+    if (texts === undefined) queryValues.set(name, [text]);
     else texts.push(text);
   }
-  return given;
+  return queryValues;
 }
 
 /** Parses a query without escapes. Constructing a URLSearchParams would take longer than all other query handling. */

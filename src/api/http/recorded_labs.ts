@@ -50,10 +50,10 @@ export async function openServedLab(c: AppContext, served: ServedLab): Promise<R
   const version = `${deploymentOf(c)} ${served.version}`;
   const files: LabFiles = {
     read: async (path) => {
-      const found = await labFile(c, id, path);
-      return found === null
+      const response = await labFile(c, id, path);
+      return response === null
         ? null
-        : new Uint8Array(await found.arrayBuffer().catch(() => refuseRead(path)));
+        : new Uint8Array(await response.arrayBuffer().catch(() => refuseRead(path)));
     },
   };
   const known = opened.get(id);

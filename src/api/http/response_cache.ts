@@ -98,7 +98,7 @@ class ResponseCache {
         submitted && entry.submitted && !areEqual(submitted.dump, entry.submitted.dump),
     );
     const retained = [entry, ...others].slice(0, MAX_BODIES);
-    const bytes = retained.reduce((sum, one) => sum + one.bytes, 0);
+    const bytes = retained.reduce((sum, cached) => sum + cached.bytes, 0);
     this.entries.use(key, retained, bytes);
   }
 

@@ -11,23 +11,26 @@ import type { RequestRunContext } from "./request_run_context.ts";
 import { readSubmissionJson } from "./submission_json.ts";
 import { readWholeBody } from "./whole_body.ts";
 
-/** A dump in a request. Call only one of `feed` and `readWhole`, once. */
+/** A posted dump. It can be consumed only once, through either `feed` or `readWhole`. */
 export interface PostedDump {
-  /** Whether the dump is the whole body, and not a part of a form or of JSON. */
+  /** True if the dump is the entire request body, rather than a form or JSON field. */
   readonly isRaw: boolean;
-  /** Whether the request leaves open that the bytes are the text of a hash. */
+  /** True if the content type allows the bytes to be a hex hash instead of a dump. */
   readonly mayBeHash: boolean;
-  /** Set if the request leaves open that the bytes are a form's field with a hash. */
+  /** Set if the bytes might be a form field containing a hash instead of a dump. */
   readonly hashField: HashField | null;
   readonly feed: Feed;
-  /** Throws `body-too-large` for more than `max` bytes. `remedy` is the advice for that. */
+  /** Buffers the dump. Above `max` bytes, throws `body-too-large` with `remedy` as the advice. */
   readWhole(max: number, remedy?: string): Promise<Uint8Array>;
 }
 
 /** A dump, or its hash as 64 lower-case hex digits. */
 export type PostedSubmission = PostedDump | string;
 
-/** Reads the body of a request to verify a dump. A raw dump stays unread, so that it can be compared while it arrives. */
+/**
+ * Parses the body of a verify request. A raw dump is left unread, so that the caller can compare it
+ * as it streams in.
+ */
 export async function readPostedSubmission(
   request: Request,
   mediaType: string,
@@ -37,7 +40,8 @@ export async function readPostedSubmission(
     const plan = planBody(request.headers);
     return {
       isRaw: true,
-      // An exam posts a program's --dump as application/octet-stream, and a hash in its place must not pass.
+      // An exam posts --dump output as application/octet-stream. A program that prints its hash
+      // instead of its dump must fail, so never treat that content type as a hash.
       mayBeHash: mediaType !== BYTES_TYPE,
       hashField: mediaType === FORM_TYPE ? URL_ENCODED_HASH : null,
       feed: (push) => readBody(request, plan, LIMITS.body_bytes, push),
@@ -51,17 +55,23 @@ export async function readPostedSubmission(
       ? await readSubmissionJson(body, runContext)
       : (await import("./submission_form.ts")).readSubmissionForm(request.headers, body);
   if (fields.dump === null) return fields.sha256;
-  if (fields.sha256 !== null) await requireHash(fields.dump, fields.sha256);
-  return unwrapped(fields.dump, fields.hashField ?? null);
+  if (fields.sha256 !== null) await requireMatchingHash(fields.dump, fields.sha256);
+  return createBufferedDump(fields.dump, fields.hashField ?? null);
 }
 
-/** The hash that was posted in the place of a dump; null if the bytes are a dump. Throws `invalid-body`. */
+/**
+ * Returns the hash if the client posted one instead of a dump, otherwise null. Throws
+ * `invalid-body`.
+ */
 export function postedHash({ mayBeHash, hashField }: PostedDump, bytes: Uint8Array): string | null {
   if (hashField?.isIn(bytes)) return hashField.read(bytes);
   return mayBeHash ? hashInFile(bytes) : null;
 }
 
-/** Like {@link postedHash}, for a user's own lab, whose dumps may look like a hash or a form. */
+/**
+ * Like {@link postedHash}, but for a custom lab. Its dumps may themselves look like a hash or a
+ * form, so the expected dump is used to tell them apart.
+ */
 export async function postedHashInsteadOf(
   expected: ExpectedDump,
   { mayBeHash, hashField }: PostedDump,
@@ -71,21 +81,21 @@ export async function postedHashInsteadOf(
   return (await hashField.isDump(bytes, expected)) ? null : hashField.read(bytes);
 }
 
-async function requireHash(dump: Uint8Array, sha256: string): Promise<void> {
+async function requireMatchingHash(dump: Uint8Array, sha256: string): Promise<void> {
   const actual = await sha256Hex(dump);
   if (actual === sha256) return;
   const detail = `sha256 is ${sha256}, but the dump has the hash ${actual}; expected only one of them, or two that agree`;
   throw new Problem("invalid-body", [{ detail }]);
 }
 
-function unwrapped(dump: Uint8Array, hashField: HashField | null): PostedDump {
+function createBufferedDump(dump: Uint8Array, hashField: HashField | null): PostedDump {
   return {
     isRaw: false,
     mayBeHash: false,
     hashField,
     async feed(push) {
-      for (let at = 0; at < dump.length; at += CHUNK_BYTES) {
-        await push(dump.subarray(at, at + CHUNK_BYTES));
+      for (let offset = 0; offset < dump.length; offset += CHUNK_BYTES) {
+        await push(dump.subarray(offset, offset + CHUNK_BYTES));
       }
     },
     async readWhole(max, remedy = `expected at most ${max}`) {

@@ -21,18 +21,18 @@ const members = membersOf(
   { sha256: null, dump: null },
 );
 
-type Given = { dump: string; sha256: string | null } | { dump: null; sha256: string };
+type JsonSubmission = { dump: string; sha256: string | null } | { dump: null; sha256: string };
 
-export const submissionShape: BodyShape<Given> = (value, path, issues) => {
+export const submissionShape: BodyShape<JsonSubmission> = (value, path, issues) => {
   if (isObject(value) && (value["sha256"] ?? value["dump"] ?? null) === null) {
     issues.push({ path: [...path, "sha256"], what: null });
   }
-  return members(value, path, issues) as Given;
+  return members(value, path, issues) as JsonSubmission;
 };
 
 /** Other requests have their scenario in these members, so "not known" would puzzle the sender. */
-const withoutScenario: BodyShape<Given> = (value, path, issues) => {
-  const name = ["scenario", "parameters"].find((one) => isObject(value) && one in value);
+const withoutScenario: BodyShape<JsonSubmission> = (value, path, issues) => {
+  const name = ["scenario", "parameters"].find((field) => isObject(value) && field in value);
   if (name === undefined) return submissionShape(value, path, issues);
   throw new Problem("invalid-body", [{ pointer: `/${name}`, detail: SCENARIO_IN_URL }]);
 };
@@ -45,10 +45,10 @@ export async function readSubmissionJson(
   await runContext.beforeParsing(body);
   const json = new InputText(body).text;
   requireSmallApartFromDump(json);
-  const given = parseJson(json, withoutScenario, EXPECTED);
-  if (given.dump === null) return { dump: null, sha256: given.sha256 };
-  const dump = bytesOfBase64(given.dump);
-  if (dump !== null) return { dump, sha256: given.sha256 };
+  const submission = parseJson(json, withoutScenario, EXPECTED);
+  if (submission.dump === null) return { dump: null, sha256: submission.sha256 };
+  const dump = bytesOfBase64(submission.dump);
+  if (dump !== null) return { dump, sha256: submission.sha256 };
   const detail = "dump is not base64; expected the alphabet of RFC 4648, section 4, with + and /";
   throw new Problem("invalid-body", [{ pointer: "/dump", detail }]);
 }

@@ -50,7 +50,7 @@ export async function readText(
   max: number,
   runContext: RequestRunContext,
 ): Promise<InputText> {
-  const given = new InputText(await readWholeBody(request, max, runContext));
-  if (given.isUnicode) return given;
+  const input = new InputText(await readWholeBody(request, max, runContext));
+  if (input.isUnicode) return input;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
 }

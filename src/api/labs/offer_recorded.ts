@@ -42,12 +42,12 @@ import { readSubmittedPart } from "./recorded_part.ts";
 /** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
 export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]) {
   return Promise.all(
-    served.map(async (one) => {
+    served.map(async (servedLab) => {
       try {
-        return recordedSummary(await openServedLab(c, one));
+        return recordedSummary(await openServedLab(c, servedLab));
       } catch (error) {
         if (!(error instanceof LabFileError)) throw error;
-        return summaryOf(one.id, `Can't be used: ${error.message}`, []);
+        return summaryOf(servedLab.id, `Can't be used: ${error.message}`, []);
       }
     }),
   );
@@ -99,7 +99,8 @@ export async function offerRecorded(
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
-    runOf: async (given, missing) => recordedRun(c, lab, caseOf(lab, given, missing), runContext),
+    runOf: async (parameters, missing) =>
+      recordedRun(c, lab, caseOf(lab, parameters, missing), runContext),
   };
 }
 
@@ -113,20 +114,20 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
 
 function caseOf(
   lab: LabWithSource,
-  given: ReadonlyMap<string, string>,
+  parameters: ReadonlyMap<string, string>,
   missing: string,
 ): RecordedCase {
-  if (given.has("after")) {
+  if (parameters.has("after")) {
     const detail = `after needs a simulation; ${lab.id} has only final dumps`;
     throw new Problem("needs-simulation", [{ parameter: "after", detail }]);
   }
-  if ([...given.keys()].some((name) => name !== "scenario")) {
-    const found = caseOfParameters(lab, given);
-    if (found !== null) return found;
+  if ([...parameters.keys()].some((name) => name !== "scenario")) {
+    const testCase = caseOfParameters(lab, parameters);
+    if (testCase !== null) return testCase;
     const detail = `no case of ${lab.id} has these parameters; /v1/labs/${lab.id}/scenarios lists those that are recorded`;
     throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
   }
-  const name = given.get("scenario");
+  const name = parameters.get("scenario");
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases;
   if (only !== undefined && others.length === 0) return only;
@@ -148,26 +149,26 @@ function withCaching(
 function recordedRun(
   c: AppContext,
   lab: RecordedLab,
-  one: RecordedCase,
+  testCase: RecordedCase,
   runContext: RequestRunContext,
 ): OfferedRun {
   const { id, ignored } = lab;
-  const command = commandOf(one);
-  const served = { origin: originOf(c.req.url), lab, one };
-  const dump = () => withLabFileErrors(id, readGoldenDump(lab, one));
+  const command = commandOf(testCase);
+  const served = { origin: originOf(c.req.url), lab, one: testCase };
+  const dump = () => withLabFileErrors(id, readGoldenDump(lab, testCase));
   const expectedDigests = async (): Promise<DigestList> => {
-    const digests = await withLabFileErrors(id, readGoldenDigests(lab, one));
+    const digests = await withLabFileErrors(id, readGoldenDigests(lab, testCase));
     if (digests !== null) return digests;
-    const detail = `${id} has no recorded digests for ${one.name}`;
+    const detail = `${id} has no recorded digests for ${testCase.name}`;
     throw new Problem("not-found", [{ parameter: "scenario", detail }]);
   };
   return {
     simulation: null,
     annotate: createAnnotator(lab.layout),
     ignored,
-    withCaching: (facts, make) => withCaching(c, lab, [...facts, one.name], make),
+    withCaching: (facts, make) => withCaching(c, lab, [...facts, testCase.name], make),
     metadata: async () => ({
-      ...{ lab: id, scenario: one.name, parameters: {}, after: null },
+      ...{ lab: id, scenario: testCase.name, parameters: {}, after: null },
       ...(ignored.length > 0 && { ignored: [...ignored] }),
       ...{ command, versions: recordedVersions(lab) },
     }),
@@ -198,7 +199,7 @@ function recordedRun(
       const asked = rangeOf(run, range);
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const { actual, part } = readSubmittedPart(text, expected, asked);
-      const report = recordedDigestsReport(lab, one, expected, actual, part, {
+      const report = recordedDigestsReport(lab, testCase, expected, actual, part, {
         program: `${command} --digests${partFilter(run, asked)} > digests.txt`,
         curl: postCommand("digests.txt", caseUrl(served, "digests/verify") + partQuery(run, asked)),
       });

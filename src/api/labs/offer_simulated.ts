@@ -24,37 +24,37 @@ import { postedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
-/** A simulated lab, for one request. */
+/** Creates the per-request adapter for a simulated lab. */
 export function offerSimulated(
   c: AppContext,
   registry: Registry,
   lab: Lab,
   runContext: RequestRunContext,
 ): OfferedLab {
-  const documentOf = (one: SuiteScenario) => scenarioDocument(lab, one);
+  const toDocument = (scenario: SuiteScenario) => scenarioDocument(lab, scenario);
   return {
     id: lab.id,
     simulation: lab,
-    async withCaching(_, make) {
-      const response = await make();
+    async withCaching(_, buildResponse) {
+      const response = await buildResponse();
       response.headers.set("Cache-Control", DOCUMENT_CACHE["Cache-Control"]);
       return response;
     },
     document: async () => labDocument(lab, await versionsOf(lab)),
-    scenarios: () => lab.scenarios.map(documentOf),
+    scenarios: () => lab.scenarios.map(toDocument),
     async scenario(name) {
-      const found = await lookUpScenario(lab, name);
-      if (found === null) {
+      const namedScenario = await lookUpScenario(lab, name);
+      if (namedScenario === null) {
         const shown = name.slice(0, 80);
         const detail = `${lab.id} has no scenario ${JSON.stringify(shown)}; expected ${await describeScenarioNames(lab, shown)}`;
         throw new Problem("not-found", [{ parameter: "id", detail }]);
       }
-      const scenario = scenarioOfSuite(lab, found);
-      if (scenario.listed?.id === found.id) return documentOf(scenario.listed);
+      const scenario = scenarioOfSuite(lab, namedScenario);
+      if (scenario.listed?.id === namedScenario.id) return toDocument(scenario.listed);
       runContext.declareCost(scenario.weight, scenario.steps);
       const { sha256, dump } = (await expectedOf(c, scenario, runContext)).expected;
       const outputs = { sha256, size_bytes: dump.length, digests_sha256: null };
-      return scenarioDocument(lab, { ...found, title: found.id, ...outputs });
+      return scenarioDocument(lab, { ...namedScenario, title: namedScenario.id, ...outputs });
     },
     suites: () =>
       Promise.all(
@@ -67,17 +67,22 @@ export function offerSimulated(
       const suite = findSuite(lab, id);
       return {
         summary: await suiteSummary(lab, suite),
-        scenarios: suite.scenarios.map(documentOf),
+        scenarios: suite.scenarios.map(toDocument),
       };
     },
     flagsOf: (id) => scenarioById(lab, id).flags,
-    parameters: (what) => scenarioParameters(lab, what),
-    runOf: async (given, missing) =>
-      simulatedRun(c, registry, await scenarioOf(lab, given, missing), runContext),
+    parameters: (subject) => scenarioParameters(lab, subject),
+    runOf: async (parameters, missingMessage) =>
+      createSimulatedRun(
+        c,
+        registry,
+        await scenarioOf(lab, parameters, missingMessage),
+        runContext,
+      ),
   };
 }
 
-function simulatedRun(
+function createSimulatedRun(
   c: AppContext,
   registry: Registry,
   scenario: Scenario,
@@ -88,8 +93,8 @@ function simulatedRun(
     simulation: scenario,
     annotate: (dump) => [annotate(lab.field_map, dump)],
     ignored: [],
-    withCaching: (facts, make) =>
-      conditionalResponse(c, lab, [...facts, scenario.query, after], make),
+    withCaching: (cacheInputs, buildResponse) =>
+      conditionalResponse(c, lab, [...cacheInputs, scenario.query, after], buildResponse),
     async metadata() {
       const subject = { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
       return { ...subject, after, command, versions: await versionsOf(lab) };
@@ -98,18 +103,18 @@ function simulatedRun(
       const { expected, origin } = await expectedOf(c, scenario, runContext);
       return { ...expected, origin };
     },
-    digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { runContext }),
+    digests: (range) => digestsOf(scenario, resolveLimitedRange(scenario, range), { runContext }),
     async check(posted, depth) {
       const origin = originOf(c.req.url);
       const { expected } = await expectedOf(c, scenario, runContext);
       runContext.release();
       const isHash = typeof posted === "string";
-      const given: DumpOrHash = isHash
+      const actual: DumpOrHash = isHash
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
       const hashIn = (bytes: Uint8Array) => (isHash ? null : postedHash(posted, bytes));
       const context = { ...depth, registry, runContext, origin, hashIn };
-      const { report, findings } = await verifyWithFindings(expected, given, context);
+      const { report, findings } = await verifyWithFindings(expected, actual, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;
       // Cache final diagnoses, since a CI job posts the same wrong dump until its bug is fixed. If no mutations were tried, the
@@ -118,22 +123,26 @@ function simulatedRun(
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
       return { report, command, cacheableDump: isFinal || bytes === expected.dump ? bytes : null };
     },
-    async checkDigests(range, diagnoses) {
-      const part = rangeOf(scenario, range);
+    async checkDigests(range, shouldDiagnose) {
+      const stepRange = rangeOf(scenario, range);
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
-      // Few requests need this code, so the Worker starts without it.
+      // Imported on demand to keep Worker startup fast; few requests need it.
       const { verifyDigests } = await import("../../engine/verify_digests.ts");
-      const report = await verifyDigests(scenario, part, feed, { runContext, diagnoses, origin });
+      const report = await verifyDigests(scenario, stepRange, feed, {
+        runContext,
+        diagnoses: shouldDiagnose,
+        origin,
+      });
       const { renderDigestsReport } = await import("../../report/runs/digests_report.ts");
       return { report, text: (isDetailed) => renderDigestsReport(scenario, report, isDetailed) };
     },
   };
 }
 
-/** The requested range. Throws a Problem if it has too many lines. */
-function limitedRange(scenario: Scenario, query: RangeQuery): StepRange {
+/** Resolves the requested step range. Throws a Problem if it would produce too many digests. */
+function resolveLimitedRange(scenario: Scenario, query: RangeQuery): StepRange {
   const range = rangeOf(scenario, query);
   const { from, until, stride } = range;
   if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {

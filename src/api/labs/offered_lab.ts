@@ -11,15 +11,18 @@ import type { RangeQuery } from "../http/range.ts";
 import type { PostedSubmission } from "../http/submission_body.ts";
 import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 
-/** Adds caching headers to a response, or returns 304. `facts` lists the response's inputs other than the lab or run. */
+/**
+ * Adds caching headers to a response, or returns 304. `cacheInputs` lists everything the response
+ * depends on besides the lab or run.
+ */
 type CachingWrapper = (
-  facts: readonly unknown[],
-  make: () => Promise<Response>,
+  cacheInputs: readonly unknown[],
+  buildResponse: () => Promise<Response>,
 ) => Promise<Response>;
 
 /**
- * A request's view of a simulated or recorded lab, implemented in offer_simulated.ts and offer_recorded.ts. Methods throw a Problem
- * if the requested item doesn't exist.
+ * A per-request adapter that gives routes one interface to simulated and recorded labs. Methods
+ * throw a Problem if the requested item doesn't exist.
  */
 export interface OfferedLab {
   readonly id: string;
@@ -33,29 +36,41 @@ export interface OfferedLab {
   scenario(id: string): Promise<ScenarioDocument>;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
-  /** All cases, if they are input files. Includes inputs that must be rejected, which have no dump and so aren't scenarios. */
+  /**
+   * Every case of an input-file lab. This includes invalid inputs that the program must reject,
+   * which have no dump and so aren't scenarios.
+   */
   readonly inputs?: readonly RecordedCase[];
-  /** How many more input files the lab leaves out. */
+  /** The number of input files that the lab excludes. */
   readonly leftOut?: number;
-  /** Whether the lab has only hashes, so that programs aren't asked for dumps. */
+  /** True if the lab stores only hashes, in which case programs aren't asked for dumps. */
   readonly printsHash?: boolean;
-  /** The flags of the program for a scenario of a suite. */
+  /** The command-line flags that make a program run the given suite scenario. */
   flagsOf(id: string): string;
-  /** The query parameters that name a run, or a state within one. */
-  parameters(what: "run" | "state"): string[];
-  /** `missing` begins the error for a query that names no run. */
-  runOf(given: ReadonlyMap<string, string>, missing: string): Promise<OfferedRun>;
+  /** The names of the query parameters that select a run, or a state within a run. */
+  parameters(subject: "run" | "state"): string[];
+  /**
+   * Resolves query parameters to a run. If they don't specify one, the error starts with
+   * `missingMessage`.
+   */
+  runOf(parameters: ReadonlyMap<string, string>, missingMessage: string): Promise<OfferedRun>;
 }
 
-/** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
+/**
+ * The run or state that a request selects. It is like an {@link AnyLab} bound to one case, with the
+ * server's limits applied.
+ */
 export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
   readonly withCaching: CachingWrapper;
   metadata(): Promise<CaseMetadata>;
-  /** `origin` is missing if the dump needn't be computed. */
+  /** The expected dump. `origin` is its cache status, and is omitted for a recorded dump. */
   dump(): Promise<ExpectedDump & { readonly origin?: CacheStatus }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
-  /** Checks a hash or a dump. `cacheableDump` is the dump if it will likely recur and its report is final. */
+  /**
+   * Verifies a hash or a dump. `cacheableDump` is the submitted dump if it is likely to be posted
+   * again and would get the same report.
+   */
   check(
     posted: PostedSubmission,
     depth: Pick<VerifyContext, "until" | "isBrief">,
@@ -63,6 +78,6 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   /** Checks the digests in the request body. */
   checkDigests(
     range: RangeQuery,
-    diagnoses: boolean,
+    shouldDiagnose: boolean,
   ): Promise<{ report: DigestsReport; text: (isDetailed: boolean) => string }>;
 }

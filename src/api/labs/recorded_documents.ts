@@ -23,10 +23,10 @@ export const SUITE_ID = "published";
 export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySchema> {
   const { id } = lab;
   const cases = lab.cases.filter(({ isRejected }) => !isRejected);
-  const scenarios = recordedScenarios(lab).map((one) => one.id);
+  const scenarios = recordedScenarios(lab).map((scenario) => scenario.id);
   const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
   const hasHashes =
-    lab.printsHash || cases.some((one) => expectationOf(lab, one)?.size_bytes === null);
+    lab.printsHash || cases.some((testCase) => expectationOf(lab, testCase)?.size_bytes === null);
   const summary = `Recorded ${hasHashes ? "hashes" : "dumps"} of ${part}${plural(cases.length, "case")}.`;
   return summaryOf(id, summary, scenarios);
 }
@@ -42,16 +42,16 @@ export function summaryOf(
 /** The cases that have an expected dump or hash. */
 export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
   const { id: lab, cases } = recorded;
-  return cases.flatMap((one) => {
-    const { name, input } = one;
-    const known = expectationOf(recorded, one);
+  return cases.flatMap((testCase) => {
+    const { name, input } = testCase;
+    const known = expectationOf(recorded, testCase);
     if (known === undefined) return [];
     const { size_bytes, sha256 } = known;
     return {
       id: name,
       title: name,
       parameters: {},
-      command: commandOf(one),
+      command: commandOf(testCase),
       ...(input && { input: inputHref(lab, input) }),
       sha256,
       size_bytes,

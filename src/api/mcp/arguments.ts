@@ -38,17 +38,17 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
   }
   const { items = {}, properties = {}, required = [], additionalProperties = {} } = schema;
   if (Array.isArray(value)) {
-    for (const [i, one] of value.entries()) checkArgument(items, one, `${path}[${i}]`);
+    for (const [i, element] of value.entries()) checkArgument(items, element, `${path}[${i}]`);
   }
   if (!isObject(value)) return;
   const within = path === "" ? "" : `${path}.`;
-  for (const [name, one] of Object.entries(value)) {
-    const own = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
-    if (!own) {
+  for (const [name, fieldValue] of Object.entries(value)) {
+    const fieldSchema = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
+    if (!fieldSchema) {
       const known = Object.keys(properties).join(", ");
       throw new ArgumentError(`${within}${shorten(name, 80)} is unknown; expected one of ${known}`);
     }
-    checkArgument(own, one, within + name);
+    checkArgument(fieldSchema, fieldValue, within + name);
   }
   const missing = required.find((name) => !Object.hasOwn(value, name));
   if (missing !== undefined) throw new ArgumentError(`${within}${missing} is missing`);
@@ -63,6 +63,6 @@ function violatedConstraint(schema: ArgumentSchema, value: unknown): string | nu
   if (pattern !== undefined && !new RegExp(pattern).test(`${value}`.replace(/\r?\n$/, "")))
     return `the form ${pattern}`;
   if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;
-  const missed = anyOf?.map((one) => violatedConstraint(one, value));
+  const missed = anyOf?.map((alternative) => violatedConstraint(alternative, value));
   return missed === undefined || missed.includes(null) ? null : missed.join(" or ");
 }

@@ -63,16 +63,17 @@ async function resultOf(
     return { tools: listed, ...(isModern && NO_CACHE) };
   }
   if (method === "tools/call") {
-    const { name, arguments: given = {} } = params;
-    const tool = tools.find((one) => one.name === name);
-    if (tool !== undefined && isObject(given)) return callTool(tool, given, callApi);
-    const names = tools.map((one) => one.name).join(", ");
+    const { name, arguments: args = {} } = params;
+    const tool = tools.find((candidate) => candidate.name === name);
+    if (tool !== undefined && isObject(args)) return callTool(tool, args, callApi);
+    const names = tools.map((candidate) => candidate.name).join(", ");
     throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
   }
   if (!isModern && method === "ping") return {};
   if (!isModern && method === "initialize") {
     const protocolVersion =
-      LEGACY_REVISIONS.find((one) => one === params["protocolVersion"]) ?? LEGACY_REVISIONS[0];
+      LEGACY_REVISIONS.find((revision) => revision === params["protocolVersion"]) ??
+      LEGACY_REVISIONS[0];
     return { protocolVersion, serverInfo: SERVER, ...SERVER_DESCRIPTION };
   }
   if (isModern && method === "server/discover") {
@@ -85,10 +86,10 @@ async function resultOf(
   throw new RpcError("method", "Method not found");
 }
 
-async function callTool(tool: Tool, given: Arguments, callApi: CallApi): Promise<ToolResult> {
+async function callTool(tool: Tool, args: Arguments, callApi: CallApi): Promise<ToolResult> {
   try {
-    checkArgument(tool.input, given);
-    const response = await callApi(tool.toRequest(given));
+    checkArgument(tool.input, args);
+    const response = await callApi(tool.toRequest(args));
     const text = await textOf(response);
     if (text === null) {
       return failure(

@@ -24,7 +24,7 @@ export interface Tool {
   readonly description: string;
   readonly input: ArgumentSchema;
   /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
-  toRequest(given: Arguments): ApiRequest;
+  toRequest(args: Arguments): ApiRequest;
 }
 
 const SCENARIO = {
@@ -73,9 +73,9 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      toRequest: (given) => {
-        const resource = given["as"] === "annotated" ? "expected/annotated" : "expected";
-        return { path: pathOf(resource, given, ["after"]) };
+      toRequest: (args) => {
+        const resource = args["as"] === "annotated" ? "expected/annotated" : "expected";
+        return { path: pathOf(resource, args, ["after"]) };
       },
     },
     {
@@ -120,7 +120,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
             description: "The expected dump (RFC 4648, section 4)",
           },
           actual_base64: { type: "string", description: "The dump that may be wrong" },
-          ...Object.fromEntries(COMPARE_OPTIONS.map((one) => [one.name, argumentOf(one)])),
+          ...Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, argumentOf(option)])),
           format: FORMAT,
         },
         ["expected_base64", "actual_base64"],
@@ -188,10 +188,10 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      toRequest: ({ events, all, ...given }) => {
+      toRequest: ({ events, all, ...args }) => {
         const switches = { changes: all ? undefined : 1, events: events ? 1 : undefined };
         const names = ["from", "until", "changes", "events"];
-        return { path: pathOf("trace", { ...given, ...switches }, names) };
+        return { path: pathOf("trace", { ...args, ...switches }, names) };
       },
     },
   ];
@@ -208,10 +208,10 @@ function objectOf(properties: Record<string, ArgumentSchema>, required: string[]
 }
 
 /** A path under /v1/labs with the scenario in its query. Adds those parameters of `names` that were given. */
-function pathOf(resource: string, given: Arguments, names: readonly string[]): string {
-  const query = new URLSearchParams(scenarioOf(given));
-  for (const name of names) if (given[name] !== undefined) query.set(name, String(given[name]));
-  return `/v1/labs/${given["lab"]}/${resource}?${query}`;
+function pathOf(resource: string, args: Arguments, names: readonly string[]): string {
+  const query = new URLSearchParams(scenarioOf(args));
+  for (const name of names) if (args[name] !== undefined) query.set(name, String(args[name]));
+  return `/v1/labs/${args["lab"]}/${resource}?${query}`;
 }
 
 /** The given scenario as query parameters. */
@@ -226,8 +226,8 @@ function textsOf(parameters: unknown): [string, string][] {
 
 const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
 
-function verifyRequest(given: Arguments): ApiRequest {
-  const sent = SUBMISSIONS.filter((name) => given[name] !== undefined);
+function verifyRequest(args: Arguments): ApiRequest {
+  const sent = SUBMISSIONS.filter((name) => args[name] !== undefined);
   const [name] = sent;
   if (name === undefined || sent.length > 1) {
     const what = sent.length === 0 ? "none" : sent.join(" and ");
@@ -235,10 +235,10 @@ function verifyRequest(given: Arguments): ApiRequest {
       `${what} ${sent.length > 1 ? "are" : "is"} given; expected exactly one of ${SUBMISSIONS.join(", ")}`,
     );
   }
-  const submission = String(given[name]);
-  const query = { format: "text", ...given, details: given["details"] ? 1 : undefined };
+  const submission = String(args[name]);
+  const query = { format: "text", ...args, details: args["details"] ? 1 : undefined };
   if (name === "digests" || name === "events") {
-    if (given["after"] !== undefined) {
+    if (args["after"] !== undefined) {
       throw new ArgumentError(
         `after can't be combined with ${name}, which cover every step; leave it out`,
       );
@@ -269,20 +269,20 @@ function argumentOf(option: CompareOption): ArgumentSchema {
   }
 }
 
-function diffRequest(given: Arguments): ApiRequest {
+function diffRequest(args: Arguments): ApiRequest {
   const body = new FormData();
   for (const name of ["expected", "actual"]) {
     const argument = `${name}_base64`;
-    body.append(name, new Blob([fromBase64(String(given[argument]), argument)]), name);
+    body.append(name, new Blob([fromBase64(String(args[argument]), argument)]), name);
   }
   for (const option of COMPARE_OPTIONS) {
     const { name } = option;
-    for (const value of [given[name] ?? []].flat()) {
+    for (const value of [args[name] ?? []].flat()) {
       if (option.kind === "file") body.append(name, new Blob([String(value)]), option.fileName);
       else body.append(name, String(option.kind === "flag" ? Number(value) : value));
     }
   }
-  return { path: `/v1/diff?format=${given["format"] ?? "text"}`, body };
+  return { path: `/v1/diff?format=${args["format"] ?? "text"}`, body };
 }
 
 function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {
@@ -294,8 +294,8 @@ function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> 
 }
 
 /** An observation in the API's form: parameters are text, and the scenario is null if it isn't named by its id. */
-function observationOf({ scenario, parameters, ...seen }: Arguments): object {
-  const { sha256 = null, ...more } = seen;
+function observationOf({ scenario, parameters, ...outputs }: Arguments): object {
+  const { sha256 = null, ...more } = outputs;
   const texts = Object.fromEntries(textsOf(parameters));
   return { scenario: scenario ?? null, parameters: texts, sha256, ...more };
 }

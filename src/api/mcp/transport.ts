@@ -182,8 +182,11 @@ function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arg
   for (const [header, value] of Object.entries(inBody)) {
     if (typeof value !== "string") continue;
     const bytes = String.fromCharCode(...new TextEncoder().encode(value.slice(0, 1000)));
-    const given = headers.get(header);
-    if (given === value || (header === "Mcp-Name" && given === `=?base64?${btoa(bytes)}?=`))
+    const headerValue = headers.get(header);
+    if (
+      headerValue === value ||
+      (header === "Mcp-Name" && headerValue === `=?base64?${btoa(bytes)}?=`)
+    )
       continue;
     throw new RpcError("headers", `the header ${header} must match the body`);
   }

@@ -36,8 +36,8 @@ function knownStates(
   const { lab, steps } = scenario;
   const problems: ProblemItem[] = [];
   const states = new Map<number, KnownState>();
-  for (const [i, { step, sha256: given }] of digests.entries()) {
-    const sha256 = given.toLowerCase();
+  for (const [i, { step, sha256: rawHash }] of digests.entries()) {
+    const sha256 = rawHash.toLowerCase();
     const other = states.get(step);
     if (step >= steps) {
       const expected = `${withArticle(lab.step_name)} 0 .. ${steps - 1} of the run`;
@@ -60,10 +60,10 @@ interface KnownLine extends KnownState {
  * Reads known states, one `T sha256` per line in any order. An empty body means that nothing is known. Throws a Problem that
  * names every invalid line, or the first state beyond the limit.
  */
-function knownLines(given: InputText): KnownLine[] {
+function knownLines(input: InputText): KnownLine[] {
   const known: KnownLine[] = [];
   const problems: ProblemItem[] = [];
-  for (const { number, offset, text } of given.lines()) {
+  for (const { number, offset, text } of input.lines()) {
     const line = parseHashLine(text);
     if (line !== null) {
       known.push({ ...line, offset });
@@ -142,12 +142,12 @@ export const bisect = defineEndpoint({
       ]);
     }
     const origin = originOf(c.req.url);
-    const given = await readText(c.req.raw, LIMITS.bisect_body_bytes, runContext);
+    const input = await readText(c.req.raw, LIMITS.bisect_body_bytes, runContext);
     // curl -d and fetch() send JSON with another media type. Lines of hashes never begin with a brace.
-    const isJson = bodyType === JSON_TYPE || given.text.trimStart().startsWith("{");
+    const isJson = bodyType === JSON_TYPE || input.text.trimStart().startsWith("{");
     const { known, of } = isJson
-      ? readObject(scenario, given.text, query.of)
-      : { known: readLines(scenario, given), of: query.of ?? "dump" };
+      ? readObject(scenario, input.text, query.of)
+      : { known: readLines(scenario, input), of: query.of ?? "dump" };
     // Few requests need this code, so the Worker starts without it.
     const { bisect: bisectStates } = await import("../../engine/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { runContext, origin });
@@ -176,7 +176,7 @@ function readObject(
   return { known, of };
 }
 
-function readLines(scenario: Scenario, given: InputText): KnownState[] {
-  const lines = knownLines(given);
+function readLines(scenario: Scenario, input: InputText): KnownState[] {
+  const lines = knownLines(input);
   return knownStates(scenario, lines, (index) => ({ offset: lines[index]?.offset ?? 0 }));
 }

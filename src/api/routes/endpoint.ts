@@ -14,7 +14,7 @@ import { offerSimulated } from "../labs/offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "../labs/offered_lab.ts";
 import type { Content } from "./declarations.ts";
 
-/** A kind of request body. `is` describes it in the error for a wrong media type. */
+/** An accepted request body format. `is` describes it in unsupported-media-type errors. */
 export type RequestContent = Content & { readonly is?: Description };
 
 export interface ResponseDoc {
@@ -25,18 +25,21 @@ export interface ResponseDoc {
 }
 
 /**
- * What the path and the query of an endpoint select: `nothing`, a `lab`, a `run` (by `scenario` or the lab's parameters), or a
- * `state` of a run (also by `after`).
+ * What an endpoint's URL identifies: `nothing`, a `lab`, a `run` (selected by `scenario` or the
+ * lab's parameters), or a `state` within a run (which also accepts `after`).
  */
 export type EndpointSubject = "nothing" | "lab" | "run" | "state";
 
-/** The documentation of an endpoint. The OpenAPI document and docs/reference/http.md are made from it, so its texts are Markdown. */
+/**
+ * An endpoint's declaration. The OpenAPI document and docs/reference/http.md are generated from it,
+ * so write its descriptions in Markdown.
+ */
 export interface EndpointDoc<
   T extends EndpointSubject = EndpointSubject,
   Q extends QueryDeclaration = QueryDeclaration,
 > {
   readonly method: "GET" | "POST";
-  /** In Hono's syntax: `/v1/labs/:lab/expected`. It has `:lab` unless the endpoint takes nothing. */
+  /** A Hono route such as `/v1/labs/:lab/expected`. Includes `:lab` unless `takes` is "nothing". */
   readonly path: string;
   readonly operationId: string;
   readonly summary: string;
@@ -46,19 +49,25 @@ export interface EndpointDoc<
   readonly isForAnyLab?: boolean | undefined;
   /** The endpoint's own query parameters, in addition to those that `takes` implies. */
   readonly query: Q;
-  /** The accepted media types of a body. Others are refused. */
+  /** The accepted body formats, by media type. Any other media type is rejected. */
   readonly requestBody?: {
     readonly description: string;
     readonly content: Readonly<Record<string, RequestContent>>;
   };
-  /** Whether same-origin and localhost pages may read responses to POST. If the path also supports GET, any origin may. */
+  /**
+   * Lets same-origin and localhost pages read POST responses. If the path also supports GET, every
+   * origin can read them regardless.
+   */
   readonly isForOwnPages?: true;
   /** Descriptions of the request headers that affect the response, by name. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly responses: Readonly<Record<number, ResponseDoc>>;
 }
 
-/** A parsed request. If `Any` is true, the handler gets the interfaces common to simulated and recorded labs. */
+/**
+ * The parsed request that a handler receives. If `Any` is true, `lab` and `scenario` are adapters
+ * that work for both simulated and recorded labs.
+ */
 export interface Call<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
   readonly c: AppContext;
   readonly registry: Registry;
@@ -70,7 +79,7 @@ export interface Call<T extends EndpointSubject, Q extends QueryDeclaration, Any
   readonly runContext: RequestRunContext;
 }
 
-/** Reads a scenario's parameters from the body of a request instead of its query. */
+/** Reads scenario parameters from the request body instead of the query string. */
 export type ReadScenario = (runContext: RequestRunContext) => Promise<URLSearchParams>;
 
 /** An endpoint as the app registers it. */
@@ -78,7 +87,10 @@ export interface Endpoint extends EndpointDoc {
   respond(c: AppContext, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
 }
 
-/** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
+/**
+ * Defines an endpoint. The handler's query types are inferred from the declaration, and undeclared
+ * parameters are rejected.
+ */
 export function defineEndpoint<
   const T extends EndpointSubject,
   Q extends QueryDeclaration,
@@ -99,16 +111,17 @@ export function defineEndpoint<
       );
       try {
         await runContext.waitForFirstTurn();
-        const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, runContext);
-        if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
-        const { run, ...given } = await parseRequest(c, lab, doc, runContext, readScenario);
+        const lab =
+          doc.takes === "nothing" ? null : await loadRequestedLab(c, registry, runContext);
+        if (!isForAnyLab && lab?.simulation === null) throw needsSimulationError(lab, doc);
+        const { run, ...parsed } = await parseRequest(c, lab, doc, runContext, readScenario);
         const subject = isForAnyLab
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
-        // `lab` and `scenario` are null exactly where T requires it, but the compiler can't prove that.
-        return await handle({ c, registry, runContext, ...subject, ...given } as Call<T, Q, Any>);
+        // The cast is safe: `lab` and `scenario` are null if and only if T says so.
+        return await handle({ c, registry, runContext, ...subject, ...parsed } as Call<T, Q, Any>);
       } finally {
-        // The body of a response to HEAD is never read, so don't wait for it to be sent.
+        // A HEAD response's body is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");
         c.set("sliceCount", runContext.sliceCount);
       }
@@ -116,21 +129,21 @@ export function defineEndpoint<
   };
 }
 
-/** The lab that the path names. Throws `not-found` if there is none. */
-async function offeredLab(
+/** Loads the lab named in the URL path. Throws `not-found` if it doesn't exist. */
+async function loadRequestedLab(
   c: AppContext,
   registry: Registry,
   runContext: RequestRunContext,
 ): Promise<OfferedLab> {
   const id = c.req.param("lab") ?? "";
-  const simulated = registry.find((one) => one.id === id);
-  const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
-  if ("load" in found) return offerSimulated(c, registry, await found.load(), runContext);
+  const simulated = registry.find((candidate) => candidate.id === id);
+  const labEntry = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
+  if ("load" in labEntry) return offerSimulated(c, registry, await labEntry.load(), runContext);
   const { offerRecorded } = await import("../labs/offer_recorded.ts");
-  return offerRecorded(c, registry, found, runContext);
+  return offerRecorded(c, registry, labEntry, runContext);
 }
 
-function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
+function needsSimulationError({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
   const item =
     operationId === "scoreSuite"
       ? {
@@ -153,17 +166,18 @@ async function parseRequest(
   readScenario: ReadScenario | undefined,
 ) {
   const takesScenario = lab !== null && (takes === "run" || takes === "state");
-  // A recorded lab may have a flag such as --format.
-  const others = takesScenario
+  // A recorded lab's flag (such as --format) can clash with an endpoint parameter. The endpoint's
+  // parameter wins.
+  const scenarioKeys = takesScenario
     ? lab.parameters(takes).filter((name) => !(name in declaration))
     : [];
   const body = readScenario === undefined ? null : String(await readScenario(runContext));
   if (body !== null) await runContext.beforeParsing(body);
-  const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
-  const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
-  // The body is still unread, and its sender may have put the scenario there.
-  const missing = requestBody ? `${NO_SCENARIO} in the URL, where it belongs` : NO_SCENARIO;
-  const run = takesScenario ? await lab.runOf(given, missing) : null;
+  const { values, rest } = readQuery(c.req.url, declaration, body === null ? scenarioKeys : []);
+  const parameters = body === null ? rest : readQuery(`form:?${body}`, {}, scenarioKeys).rest;
+  // The client may have put the scenario in the body by mistake, so the error points to the URL.
+  const missingMessage = requestBody ? `${NO_SCENARIO} in the URL, where it belongs` : NO_SCENARIO;
+  const run = takesScenario ? await lab.runOf(parameters, missingMessage) : null;
   const bodyType =
     requestBody === undefined
       ? ""

@@ -132,26 +132,26 @@ async function observationsOf(
 ): Promise<Observation[]> {
   const problems: ProblemItem[] = [];
   const known = new Set<string>();
-  const found: Observation[] = [];
-  for (const [index, one] of sent.entries()) {
+  const runOutputs: Observation[] = [];
+  for (const [index, sentOutput] of sent.entries()) {
     const pointer = `/observations/${index}`;
     try {
-      const parameters = Object.entries(one.parameters);
-      const scenario = await resolveScenario(lab, { scenario: one.scenario, parameters });
+      const parameters = Object.entries(sentOutput.parameters);
+      const scenario = await resolveScenario(lab, { scenario: sentOutput.scenario, parameters });
       if (known.has(scenario.flags)) {
         throw new Problem("invalid-body", [
           { detail: "another observation has the same scenario; expected each scenario once" },
         ]);
       }
       known.add(scenario.flags);
-      found.push({ scenario, ...hashesOf(scenario, one) });
+      runOutputs.push({ scenario, ...hashesOf(scenario, sentOutput) });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       problems.push({ pointer, detail: error.items.map(({ detail }) => detail).join("; ") });
     }
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
-  return found;
+  return runOutputs;
 }
 
 function hashesOf(

@@ -56,11 +56,11 @@ const checkedByRegistry = new WeakMap<Registry, CheckedHashes>();
 /** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
 async function checkLab(lab: Lab): Promise<CheckedHashes[number]> {
   const all = diagnosticSuites(lab.suites).flatMap(({ id, scenarios }) =>
-    scenarios.map((one) => ({ id, one })),
+    scenarios.map((listed) => ({ id, listed })),
   );
-  const [smallest] = all.toSorted((a, b) => a.one.size_bytes - b.one.size_bytes);
+  const [smallest] = all.toSorted((a, b) => a.listed.size_bytes - b.listed.size_bytes);
   if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);
-  const scenario = scenarioOfSuite(lab, smallest.one);
+  const scenario = scenarioOfSuite(lab, smallest.listed);
   const { sha256 } = await toExpected(scenario, simulate(scenario));
-  return { lab: lab.id, suite: smallest.id, scenario: smallest.one.id, sha256 };
+  return { lab: lab.id, suite: smallest.id, scenario: smallest.listed.id, sha256 };
 }

@@ -40,11 +40,11 @@ export const home = defineEndpoint({
       if (page !== null) return page;
     }
     // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
-    const own = { ...headers, "Cache-Control": "no-store" };
+    const uncachedHeaders = { ...headers, "Cache-Control": "no-store" };
     return textResponse(
       renderHomeText(await loadLabs(registry), served, originOf(c.req.url)),
       200,
-      own,
+      uncachedHeaders,
     );
   },
 });
@@ -62,7 +62,7 @@ function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string
   const [lab] = labs;
   const url = `${origin}/v1/labs/${lab.id}`;
   const id = listedScenarios(lab)[0]?.id;
-  const own =
+  const customLabNote =
     served[0] &&
     `\nThe examples ask the built-in ${lab.id}. For your own lab, write /v1/labs/${served[0].id}.\n`;
   return `Assay ${ENGINE_VERSION}, a conformance oracle
@@ -72,7 +72,7 @@ where they first differ, in which node and field, and which mistake usually caus
 
 Labs
 ${list.join("\n")}
-${own ?? ""}
+${customLabNote ?? ""}
 What must the hash be? (64 hex digits, no newline)
   curl -s '${url}/expected?scenario=${id}&format=text'
 

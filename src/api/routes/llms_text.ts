@@ -11,7 +11,8 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
   const named = `scenario=${id}&format=text`;
   const list = [
     ...labs.map(
-      (one) => `- [${one.id}](${origin}/v1/labs/${one.id}): ${one.title}. ${one.summary}`,
+      (listedLab) =>
+        `- [${listedLab.id}](${origin}/v1/labs/${listedLab.id}): ${listedLab.title}. ${listedLab.summary}`,
     ),
     ...served.map(
       ({ id }) => `- [${id}](${origin}/v1/labs/${id}): recorded dumps; expected and verify`,

@@ -94,7 +94,8 @@ function withExactIntegers(body: Message | Message[], text: string): Message | M
 }
 
 function withArgumentsOf({ params }: Message, message: Message): Message {
-  const given = message["params"];
-  if (!isObject(params) || !isObject(given) || !Object.hasOwn(params, "arguments")) return message;
-  return { ...message, params: { ...given, arguments: params["arguments"] } };
+  const rawParams = message["params"];
+  if (!isObject(params) || !isObject(rawParams) || !Object.hasOwn(params, "arguments"))
+    return message;
+  return { ...message, params: { ...rawParams, arguments: params["arguments"] } };
 }

@@ -151,7 +151,7 @@ function responseHeaders(headers: Readonly<Record<string, string>>): Json {
 }
 
 function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
-  const own = Object.entries(endpoint.query).flatMap(([name, parameter]) => {
+  const endpointParameters = Object.entries(endpoint.query).flatMap(([name, parameter]) => {
     const { type, description, older_name: older } = parameter;
     const expected = `Expected: ${type.expected}.`;
     const declared = optional(name, "query", `${description}. ${expected}`, textSchema(type));
@@ -159,10 +159,14 @@ function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
     const instead = `An older name of ${name}. Don't send both. ${expected}`;
     return [declared, { ...declared, name: older, deprecated: true, description: instead }];
   });
-  if (endpoint.takes === "nothing" || endpoint.takes === "lab") return own;
+  if (endpoint.takes === "nothing" || endpoint.takes === "lab") return endpointParameters;
   const step = describeAfter(lab?.step_name ?? "step");
   const after = optional(AFTER, "query", step, textSchema(u32()));
-  return [...scenarioParameters(lab), ...(endpoint.takes === "state" ? [after] : []), ...own];
+  return [
+    ...scenarioParameters(lab),
+    ...(endpoint.takes === "state" ? [after] : []),
+    ...endpointParameters,
+  ];
 }
 
 function scenarioParameters(lab: DescribedLab | null): Json[] {

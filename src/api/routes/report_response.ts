@@ -12,9 +12,9 @@ import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
 const OFFERS = (["json", ...FORMAT_NAMES] as const)
   .map((name) => ({ name, mediaType: MEDIA_TYPES[name] }))
-  .filter(({ mediaType }, i, all) => all.findIndex((one) => one.mediaType === mediaType) === i) as [
-  Offer<FormatName>,
-];
+  .filter(
+    ({ mediaType }, i, all) => all.findIndex((format) => format.mediaType === mediaType) === i,
+  ) as [Offer<FormatName>];
 
 /** A literal, because the Worker is built without schemas. Generated clients expect the first media type. */
 const REPORT_CONTENT = {

@@ -57,11 +57,11 @@ export async function scoreResponse({
   runContext,
 }: ScoreCall): Promise<Response> {
   const latest = findSuite(lab, c.req.param("suite") ?? "");
-  const given = await readText(c.req.raw, LIMITS.score_body_bytes, runContext);
+  const input = await readText(c.req.raw, LIMITS.score_body_bytes, runContext);
   const hashes =
     bodyType === JSON_TYPE
-      ? hashesOfJson(lab, latest, given.text)
-      : hashesOfLines(lab, latest, given);
+      ? hashesOfJson(lab, latest, input.text)
+      : hashesOfLines(lab, latest, input);
 
   const suite = versionWith(latest, new Set(hashes.keys()));
   const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
@@ -80,11 +80,11 @@ async function scoredDocument(
   runContext: RunContext,
 ): Promise<ScoredSuite> {
   const checked = await checkHashes(lab, suite, hashes, registry, runContext);
-  const scenarios = checked.scenarios.map((one) => {
-    const { scenario, verdict, actual, actual_digests, findings } = one;
+  const scenarios = checked.scenarios.map((scored) => {
+    const { scenario, verdict, actual, actual_digests, findings } = scored;
     const { id, title, sha256: expected, digests_sha256: expected_digests } = scenario;
-    const found = findings?.diagnosis ?? null;
-    const diagnosis = found && diagnosisDocument(lab, found);
+    const rawDiagnosis = findings?.diagnosis ?? null;
+    const diagnosis = rawDiagnosis && diagnosisDocument(lab, rawDiagnosis);
     const hashes = { expected, actual, expected_digests, actual_digests };
     return { id, title, verdict, ...hashes, diagnosis };
   });
@@ -105,9 +105,11 @@ async function scoredDocument(
   return {
     lab: lab.id,
     // Drop bugs from a scenario's diagnosis that other scenarios rule out.
-    scenarios: scenarios.map((one) => {
-      const isConcluded = conclusion !== null && one.diagnosis !== null;
-      return isConcluded ? { ...one, diagnosis: diagnosisForCase(conclusion, one.diagnosis) } : one;
+    scenarios: scenarios.map((scored) => {
+      const isConcluded = conclusion !== null && scored.diagnosis !== null;
+      return isConcluded
+        ? { ...scored, diagnosis: diagnosisForCase(conclusion, scored.diagnosis) }
+        : scored;
     }),
     score: scoreDocument(checked.score, await suiteSha256(suite)),
     conclusion,
@@ -152,14 +154,14 @@ function hashesOfJson(lab: Lab, suite: Suite, text: string): HashesOfSuite {
   const body = parseJson(text, hashesShape, EXPECTED);
   const problems: ProblemItem[] = [];
   const byId = (member: "hashes" | "digests"): Map<string, string> => {
-    const found = new Map<string, string>();
+    const hashById = new Map<string, string>();
     for (const [name, hash] of Object.entries(body[member])) {
       const [id, pointer] = [idInLab(lab, name), pointerTo([member, name])];
       if (!isScenario(suite, id)) problems.push({ pointer, detail: unknownId(suite, name) });
-      else if (found.has(id)) problems.push({ pointer, detail: givenTwice(id) });
-      found.set(id, hash);
+      else if (hashById.has(id)) problems.push({ pointer, detail: givenTwice(id) });
+      hashById.set(id, hash);
     }
-    return found;
+    return hashById;
   };
   const [hashes, digests] = [byId("hashes"), byId("digests")];
   for (const id of digests.keys()) {
@@ -178,11 +180,11 @@ function givenTwice(id: string): string {
 }
 
 function givenHashes(sha256: string, digests: string | undefined): SubmittedHashes {
-  const given = digests?.toLowerCase() ?? null;
+  const digestsHash = digests?.toLowerCase() ?? null;
   return {
     sha256: sha256.toLowerCase(),
     // Empty output means that the program doesn't support --digests: every run of a suite has a step.
-    digests_sha256: given === EMPTY_SHA256 ? null : given,
+    digests_sha256: digestsHash === EMPTY_SHA256 ? null : digestsHash,
   };
 }
 
@@ -190,10 +192,10 @@ function givenHashes(sha256: string, digests: string | undefined): SubmittedHash
  * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; either may end with sha256sum's `-`. A bare id means no hash, which a
  * shell loop prints if the program crashed. Errors include the line's offset.
  */
-function hashesOfLines(lab: Lab, suite: Suite, given: InputText): HashesOfSuite {
+function hashesOfLines(lab: Lab, suite: Suite, input: InputText): HashesOfSuite {
   const hashes = new Map<string, SubmittedHashes | null>();
   const problems: ProblemItem[] = [];
-  for (const { number, offset, text } of given.lines()) {
+  for (const { number, offset, text } of input.lines()) {
     const [name = "", hash = "", ...more] = cellsOf(text);
     const [digests, ...rest] = more.at(-1) === "-" ? more.slice(0, -1) : more;
     const id = idInLab(lab, name);

@@ -20,7 +20,7 @@ export async function servedPage(
 ): Promise<Response | null> {
   const built = await pageText(c, "/index.html");
   if (built === null) return null;
-  const previews = await Promise.all(served.map((one) => previewOf(c, one, registry)));
+  const previews = await Promise.all(served.map((servedLab) => previewOf(c, servedLab, registry)));
   const data = JSON.stringify(previews).replaceAll("<", "\\u003c");
   const html = built
     // Hides the built first screen, which has the hashes of the built-in labs, until the script has replaced it.
@@ -62,10 +62,12 @@ async function previewOf(
       ...(source?.suite && { suite: source.suite.id }),
       total: all.length,
       scenarios: all.slice(0, MAX_PREVIEWED_CASES).map(({ id, sha256, size_bytes }) => {
-        const one = recordedCase(lab, id);
-        const wantsHash = size_bytes === null && requiredOutput(program, one) !== "dump";
-        const command = wantsHash ? `${program} ${one.flags}` : saveStateCommand(program, one);
-        return { id, title: "", flags: one.flags, sha256, command };
+        const testCase = recordedCase(lab, id);
+        const wantsHash = size_bytes === null && requiredOutput(program, testCase) !== "dump";
+        const command = wantsHash
+          ? `${program} ${testCase.flags}`
+          : saveStateCommand(program, testCase);
+        return { id, title: "", flags: testCase.flags, sha256, command };
       }),
     };
   } catch (error) {

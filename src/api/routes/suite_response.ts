@@ -72,7 +72,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
           printsHash:
             lab.simulation !== null ||
             lab.printsHash === true ||
-            lab.recorded?.cases.some((one) => one.mayPrintHash) === true,
+            lab.recorded?.cases.some((testCase) => testCase.mayPrintHash) === true,
         });
   if (results.program !== null && !results.replacesInArguments) requireNoPlaceholder(lab);
 
@@ -130,7 +130,7 @@ async function simulatedSuite(
 async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSuite> {
   const { recorded } = lab;
   if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
-  const known = new Map((await lab.suite(id)).scenarios.map((one) => [one.id, one]));
+  const known = new Map((await lab.suite(id)).scenarios.map((scenario) => [scenario.id, scenario]));
   const { verifyRecordedSuite } = await import("../../engine/suite/recorded_suite.ts");
   const { withLabFileErrors } = await import("../labs/offer_recorded.ts");
   return {

@@ -66,10 +66,10 @@ export const decideVerdicts = defineEndpoint({
     const origin = originOf(c.req.url);
     const body = await readText(c.req.raw, LIMITS.verdict_body_bytes, runContext);
     await runContext.beforeParsing(body.text);
-    const given = parseJson(body.text, verdictsRequestShape, EXPECTED).cases;
+    const postedCases = parseJson(body.text, verdictsRequestShape, EXPECTED).cases;
     const cases: BatchCase[] = [];
-    for (const [index, one] of given.entries()) {
-      cases.push({ ...one, scenario: await scenarioOf(lab, one, index) });
+    for (const [index, postedCase] of postedCases.entries()) {
+      cases.push({ ...postedCase, scenario: await scenarioOf(lab, postedCase, index) });
     }
     for (const { scenario } of cases) runContext.declareCost(scenario.weight, scenario.steps);
     const { checkBatch } = await import("../../engine/check_batch.ts");

@@ -25,7 +25,7 @@ import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_respons
 const hashSchema = sentHashSchema.describe("The dump's hash");
 const base64Schema = z.string().describe("The dump. In JSON it is base64");
 
-/** Generated clients know the schema by this id. */
+/** Keep the schema id stable, because generated clients refer to it. */
 export const submissionSchema = z
   .union([
     z.strictObject({ sha256: hashSchema, dump: base64Schema.nullish() }),
@@ -43,8 +43,8 @@ const submissionFormSchema = z
   })
   .meta({ id: "SubmissionForm" });
 
-/** Documents a request with a dump of at most `max` bytes or with a hash. */
-const dumpOrHash = (max: number) => ({
+/** Describes a request body that contains a hash, or a dump of at most `max` bytes. */
+const describeSubmissionBody = (max: number) => ({
   requestBody: {
     description:
       `A dump of at most ${max} bytes, or its hash. Send it as the whole body, in a multipart form or in JSON. ` +
@@ -62,7 +62,7 @@ const dumpOrHash = (max: number) => ({
   headers: BODY_HEADERS,
 });
 
-/** How far to examine a submission, by the value of `diagnosis`. */
+/** Maps the `diagnosis` query parameter to the last analysis stage to run. */
 const DEPTHS = { "0": "place", bugs: "bugs", "1": "diagnosis" } as const;
 
 export const verify = defineEndpoint({
@@ -84,7 +84,7 @@ export const verify = defineEndpoint({
   },
   takes: "state",
   isForAnyLab: true,
-  ...dumpOrHash(LIMITS.body_bytes),
+  ...describeSubmissionBody(LIMITS.body_bytes),
   responses: REPORT_RESPONSES,
   async handle({ c, scenario, query, bodyType, runContext }) {
     const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
@@ -93,7 +93,7 @@ export const verify = defineEndpoint({
     const { report, command, cacheableDump } = await scenario.check(posted, depth);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    // The cache compares whole bodies with the dump.
+    // The cache matches the entire request body against the dump, so only raw dumps are cacheable.
     const isRaw = typeof posted !== "string" && posted.isRaw;
     if (isRaw && cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
     return response;
@@ -113,45 +113,49 @@ export const verifyAny = defineEndpoint({
     "with `POST /v1/labs/{lab}/verify`.",
   query: REPORT_QUERY,
   takes: "nothing",
-  ...dumpOrHash(LIMITS.kept_submission_bytes),
+  ...describeSubmissionBody(LIMITS.kept_submission_bytes),
   responses: REPORT_RESPONSES,
   async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
     const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
     const served = await servedLabs(c);
-    const verifyOwn = async (submission: Uint8Array | string) => {
+    const verifyInCustomLabs = async (submission: Uint8Array | string) => {
       if (served.length === 0) return null;
       const { verifyInServedLabs } = await import("./verify_served.ts");
-      const own = await verifyInServedLabs(c, registry, served, submission, runContext);
+      const labReport = await verifyInServedLabs(c, registry, served, submission, runContext);
       return (
-        own && reportResponse(own, query, [`${own.lab}/${own.scenario}`, own.reproduce.program])
+        labReport &&
+        reportResponse(labReport, query, [
+          `${labReport.lab}/${labReport.scenario}`,
+          labReport.reproduce.program,
+        ])
       );
     };
-    let given: Uint8Array | string;
-    if (typeof posted === "string") given = posted;
+    let actual: Uint8Array | string;
+    if (typeof posted === "string") actual = posted;
     else {
       const body = await posted.readWhole(LIMITS.kept_submission_bytes, NAME_THE_LAB);
-      // A served lab's dump may look like a field of a form.
-      const asDump = posted.hashField?.isIn(body) ? await verifyOwn(body) : null;
-      if (asDump !== null) return asDump;
-      given = postedHash(posted, body) ?? body;
+      // A custom lab's dump may happen to look like a form field, so try it as a dump first.
+      const dumpResponse = posted.hashField?.isIn(body) ? await verifyInCustomLabs(body) : null;
+      if (dumpResponse !== null) return dumpResponse;
+      actual = postedHash(posted, body) ?? body;
     }
-    const own = await verifyOwn(given);
-    if (own !== null) return own;
+    const customLabResponse = await verifyInCustomLabs(actual);
+    if (customLabResponse !== null) return customLabResponse;
     // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognition/recognise.ts");
-    const found =
-      typeof given === "string"
-        ? await recogniseHash(given, registry)
-        : await recognise(given, registry, runContext);
+    const recognition =
+      typeof actual === "string"
+        ? await recogniseHash(actual, registry)
+        : await recognise(actual, registry, runContext);
     const { lab, scenario, guess } = requireRecognised(
-      found,
-      typeof given === "string" ? null : given,
+      recognition,
+      typeof actual === "string" ? null : actual,
     );
     runContext.declareCost(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, runContext);
     runContext.release();
-    const report = await verifyDump(expected, given, {
+    const report = await verifyDump(expected, actual, {
       registry,
       runContext,
       origin,
@@ -161,24 +165,24 @@ export const verifyAny = defineEndpoint({
   },
 });
 
-/** The recognised lab and scenario. Throws a Problem if there are none. */
-function requireRecognised(found: Recognition | null, dump: Uint8Array | null) {
-  if (found !== null && found.scenario !== null) {
+/** Returns the recognised lab and scenario, or throws a Problem explaining why there is none. */
+function requireRecognised(recognition: Recognition | null, dump: Uint8Array | null) {
+  if (recognition !== null && recognition.scenario !== null) {
     return {
-      lab: found.lab,
-      scenario: scenarioOfSuite(found.lab, found.scenario),
-      guess: guessOf(found),
+      lab: recognition.lab,
+      scenario: scenarioOfSuite(recognition.lab, recognition.scenario),
+      guess: guessOf(recognition),
     };
   }
   const advice = "name the scenario with POST /v1/labs/{lab}/verify";
   let detail =
     (dump && describeFileName(dump)) ?? `the body doesn't begin like a dump of any lab; ${advice}`;
-  if (found?.ambiguous_with !== undefined) {
-    const why = describeAmbiguity(found.ambiguous_with);
-    detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${found.lab.id}/verify?scenario=ID`;
+  if (recognition?.ambiguous_with !== undefined) {
+    const why = describeAmbiguity(recognition.ambiguous_with);
+    detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${recognition.lab.id}/verify?scenario=ID`;
   } else if (dump === null) detail = `no listed scenario has this hash; ${advice}`;
-  else if (found !== null) {
-    const { lab, shown } = found;
+  else if (recognition !== null) {
+    const { lab, shown } = recognition;
     const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShownParameters(shown)}`;
     detail = `the body is ${what}; give your parameters to POST /v1/labs/${lab.id}/verify`;
   }

@@ -22,22 +22,22 @@ export async function verifyInServedLabs(
   submission: Uint8Array | string,
   runContext: RequestRunContext,
 ): Promise<Report | null> {
-  const labs = await Promise.all(served.map((one) => openOfferedLab(c, registry, one)));
-  const found = await recogniseServed(labs, submission, registry).catch((error) => {
+  const labs = await Promise.all(served.map((servedLab) => openOfferedLab(c, registry, servedLab)));
+  const recognition = await recogniseServed(labs, submission, registry).catch((error) => {
     throw error instanceof LabFileError
       ? new Problem("lab-file", [{ detail: error.message }])
       : error;
   });
-  if (found === null) return null;
-  const { lab, one } = found;
-  if (one === null) {
+  if (recognition === null) return null;
+  const { lab, one: testCase } = recognition;
+  if (testCase === null) {
     const detail = `the body identifies no case of ${lab.id}, which replaces ${lab.source?.lab.id} here; name yours with POST /v1/labs/${lab.id}/verify?scenario=ID`;
     throw new Problem("invalid-body", [{ detail }]);
   }
   await runContext.queue();
-  const expected = await withLabFileErrors(lab.id, readGoldenDump(lab, one));
+  const expected = await withLabFileErrors(lab.id, readGoldenDump(lab, testCase));
   const checking = checkServed(
-    { origin: originOf(c.req.url), lab, one },
+    { origin: originOf(c.req.url), lab, one: testCase },
     expected,
     submission,
     runContext,
