@@ -27,7 +27,10 @@ export function withActualValues(comparison: Comparison, dumps: Dumps): Comparis
   );
   const groups = comparison.groups.map((group) => ({
     ...group,
-    fields: group.fields.map((one) => ({ ...one, actual_value: values.get(one.path) ?? null })),
+    fields: group.fields.map((field) => ({
+      ...field,
+      actual_value: values.get(field.path) ?? null,
+    })),
   }));
   return { ...comparison, groups };
 }
@@ -80,7 +83,7 @@ function valuesByChanges(
   actual: Uint8Array,
   changes: readonly Change[],
 ): Values {
-  const shifts = changes.filter((one) => one.expected_size !== one.actual_size);
+  const shifts = changes.filter((change) => change.expected_size !== change.actual_size);
   const values: Values = new Map();
   const cursor = map.cursor(expected);
   for (const { offset, path } of listed) {

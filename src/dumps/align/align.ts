@@ -15,32 +15,33 @@ import {
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
 
 /**
- * How a submission differs from the expected dump: what was inserted, removed, replaced or put in another order. If fields
- * are reordered or swapped, that is undone first, and the edits compare the expected dump with the result.
+ * How a submission differs from the expected dump: what was inserted, removed, replaced or
+ * reordered. Reordered and swapped fields are put back in order first, so the edits describe only
+ * the remaining differences.
  */
 export interface Alignment {
   /**
-   * The bytes that differ, in order; both dumps are equal in between. Null if something is in another order, because such a
-   * list can't show that.
+   * The differing byte ranges, in order; the dumps match everywhere else. Null if fields were
+   * reordered, which this list can't express.
    */
   readonly changes: readonly Change[] | null;
-  /** The changes as edits of fields, in order. A field that is merely shifted has no edit. */
+  /** The same changes as field-level edits, in order. A field that only shifted has no edit. */
   readonly edits: readonly Edit[];
-  /** Edits that occur several times, the most frequent first. */
+  /** Recurring edits, most frequent first. */
   readonly patterns: readonly EditPattern[];
   readonly reordered: readonly Reordering[];
   readonly swapped: readonly Swap[];
-  /** The number of bytes that both dumps share, and the number left over in each. */
+  /** The number of bytes that the dumps share, and the number left unmatched in each. */
   readonly equal_bytes: number;
   readonly unaligned_expected_bytes: number;
   readonly unaligned_actual_bytes: number;
   /** How many expected fields contain an edit. */
   readonly root_fields: number;
-  /** How many other fields are complete but at another offset. */
+  /** How many other fields are intact but shifted to a different offset. */
   readonly knock_on_fields: number;
 }
 
-/** Why there is no alignment. */
+/** The reason why alignment was skipped. */
 export interface NoAlignment {
   readonly skipped: UnalignedReason;
 }
@@ -83,14 +84,14 @@ export function* alignFields(
   return yield* buildAlignment(interpretation, map, expected, actual);
 }
 
-/** Builds an alignment from known changes, without a search. They must turn the expected dump into the actual one. */
+/** Builds an alignment without searching. `changes` must turn `expected` into `actual`. */
 export function* alignByChanges(
-  found: readonly Change[],
+  changes: readonly Change[],
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
 ): Work<Alignment> {
-  const explained = yield* explainChanges({ map, expected, actual }, found, true);
+  const explained = yield* explainChanges({ map, expected, actual }, changes, true);
   return yield* buildAlignment({ ...explained, order: null }, map, expected, actual);
 }
 
@@ -123,7 +124,10 @@ function* buildAlignment(
   };
 }
 
-/** Aligns a dump of a lab. If the submission can be read too, each field is compared with the field of the same name. */
+/**
+ * Aligns two of a lab's dumps. If the submission also parses under the lab's layout, fields are
+ * paired by name.
+ */
 export function alignDumps(
   map: FieldMap,
   expected: Uint8Array,
@@ -134,13 +138,13 @@ export function alignDumps(
   return alignFields(map, expected, actual, limits, undefined, fitsLayout);
 }
 
-/** Fields by their number in the dump, both ends included. */
+/** An inclusive range of field indexes within a dump. */
 interface FieldRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** How many fields outside of `roots` are at another offset in the submission. `roots` must be in order. */
+/** Counts the shifted fields outside `roots`, the sorted ranges of fields that contain an edit. */
 function* countShifted(
   map: FieldSource,
   expected: Uint8Array,

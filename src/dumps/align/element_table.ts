@@ -92,7 +92,7 @@ export class ElementTable {
   /** The elements that start at `offset`, outermost first. */
   *at(offset: number): Generator<Element> {
     const { rows } = this;
-    let row = binarySearch(rows.size, (one) => rows.get(one, START) >= offset);
+    let row = binarySearch(rows.size, (candidate) => rows.get(candidate, START) >= offset);
     for (; row < rows.size && rows.get(row, START) === offset; row++) yield this.element(row);
   }
 

@@ -93,11 +93,11 @@ function fieldsOf(
 ): { first: number; last: number } | null {
   const { expected_offset: offset, expected_size: size } = part;
   if (size > 0) return { first: table.fieldAt(offset), last: table.fieldAt(offset + size - 1) };
-  const one = (field: number) => ({ first: field, last: field });
-  if (!table.isBoundary(offset)) return one(table.fieldAt(offset));
+  const singleField = (field: number) => ({ first: field, last: field });
+  if (!table.isBoundary(offset)) return singleField(table.fieldAt(offset));
   const before = offset === 0 ? null : table.fieldAt(offset - 1);
   const isWider = before !== null && isWidening(table, before, bytesOf(actual, part));
-  return isWider ? one(before) : null;
+  return isWider ? singleField(before) : null;
 }
 
 function mergeCluster(

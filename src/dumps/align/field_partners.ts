@@ -36,7 +36,7 @@ export function* pairFields(
   const pairs = new FieldPartners(...trees);
   yield* diff(...trees, undefined, {
     listed: 0,
-    each: (found) => pairs.take(found),
+    each: (event) => pairs.take(event),
     // A list of byte changes can't express a reordering.
     isInOrder: true,
     isByIndex: guide === "index",
@@ -94,10 +94,13 @@ class FieldPartners {
       if (unmatchedDepths[0][i] !== PAIRED) continue;
       j = unmatchedDepths[1].indexOf(PAIRED, j + 1);
       this.changeUpTo(i, j);
-      const one = expected.bytes.subarray(expected.startOfField(i), expected.endOfField(i));
-      const other = actual.bytes.subarray(actual.startOfField(j), actual.endOfField(j));
-      this.replace(one, other);
-      if (one.length !== other.length) resized.add(expected.numbers[i] as number);
+      const expectedBytes = expected.bytes.subarray(
+        expected.startOfField(i),
+        expected.endOfField(i),
+      );
+      const actualBytes = actual.bytes.subarray(actual.startOfField(j), actual.endOfField(j));
+      this.replace(expectedBytes, actualBytes);
+      if (expectedBytes.length !== actualBytes.length) resized.add(expected.numbers[i] as number);
       partners[expected.numbers[i] as number] = actual.numbers[j] as number;
       this.next = { expected: i + 1, actual: j + 1 };
     }

@@ -146,13 +146,13 @@ export class FieldTable {
 
   /** The offsets `from` .. `until`, both included, at which a field starts or the dump ends. */
   boundaries(from: number, until: number): number[] {
-    const found: number[] = [];
+    const offsets: number[] = [];
     for (let field = this.firstFieldAfter(from - 1); field <= this.size; field++) {
       const offset = this.start(field);
       if (offset > until) break;
-      if (offset !== found.at(-1)) found.push(offset);
+      if (offset !== offsets.at(-1)) offsets.push(offset);
     }
-    return found;
+    return offsets;
   }
 
   /** The elements directly before or after `offset` that `bytes` are a copy of; null if there are none. */

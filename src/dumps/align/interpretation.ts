@@ -121,12 +121,14 @@ export function* interpret(input: AlignmentInput): Work<Interpretation | Unalign
 /** Explains changes in terms of fields. If `isPlaced`, its gaps are already at the ends of fields. */
 export function* explainChanges(
   { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
-  found: readonly Change[],
+  rawChanges: readonly Change[],
   isPlaced = false,
 ): Work<ExplainedChanges> {
-  const table = yield* FieldTable.of(map, expected, extentsOf(expected, actual, found));
+  const table = yield* FieldTable.of(map, expected, extentsOf(expected, actual, rawChanges));
   const isRaw = map.leaves.every(({ kind }) => isUnnamed(kind));
-  const changes = isPlaced ? found : (isRaw ? slideGapsRight : slideGaps)(table, actual, found);
+  const changes = isPlaced
+    ? rawChanges
+    : (isRaw ? slideGapsRight : slideGaps)(table, actual, rawChanges);
   const edits = editsOf(
     table,
     actual,
@@ -211,12 +213,12 @@ function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | Un
       if (script === "by-offset-is-as-good") reason = script;
       continue;
     }
-    const found = yield* explainChanges(input, withReplacements(script));
-    if (areSameFields && !editsCoverWholeFields(found, actual, map.cursor(actual))) continue;
-    if (isOneGap(found)) return found;
-    if (explanationLength(found, input.actual) * MIN_SAVING_FACTOR > input.expected.length)
+    const explained = yield* explainChanges(input, withReplacements(script));
+    if (areSameFields && !editsCoverWholeFields(explained, actual, map.cursor(actual))) continue;
+    if (isOneGap(explained)) return explained;
+    if (explanationLength(explained, input.actual) * MIN_SAVING_FACTOR > input.expected.length)
       continue;
-    if (best === null || isBetter(found, best, input.actual)) best = found;
+    if (best === null || isBetter(explained, best, input.actual)) best = explained;
   }
   return best ?? reason;
 }

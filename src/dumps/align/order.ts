@@ -66,10 +66,10 @@ export function findOrderChanges(table: FieldTable, actual: Uint8Array): OrderCh
   const swaps: SwappedSiblings[] = [];
   const places = fieldsByLeaf(table);
   for (const siblings of siblingPairs(table)) {
-    const found = shifts
+    const firstSwap = shifts
       .map((shift) => findSwap(table, places[siblings.first.from] ?? [], siblings, undone, shift))
       .find((swap) => swap !== null);
-    if (found) swaps.push(found);
+    if (firstSwap) swaps.push(firstSwap);
   }
   return { repeats, swaps, undone };
 }
@@ -101,7 +101,7 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
     .map(({ index }) => index)
     .sort((a, b) => compareBytes(slice(a), slice(b)) || a - b);
   /** How many of several equal elements have been found, by the place of the first in `sorted`. */
-  const found = new Map<number, number>();
+  const matchCounts = new Map<number, number>();
   const order: number[] = [];
   for (let at = 0; at < region.length; ) {
     const rest = region.subarray(at);
@@ -109,14 +109,14 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
       const candidate = slice(sorted[i] as number);
       return compareBytes(candidate, rest.subarray(0, candidate.length)) >= 0;
     });
-    const place = low + (found.get(low) ?? 0);
+    const place = low + (matchCounts.get(low) ?? 0);
     const index = sorted[place];
     if (index === undefined) return null;
     const element = slice(index);
     if (compareBytes(element, rest.subarray(0, element.length)) !== 0 || element.length === 0) {
       return null;
     }
-    found.set(low, place - low + 1);
+    matchCounts.set(low, place - low + 1);
     order.push(index);
     at += element.length;
   }

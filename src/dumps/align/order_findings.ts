@@ -48,8 +48,11 @@ export interface FieldSample {
 }
 
 /** One reordering for each kind of repeat. */
-export function reorderingsOf(table: FieldTable, found: readonly ReorderedRepeat[]): Reordering[] {
-  const kinds = Map.groupBy(found, ({ repeat }) => repeat.kind);
+export function reorderingsOf(
+  table: FieldTable,
+  reordered: readonly ReorderedRepeat[],
+): Reordering[] {
+  const kinds = Map.groupBy(reordered, ({ repeat }) => repeat.kind);
   return [...kinds.values()].map((all) => {
     const { repeat, order } = all[0] as ReorderedRepeat;
     const { kind, path } = repeat;
@@ -79,8 +82,8 @@ function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
   return null;
 }
 
-export function swapsOf(table: FieldTable, found: readonly SwappedSiblings[]): Swap[] {
-  return found.map(({ first, second, visibleAt, total }) => {
+export function swapsOf(table: FieldTable, swaps: readonly SwappedSiblings[]): Swap[] {
+  return swaps.map(({ first, second, visibleAt, total }) => {
     const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
     const field = visibleAt[0] as number;
     const inGroup = table.leaf(field).kind.length - group.length;

@@ -22,9 +22,9 @@ export interface EntryAndShift {
 
 /** Finds the entry, or the new or lost field, behind the first difference. It needs no alignment, so every report can have it. */
 export function* findEntryAndShift(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
-  const found = yield* findEntry(dumps, work);
-  const shift = found.shift === null ? yield* findShift(dumps, work) : null;
-  return shift === null || hasOtherCount(dumps, found.entry) ? found : { entry: null, shift };
+  const match = yield* findEntry(dumps, work);
+  const shift = match.shift === null ? yield* findShift(dumps, work) : null;
+  return shift === null || hasOtherCount(dumps, match.entry) ? match : { entry: null, shift };
 }
 
 /** Whether a well-formed dump first differs by an extra or missing entry. That entry's bytes may also look like a shift. */
@@ -39,8 +39,8 @@ export function* findEntry(dumps: ComparedDumps, work?: number): Work<EntryAndSh
   const maxBytes = Math.max(LIMITS.weighed_dump_bytes, maxSearchedBytes(work));
   const isSearched =
     comparison.first !== null && Math.max(expected.length, actual.length) <= maxBytes;
-  const found = isSearched ? yield* new EntrySearch(dumps, comparison.first, work).run() : null;
-  return found ?? { entry: null, shift: null };
+  const match = isSearched ? yield* new EntrySearch(dumps, comparison.first, work).run() : null;
+  return match ?? { entry: null, shift: null };
 }
 
 class EntrySearch {
@@ -63,8 +63,8 @@ class EntrySearch {
     if (actualLists !== null) return yield* this.compareLists(lists, actualLists);
     // An entry too many at the end of a list makes the next list's count the first wrong field.
     for (const list of lists.filter(({ countOffset }) => countOffset <= first.offset).slice(-2)) {
-      const found = yield* this.compareUncounted(list, lists[lists.indexOf(list) + 1]);
-      if (found !== null) return found;
+      const match = yield* this.compareUncounted(list, lists[lists.indexOf(list) + 1]);
+      if (match !== null) return match;
     }
     return null;
   }

@@ -50,10 +50,10 @@ export function excerptValues(
   actual: string | null,
   max: number = LIMITS.listed_value,
 ) {
-  const [one, other] = [expected ?? "", actual ?? ""];
+  const [expectedText, actualText] = [expected ?? "", actual ?? ""];
   let same = 0;
-  if (Math.max(one.length, other.length) > max) {
-    while (same < one.length && one[same] === other[same]) same++;
+  if (Math.max(expectedText.length, actualText.length) > max) {
+    while (same < expectedText.length && expectedText[same] === actualText[same]) same++;
   }
   const from = Math.max(0, same - CONTEXT_CHARACTERS);
   const until = from + max;

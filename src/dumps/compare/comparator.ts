@@ -10,25 +10,25 @@ export type Verdict = "match" | "mismatch" | "truncated" | "trailing-bytes";
 /** Used as the path and kind of a mismatch after the last field. */
 export const END_OF_DUMP = "end_of_dump";
 
-/** A report shows rows of 16 bytes: two before the first mismatch and two after it. */
+/** A report's hex view has 16-byte rows, with two rows on each side of the first mismatch. */
 const ROW_BYTES = 16;
 const CONTEXT_ROWS = 2;
-/** How many bytes after the expected end are shown. */
+/** How many trailing bytes a report shows when the submission is too long. */
 const TRAILING_SHOWN = 16;
 /** Bytes buffered to recognise a submission that isn't a dump at all. Enough for a hex hash in UTF-16. */
 const HEAD_BYTES = 192;
 
-/** One row of both dumps in hex. At the end of a dump its row is shorter. */
+/** One hex view row from both dumps. A dump's last row may be short. */
 export interface ContextRow {
   readonly offset: number;
   readonly expected: string;
   readonly actual: string;
 }
 
-/** The first mismatch of two dumps. */
+/** The first mismatch between two dumps. */
 export interface Divergence {
   readonly offset: number;
-  /** The field that holds `offset`; null after the last field. */
+  /** The field containing `offset`, or null if the offset is past the last field. */
   readonly leaf: Leaf | null;
   readonly path: string;
   readonly node: number | null;
@@ -38,11 +38,11 @@ export interface Divergence {
   readonly actual: Uint8Array;
   readonly last_agreeing_field: string | null;
   readonly context: readonly ContextRow[];
-  /** The first bytes of the submission if the very first one differs; otherwise empty. */
+  /** The start of the submission if the mismatch is at offset 0; otherwise empty. */
   readonly head: Uint8Array;
 }
 
-/** A wrong field, as reports list it. */
+/** A mismatched field, as listed in a report. */
 export interface FieldDifference {
   readonly offset: number;
   readonly path: string;
@@ -50,11 +50,11 @@ export interface FieldDifference {
   readonly actual_value: FieldValue | null;
 }
 
-/** The wrong fields of one kind in one node. */
+/** Mismatched fields of the same kind within one node. */
 export interface DifferenceGroup {
   readonly node: number | null;
   readonly kind: string;
-  /** How many there are; `fields` holds only the first few. */
+  /** The total number of mismatched fields; `fields` holds only the first few. */
   count: number;
   readonly first_offset: number;
   readonly fields: FieldDifference[];
@@ -66,24 +66,24 @@ export interface Comparison {
   readonly first: Divergence | null;
   readonly differing_fields: number;
   readonly differing_bytes: number;
-  /** How many bytes the submission is shorter than the expected dump, or longer. */
+  /** The number of bytes by which the submission is too short or too long. */
   readonly missing_bytes: number;
   readonly extra_bytes: number;
   readonly groups: readonly DifferenceGroup[];
   readonly groups_count: number;
 }
 
-/** A wrong field whose bytes are still arriving. */
+/** A mismatched field whose bytes are still arriving. */
 interface OpenField {
   readonly end: number;
-  /** Where the report will list the field; null if it is only counted. */
+  /** The field's destination list and received bytes; null if it is counted but not listed. */
   readonly entry: { readonly into: FieldDifference[]; readonly actual: Uint8Array } | null;
 }
 
 /**
- * Compares a submitted dump with the expected one. The submission may be pushed in chunks of any size, and memory is
- * bounded whatever its size. Only the expected dump's map locates fields: no number in the submitted bytes is ever used as
- * a length.
+ * Compares a streamed submission with the expected dump. Chunks can have any size, and memory use
+ * is bounded however large the submission is. Field boundaries come from the expected dump alone,
+ * so a length field in the submission is never trusted.
  */
 export class Comparator {
   private readonly map: FieldSource;
@@ -93,12 +93,12 @@ export class Comparator {
   private readonly groups = new Map<number, DifferenceGroup>();
   private position = 0;
   private open: OpenField | null = null;
-  private listed = 0;
+  private listedCount = 0;
   private differingFields = 0;
   private differingBytes = 0;
   private readonly unlistedGroups = new Set<number>();
   private first: Omit<Divergence, "actual" | "context" | "head"> | null = null;
-  /** The submission's bytes from the first mismatch on, as many as a report shows. */
+  /** Buffers the submitted bytes that the report shows, starting at the first mismatch. */
   private window = new Uint8Array(0);
   private windowLength = 0;
 
@@ -109,7 +109,7 @@ export class Comparator {
     this.leafCount = map.leaves.length;
   }
 
-  /** Takes the next bytes of the submission. The caller may reuse the chunk afterwards. */
+  /** Compares the next chunk of the submission. The caller may reuse the buffer afterwards. */
   push(chunk: Uint8Array): void {
     const start = this.position;
     const comparable = Math.max(0, Math.min(chunk.length, this.expected.length - start));
@@ -122,24 +122,25 @@ export class Comparator {
       while (i < comparable && chunk[i] === this.expected[start + i]) i++;
       if (i < comparable) this.openField(start + i);
     }
-    if (this.first === null && chunk.length > comparable) this.diverge(this.expected.length);
+    if (this.first === null && chunk.length > comparable)
+      this.recordFirstMismatch(this.expected.length);
     this.fillWindow(chunk, start);
     this.position = start + chunk.length;
   }
 
-  /** The result, after all bytes have been pushed. */
+  /** Returns the result. Call this after pushing the last chunk. */
   finish(): Comparison {
     const missing = Math.max(0, this.expected.length - this.position);
     const extra = Math.max(0, this.position - this.expected.length);
     if (this.open !== null) this.closeField(this.open, this.position);
     if (missing > 0 && this.first === null) {
       this.cursor.seek(this.position);
-      this.diverge(this.position);
+      this.recordFirstMismatch(this.position);
     }
     return {
-      verdict: this.verdict(missing, extra),
+      verdict: this.decideVerdict(missing, extra),
       actual_size_bytes: this.position,
-      first: this.divergence(),
+      first: this.buildDivergence(),
       differing_fields: this.differingFields,
       differing_bytes: this.differingBytes,
       missing_bytes: missing,
@@ -149,7 +150,7 @@ export class Comparator {
     };
   }
 
-  private verdict(missing: number, extra: number): Verdict {
+  private decideVerdict(missing: number, extra: number): Verdict {
     if (this.differingBytes > 0) return "mismatch";
     if (missing > 0) return "truncated";
     return extra > 0 ? "trailing-bytes" : "match";
@@ -157,21 +158,24 @@ export class Comparator {
 
   private openField(offset: number): void {
     this.cursor.seek(offset);
-    if (this.first === null) this.diverge(offset);
+    if (this.first === null) this.recordFirstMismatch(offset);
     this.differingFields++;
     const group = this.countInGroup();
     const end = this.cursor.offset + this.cursor.size;
-    if (group === null || this.listed === LIMITS.listed_differences) {
+    if (group === null || this.listedCount === LIMITS.listed_differences) {
       this.open = { end, entry: null };
       return;
     }
-    this.listed++;
+    this.listedCount++;
     const actual = new Uint8Array(this.cursor.size);
     actual.set(this.expected.subarray(this.cursor.offset, offset));
     this.open = { end, entry: { into: group.fields, actual } };
   }
 
-  /** Counts the current field in its group. Returns null if that group is beyond LIMITS.listed_groups. */
+  /**
+   * Counts the current field in its group and returns the group, or null if there is no room for it
+   * under LIMITS.listed_groups.
+   */
   private countInGroup(): DifferenceGroup | null {
     const leaf = this.cursor.leaf as Leaf;
     const node = this.cursor.node();
@@ -222,8 +226,8 @@ export class Comparator {
     });
   }
 
-  /** Records the first mismatch. The cursor must be at its field, if it has one. */
-  private diverge(offset: number): void {
+  /** Records the first mismatch. The cursor must be on the field containing `offset`, if any. */
+  private recordFirstMismatch(offset: number): void {
     const isInside = offset < this.expected.length;
     const { leaf, size } = this.cursor;
     const fieldOffset = isInside ? this.cursor.offset : offset;
@@ -258,40 +262,47 @@ export class Comparator {
     this.windowLength += bytes.length;
   }
 
-  /** The submission's bytes `from` .. `until` - 1, as far as the window reaches. */
-  private actualBytes(from: number, until: number): Uint8Array {
-    const divergence = (this.first as Divergence).offset;
-    const agreeing = this.expected.subarray(
-      Math.min(from, divergence),
-      Math.min(until, divergence),
+  /**
+   * Reconstructs the submitted bytes in [from, until), truncated at the end of the window. Bytes
+   * before the first mismatch aren't buffered, so they are copied from the expected dump.
+   */
+  private readActualBytes(from: number, until: number): Uint8Array {
+    const mismatchOffset = (this.first as Divergence).offset;
+    const matchingPrefix = this.expected.subarray(
+      Math.min(from, mismatchOffset),
+      Math.min(until, mismatchOffset),
     );
-    const others = this.window.subarray(
-      Math.max(0, from - divergence),
-      Math.min(this.windowLength, Math.max(0, until - divergence)),
+    const buffered = this.window.subarray(
+      Math.max(0, from - mismatchOffset),
+      Math.min(this.windowLength, Math.max(0, until - mismatchOffset)),
     );
-    const bytes = new Uint8Array(agreeing.length + others.length);
-    bytes.set(agreeing);
-    bytes.set(others, agreeing.length);
+    const bytes = new Uint8Array(matchingPrefix.length + buffered.length);
+    bytes.set(matchingPrefix);
+    bytes.set(buffered, matchingPrefix.length);
     return bytes;
   }
 
-  private divergence(): Divergence | null {
+  private buildDivergence(): Divergence | null {
     if (this.first === null) return null;
     const { offset, leaf, field_offset, expected } = this.first;
     const end = leaf === null ? offset + TRAILING_SHOWN : field_offset + expected.length;
     return {
       ...this.first,
-      actual: this.actualBytes(field_offset, end),
-      context: contextRows(this.expected, (from, until) => this.actualBytes(from, until), offset),
-      head: this.actualBytes(0, offset === 0 ? HEAD_BYTES : 0),
+      actual: this.readActualBytes(field_offset, end),
+      context: contextRows(
+        this.expected,
+        (from, until) => this.readActualBytes(from, until),
+        offset,
+      ),
+      head: this.readActualBytes(0, offset === 0 ? HEAD_BYTES : 0),
     };
   }
 }
 
-/** The hex rows around `offset`. `actual` reads a byte range of the submission. */
+/** Builds the hex view rows around `offset`. `readActual` reads a range of submitted bytes. */
 export function contextRows(
   expected: Uint8Array,
-  actual: (from: number, until: number) => Uint8Array,
+  readActual: (from: number, until: number) => Uint8Array,
   offset: number,
 ): ContextRow[] {
   const row = Math.floor(offset / ROW_BYTES);
@@ -300,7 +311,7 @@ export function contextRows(
     const [from, until] = [i * ROW_BYTES, (i + 1) * ROW_BYTES];
     const [expectedHex, actualHex] = [
       hex(expected.subarray(from, until)),
-      hex(actual(from, until)),
+      hex(readActual(from, until)),
     ];
     if (expectedHex !== "" || actualHex !== "")
       rows.push({ offset: from, expected: expectedHex, actual: actualHex });

@@ -135,10 +135,10 @@ class ByteChanges extends LayoutMutations {
     this.at(kind, "nul", `${kind} is followed by a NUL.`, withTrailingNul(field));
     if (typeof length === "string") {
       const count = prefix + length;
-      const change = (own: AnyField, here: string): AnyField[] => {
+      const change = (candidate: AnyField, here: string): AnyField[] => {
         if (here === kind) return [withTrailingNul(field)];
-        if (here === count) return [mapFieldValue(own, (value) => value + 1)];
-        return [own];
+        if (here === count) return [mapFieldValue(candidate, (value) => value + 1)];
+        return [candidate];
       };
       const sentence = `${kind} ends with a NUL, and ${count} counts it.`;
       this.edit(kind, "counted-nul", sentence, change);
@@ -186,8 +186,8 @@ class ByteChanges extends LayoutMutations {
   ): void {
     const [a, b] = [prefix + first.name, prefix + second.name];
     const sentence = areNeighbours ? `${b} is written before ${a}.` : `${a} and ${b} are swapped.`;
-    const whole = replaceFieldsAt(this.layout, prefix, (own) =>
-      swapFields(own, first.name, second.name),
+    const whole = replaceFieldsAt(this.layout, prefix, (siblings) =>
+      swapFields(siblings, first.name, second.name),
     );
     this.add(`${a}:exchanged-with-${second.name}`, a, sentence, whole);
   }
@@ -198,8 +198,8 @@ class ByteChanges extends LayoutMutations {
     const a = prefix + field.name;
     const where = to > from ? "after" : "before";
     const sentence = `${a} is written ${where} ${prefix + other.name}.`;
-    const whole = replaceFieldsAt(this.layout, prefix, (own) =>
-      own.toSpliced(from, 1).toSpliced(to, 0, field),
+    const whole = replaceFieldsAt(this.layout, prefix, (siblings) =>
+      siblings.toSpliced(from, 1).toSpliced(to, 0, field),
     );
     this.add(`${a}:${where}-${other.name}`, a, sentence, whole);
   }
@@ -250,10 +250,10 @@ function replaceFieldsAt(
 ): readonly AnyField[] {
   if (here === prefix) return replace(fields);
   return fields.map((field) => {
-    const own = subfieldsOf(field);
+    const subfields = subfieldsOf(field);
     const inner = here + childPrefix(field);
-    if (own === null || !prefix.startsWith(inner)) return field;
-    return { ...field, fields: replaceFieldsAt(own, prefix, replace, inner) } as AnyField;
+    if (subfields === null || !prefix.startsWith(inner)) return field;
+    return { ...field, fields: replaceFieldsAt(subfields, prefix, replace, inner) } as AnyField;
   });
 }
 

@@ -108,10 +108,10 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
 }
 
 /** Checks a length or a count: it is a constant, or an earlier integer holds it. */
-function checkNumber(what: string, given: Count, path: string, earlier: EarlierFields): void {
-  if (typeof given === "string") checkReference(what, given, path, earlier);
-  else if (!Number.isSafeInteger(given) || given < 1) {
-    refuse(path, `its ${what} is ${given}; expected a whole number from 1, or the name of a field`);
+function checkNumber(what: string, count: Count, path: string, earlier: EarlierFields): void {
+  if (typeof count === "string") checkReference(what, count, path, earlier);
+  else if (!Number.isSafeInteger(count) || count < 1) {
+    refuse(path, `its ${what} is ${count}; expected a whole number from 1, or the name of a field`);
   }
 }
 

@@ -25,7 +25,7 @@ interface SequencePart<T> {
 
 /** Encodes the elements of a sequence one by one, or many at once if they have ids and a simple form. */
 interface ElementEncoder<T> {
-  readonly one: Encode<T>;
+  readonly single: Encode<T>;
   readonly many: EncodeElements<T> | null;
 }
 
@@ -129,7 +129,7 @@ function compileFields<T>(fields: readonly Field<T>[]): Encode<T> {
 }
 
 function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
-  return { one: compileFields(fields), many: compileElements(withoutGroups(fields)) };
+  return { single: compileFields(fields), many: compileElements(withoutGroups(fields)) };
 }
 
 /** Up to this many steps run without a loop. */
@@ -241,7 +241,7 @@ function encodeUntil<T>(
   items: Sequence<T>,
   cursor: SequenceCursor,
   until: number,
-  { one, many }: ElementEncoder<T | undefined>,
+  { single, many }: ElementEncoder<T | undefined>,
 ): void {
   const { start, offsets } = cursor;
   const { length, ids } = items;
@@ -258,7 +258,7 @@ function encodeUntil<T>(
     }
   }
   for (; i < until; i++) {
-    offset = one(writer, offset, items.at(i));
+    offset = single(writer, offset, items.at(i));
     if (offsets !== null) offsets[i + 1] = offset - start;
     reserveFor(writer, offset, offset - start, i, i + 1, length);
   }

@@ -67,9 +67,9 @@ export function reorderElements(
   return {
     ...field,
     items: (from: unknown) => {
-      const own = items(from);
-      const indexes = order(own);
-      return { length: own.length, at: (i: number) => own.at(indexes[i] as number) };
+      const original = items(from);
+      const indexes = order(original);
+      return { length: original.length, at: (i: number) => original.at(indexes[i] as number) };
     },
   };
 }

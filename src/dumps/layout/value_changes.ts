@@ -51,7 +51,7 @@ function addNeighbourChanges(
 function shapeOf(field: AnyField): string | null {
   if (field.kind === "integer") return field.names === undefined ? field.type : null;
   if (field.kind !== "group") return null;
-  const inner = field.fields.map((own) => `${own.name} ${shapeOf(own)}`);
+  const inner = field.fields.map((subfield) => `${subfield.name} ${shapeOf(subfield)}`);
   return `{${inner.join()}}`;
 }
 
@@ -75,7 +75,7 @@ function addIntegerChanges(
     const double = f64le(name, (from) => numberOf(field, from), note);
     changes.at(kind, "double", `${kind} is written as a double, f64le.`, double);
   }
-  const counted = fields.find((one) => countFieldOf(one) === name);
+  const counted = fields.find((candidate) => countFieldOf(candidate) === name);
   if (counted === undefined) return;
   changes.at(kind, "counts-itself", `${kind} includes its own bytes.`, plus(sizeOfNumber(type)));
   if (counted.kind !== "repeat") return;
@@ -133,7 +133,11 @@ const REWRITES: readonly (readonly [what: string, how: string, rewrite: Rewrite]
     `has a number with thousands separators: ${example}`,
     grouped(separator),
   ]),
-  ["number-alone", "lacks the text before its number", (text) => renumbered(text, (_, own) => own)],
+  [
+    "number-alone",
+    "lacks the text before its number",
+    (text) => renumbered(text, (_, digits) => digits),
+  ],
   ["upper-case", "is written in upper case", (text) => text.toUpperCase()],
   ["separator-left-out", "has no hyphen", (text) => text.replaceAll("-", "")],
   ["separator-underscore", "has _ instead of a hyphen", (text) => text.replaceAll("-", "_")],
@@ -151,18 +155,20 @@ function addTextChanges(
   const count = prefix + length;
   for (const [what, how, rewrite] of REWRITES) {
     const text = (from: unknown): string => rewrite(field.value(from));
-    changes.edit(kind, what, `${kind} ${how}.`, (own, here) => {
-      if (here === kind) return [{ ...own, value: text } as AnyField];
+    changes.edit(kind, what, `${kind} ${how}.`, (candidate, here) => {
+      if (here === kind) return [{ ...candidate, value: text } as AnyField];
       if (here === count)
-        return [{ ...own, value: (from: unknown) => text(from).length }] as AnyField[];
-      if (!isKeyedBy(own, here, kind)) return [own];
-      return [reorderElements(own as RepeatField<unknown>, (items) => sortedIndexes(items, text))];
+        return [{ ...candidate, value: (from: unknown) => text(from).length }] as AnyField[];
+      if (!isKeyedBy(candidate, here, kind)) return [candidate];
+      return [
+        reorderElements(candidate as RepeatField<unknown>, (items) => sortedIndexes(items, text)),
+      ];
     });
   }
   for (const width of [4, 8]) {
     const whole = (from: unknown): string => {
-      const own = field.value(from);
-      return own + "\0".repeat((width - (own.length % width)) % width);
+      const unpadded = field.value(from);
+      return unpadded + "\0".repeat((width - (unpadded.length % width)) % width);
     };
     const sentence = `${kind} is padded with zero bytes to a multiple of ${width}, but ${count} doesn't count them.`;
     changes.at(kind, `filled-to-${width}`, sentence, { ...field, value: whole });
