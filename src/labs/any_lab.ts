@@ -10,9 +10,9 @@ import type { Provenance } from "./expected.ts";
  */
 export interface AnyLab<Case> {
   /** The expected dump of a case: the final dump, or the dump after step `after`. */
-  dumpOf(one: Case, after?: number | null): Promise<ExpectedDump>;
+  dumpOf(testCase: Case, after?: number | null): Promise<ExpectedDump>;
   /** The expected digest of each step; null if the lab has no digests for the case. */
-  digestsOf(one: Case): Promise<DigestList | null>;
+  digestsOf(testCase: Case): Promise<DigestList | null>;
   /** Lists the fields of a dump with their values; null without a layout. */
   readonly annotate: ((dump: Uint8Array) => Iterable<string>) | null;
   /** Fields that may differ, such as `saved_at`. If there are any, a different hash proves nothing. */

@@ -43,25 +43,31 @@ function findDuplicateIds(what: string, all: readonly { readonly id: string }[])
 function findParameterIssues(declaration: ParameterDeclarations): string[] {
   const parameters = Object.entries(declaration);
   const issues = parameters.flatMap(([name, { flag, type, example }]) => {
-    const found: string[] = [];
+    const parameterIssues: string[] = [];
     if (!NAME.test(name)) {
-      found.push(`parameter ${JSON.stringify(name)} isn't a name; expected a-z, 0-9 and _`);
+      parameterIssues.push(
+        `parameter ${JSON.stringify(name)} isn't a name; expected a-z, 0-9 and _`,
+      );
     }
     if (RESERVED_PARAMETERS.has(name)) {
-      found.push(`parameter ${name} has a name that endpoints, the web UI or the command line use`);
+      parameterIssues.push(
+        `parameter ${name} has a name that endpoints, the web UI or the command line use`,
+      );
     }
     if (!/^--[a-z][a-z0-9-]*$/.test(flag)) {
-      found.push(`parameter ${name} has the flag ${JSON.stringify(flag)}; expected --word`);
+      parameterIssues.push(
+        `parameter ${name} has the flag ${JSON.stringify(flag)}; expected --word`,
+      );
     }
     if (CONTRACT_FLAGS.has(flag)) {
-      found.push(`parameter ${name} has the flag ${flag}, which is reserved for output`);
+      parameterIssues.push(`parameter ${name} has the flag ${flag}, which is reserved for output`);
     }
     if (type.parse(example) === null) {
-      found.push(
+      parameterIssues.push(
         `parameter ${name} has the example ${JSON.stringify(example)}; expected ${type.expected}`,
       );
     }
-    return found;
+    return parameterIssues;
   });
   return [
     ...issues,
@@ -76,32 +82,32 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
   if (suites.length === 0) return ["it has no suite; expected at least one"];
   const issues = suites.flatMap(({ id, version, scenarios, kills }) => {
     const isSearched = version !== UNGENERATED_SUITE.version;
-    const found = scenarios.length === 0 && isSearched ? [`suite ${id} has no scenario`] : [];
+    const suiteIssues = scenarios.length === 0 && isSearched ? [`suite ${id} has no scenario`] : [];
     for (const { id: scenario, sha256, digests_sha256, size_bytes } of scenarios) {
       if (!HASH.test(sha256) || size_bytes < 1) {
-        found.push(`scenario ${scenario} of suite ${id} has no hash and size of a dump`);
+        suiteIssues.push(`scenario ${scenario} of suite ${id} has no hash and size of a dump`);
       }
       // In a new lab, this hash is empty until `npm run suites` computes it.
       if (!HASH.test(digests_sha256) && digests_sha256 !== "") {
-        found.push(`scenario ${scenario} of suite ${id} has no hash of its digests`);
+        suiteIssues.push(`scenario ${scenario} of suite ${id} has no hash of its digests`);
       }
     }
-    found.push(...findDuplicateIds("scenario", scenarios));
+    suiteIssues.push(...findDuplicateIds("scenario", scenarios));
     for (const [bug, rows] of Object.entries(kills)) {
       const known = bugs.find((candidate) => candidate.id === bug);
-      if (known === undefined) found.push(`suite ${id} names the unknown bug ${bug}`);
+      if (known === undefined) suiteIssues.push(`suite ${id} names the unknown bug ${bug}`);
       else if (rows.length !== known.variants) {
-        found.push(
+        suiteIssues.push(
           `suite ${id} has ${rows.length} rows for ${bug}; expected ${known.variants}, one for each variant`,
         );
       }
       if (rows.some((row) => row.length !== scenarios.length)) {
-        found.push(
+        suiteIssues.push(
           `suite ${id} has a row for ${bug} that is not ${scenarios.length} long, a character for each scenario`,
         );
       }
     }
-    return found;
+    return suiteIssues;
   });
   // Several suites may share a scenario; it must then be the same object.
   const scenarios = new Set(suites.flatMap((suite) => suite.scenarios));
@@ -139,8 +145,8 @@ function findScopeIssues({
 
 function findEventIssues(kinds: readonly EventKind[]): string[] {
   const issues = kinds.flatMap(({ kind, members }) => {
-    const own = ["kind", "tick", "node", ...members.map(({ name }) => name)];
-    return findDuplicates(`member of the event ${kind},`, own);
+    const fieldNames = ["kind", "tick", "node", ...members.map(({ name }) => name)];
+    return findDuplicates(`member of the event ${kind},`, fieldNames);
   });
   const all = [...SHARED_EVENT_KINDS, ...kinds.map(({ kind }) => kind)];
   return [...issues, ...findDuplicates("kind of event", all)];

@@ -3,7 +3,7 @@ import { sha256Hex } from "../base/sha256.ts";
 import { finished, SLICE_UNITS, type Work } from "../base/work.ts";
 import type { Run, RunOptions, Scenario } from "./lab.ts";
 
-/** Whether the lab has published this hash, or it only follows from the specification. */
+/** Whether a hash was published with the lab, or only computed from the specification. */
 export type Provenance = "published" | "computed";
 
 /** The dump that a correct program writes for a scenario. */
@@ -16,45 +16,46 @@ export interface Expected {
 
 const NOT_LISTED = { listed: null, published: null };
 
-/** The work of a run so far: its messages and steps. */
+/** The work a run has done so far, measured as messages plus steps. */
 export function workOf({ messages, step_index }: Pick<Run, "messages" | "step_index">): number {
   return messages + step_index;
 }
 
 /** Simulates up to step `until`, exclusive. Throws a WorkLimitError if the run exceeds a limit. */
 export function* advance(run: Run, until: number): Work<void> {
-  let next = workOf(run) + SLICE_UNITS;
+  let nextYieldAt = workOf(run) + SLICE_UNITS;
   while (run.step_index < until) {
     run.step();
     const spent = workOf(run);
-    if (spent < next) continue;
-    next = spent + SLICE_UNITS;
+    if (spent < nextYieldAt) continue;
+    nextYieldAt = spent + SLICE_UNITS;
     yield;
   }
 }
 
 /**
- * Runs a scenario to its end, or to the step that it asks for. Throws a WorkLimitError if the run exceeds a limit.
+ * Runs a scenario to completion, or through step `scenario.after` if that is set. Throws a
+ * WorkLimitError if the run exceeds a limit.
  */
 export function* runScenario(scenario: Scenario, options?: RunOptions): Work<Run> {
   const run = scenario.start(options);
   let isFinished = false;
   try {
-    yield* advance(run, lastStepOf(scenario, run));
+    yield* advance(run, countSteps(scenario, run));
     isFinished = true;
     return run;
   } finally {
-    // After an error, or if the caller stops early, nobody else can release the run.
+    // After an error or cancellation the caller never receives the run, so release it here.
     if (!isFinished) run.release?.();
   }
 }
 
 /** How many steps to simulate: all, or through step `after`. */
-function lastStepOf({ after }: Scenario, { steps }: Run): number {
+function countSteps({ after }: Scenario, { steps }: Run): number {
   return after === null ? steps : after + 1;
 }
 
-/** Like {@link runScenario}, without pauses. */
+/** Like {@link runScenario}, but never yields. */
 export function runOf(scenario: Scenario, options?: RunOptions): Run {
   return finished(runScenario(scenario, options));
 }
@@ -63,16 +64,16 @@ export function runOf(scenario: Scenario, options?: RunOptions): Run {
 export function* simulateInSlices(scenario: Scenario): Work<Uint8Array> {
   const run = scenario.start();
   try {
-    yield* advance(run, lastStepOf(scenario, run));
+    yield* advance(run, countSteps(scenario, run));
     yield;
     return run.lastDump === undefined ? run.dump() : yield* run.lastDump();
   } finally {
-    // Also after an error, and if the caller stops early.
+    // Release the run even after an error or cancellation.
     run.release?.();
   }
 }
 
-/** Like {@link simulateInSlices}, without pauses. */
+/** Like {@link simulateInSlices}, but never yields. */
 export function simulate(scenario: Scenario): Uint8Array {
   return finished(simulateInSlices(scenario));
 }

@@ -43,9 +43,9 @@ export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry |
 
 /** Finds a lab or an entry by its id. Throws a Problem that names the valid ids. */
 export function findLabIn<T extends { readonly id: string }>(all: readonly T[], id: string): T {
-  const found = all.find((one) => one.id === id);
-  if (found !== undefined) return found;
-  const known = all.map((one) => one.id);
+  const match = all.find((lab) => lab.id === id);
+  if (match !== undefined) return match;
+  const known = all.map((lab) => lab.id);
   const shown = JSON.stringify(id.slice(0, 80));
   throw new Problem("not-found", [
     { parameter: "lab", detail: `there is no lab ${shown}; expected one of ${known.join(", ")}` },

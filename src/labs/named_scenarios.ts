@@ -14,23 +14,26 @@ import { pairsOf } from "./parts/suite_data.ts";
 import { AUTO_SUITES } from "./registry.ts";
 
 /**
- * Finds a scenario by the name that a user gives. A name means the same run for every program: the suite `auto` only chooses among
- * its cases.
+ * Resolves user-supplied scenario names. A name refers to the same run for every program: the
+ * `auto` suite picks different cases for different programs, but never redefines a case.
  */
 
-/** Parses a scenario of data/<lab>/auto.json. */
+/** Parses one scenario entry from data/<lab>/auto.json. */
 export function readAutoLine(line: string): SuiteScenario {
   const [id = "", size, sha256 = "", query = ""] = line.split(" ");
   const parameters = Object.fromEntries(pairsOf(query));
   return { id, title: id, parameters, sha256, size_bytes: Number(size), digests_sha256: "" };
 }
 
-const loaded = new WeakMap<Lab, readonly NamedScenario[]>();
+const unlistedCache = new WeakMap<Lab, readonly NamedScenario[]>();
 
-/** The named cases that no fixed suite lists: those of `auto`, and the large run. Their scenarios aren't `listed`. */
+/**
+ * Loads the named scenarios outside the fixed suites: the `auto` suite's cases and the large run.
+ * `Scenario.listed` isn't set for these.
+ */
 export async function unlistedScenarios(lab: Lab): Promise<readonly NamedScenario[]> {
-  const known = loaded.get(lab);
-  if (known !== undefined) return known;
+  const cached = unlistedCache.get(lab);
+  if (cached !== undefined) return cached;
   const {
     probes = [],
     short = [],
@@ -39,51 +42,58 @@ export async function unlistedScenarios(lab: Lab): Promise<readonly NamedScenari
   } = (await AUTO_SUITES[lab.id]?.())?.auto ?? {};
   const all: NamedScenario[] = [...probes, ...short, ...recovery, ...heal].map(readAutoLine);
   if (lab.large !== undefined) all.push({ id: LARGE, parameters: Object.fromEntries(lab.large) });
-  loaded.set(lab, all);
+  unlistedCache.set(lab, all);
   return all;
 }
 
-/** The case with this name, which may begin with the lab's id; null if there is none. Listed scenarios are found without loading `auto`. */
+/**
+ * Finds a scenario by name, optionally prefixed with the lab id, or returns null. Loads the `auto`
+ * suite only if no listed scenario matches.
+ */
 export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScenario | null> {
   const id = idInLab(lab, name);
-  const isMeant = (one: NamedScenario): boolean => one.id === id;
-  return (
-    offeredScenarios(lab).find(isMeant) ?? (await unlistedScenarios(lab)).find(isMeant) ?? null
-  );
+  const hasId = (scenario: NamedScenario): boolean => scenario.id === id;
+  return offeredScenarios(lab).find(hasId) ?? (await unlistedScenarios(lab)).find(hasId) ?? null;
 }
 
-/** A scenario as a user spells it, in any front end. */
+/** The unvalidated user input that selects a scenario, from any front end. */
 export interface ScenarioSpelling {
-  /** A scenario's name, or a value of the program's --scenario flag. It may also be among `parameters`. */
+  /**
+   * A scenario name, or a value for the program's --scenario flag. It can also be passed in
+   * `parameters`.
+   */
   readonly scenario?: string | null | undefined;
   readonly parameters?: Iterable<readonly [name: string, text: string]>;
   /** Selects the state after this step instead of the final one. */
   readonly after?: string | null | undefined;
 }
 
-/** Turns a user's spelling into a scenario that is ready to run. Every front end calls this. Throws a Problem that says what is invalid. */
+/**
+ * Resolves user input to a runnable scenario. Every front end calls this. Throws a Problem if the
+ * input is invalid.
+ */
 export async function resolveScenario(
   lab: Lab,
-  spelling: ScenarioSpelling,
+  input: ScenarioSpelling,
   formatName?: FormatName,
 ): Promise<Scenario> {
-  const parameters = new Map(spelling.parameters);
-  const name = spelling.scenario ?? parameters.get("scenario");
-  if (spelling.scenario == null) parameters.delete("scenario");
+  const parameters = new Map(input.parameters);
+  const name = input.scenario ?? parameters.get("scenario");
+  if (input.scenario == null) parameters.delete("scenario");
   const scenario = lab.scenario(
     name === undefined
       ? parameters
       : expandScenario(await loadNames(lab, name), name, parameters, formatName),
   );
-  return spelling.after == null ? scenario : afterStep(scenario, spelling.after);
+  return input.after == null ? scenario : afterStep(scenario, input.after);
 }
 
-/** The scenario with this name. Throws a Problem that lists the valid names. */
+/** Resolves a scenario name. If it is unknown, throws a Problem that lists the valid names. */
 export function findScenario(lab: Lab, name: string): Promise<Scenario> {
   return resolveScenario(lab, { scenario: name });
 }
 
-/** Loads the `auto` suite only if `name` means nothing without it. */
+/** Collects the names needed to resolve `name`, loading the `auto` suite only if necessary. */
 async function loadNames(lab: Lab, name: string): Promise<LabNames> {
   const parameters = Object.entries(lab.parameters).map(([key, { flag, is_view, type }]) => ({
     name: key,
@@ -95,19 +105,19 @@ async function loadNames(lab: Lab, name: string): Promise<LabNames> {
   const isKnown =
     parameters.some(({ flag, values }) => flag === SCENARIO_FLAG && values?.includes(name)) ||
     offered.some(({ id }) => id === idInLab(lab, name));
-  return { id: lab.id, parameters, scenarios: isKnown ? offered : await allScenarios(lab) };
+  return { id: lab.id, parameters, scenarios: isKnown ? offered : await loadAllScenarios(lab) };
 }
 
-async function allScenarios(lab: Lab): Promise<NamedScenario[]> {
+async function loadAllScenarios(lab: Lab): Promise<NamedScenario[]> {
   return [...offeredScenarios(lab), ...(await unlistedScenarios(lab))];
 }
 
-/** Every name that {@link findScenario} knows. */
+/** Lists every scenario name that {@link findScenario} accepts. */
 export async function scenarioNames(lab: Lab): Promise<string[]> {
-  return (await allScenarios(lab)).map(({ id }) => id);
+  return (await loadAllScenarios(lab)).map(({ id }) => id);
 }
 
 /** {@link describeNames} for all scenarios of a lab. */
 export async function describeScenarioNames(lab: Lab, unknown = ""): Promise<string> {
-  return describeNames({ id: lab.id, scenarios: await allScenarios(lab) }, unknown);
+  return describeNames({ id: lab.id, scenarios: await loadAllScenarios(lab) }, unknown);
 }

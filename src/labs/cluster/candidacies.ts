@@ -66,20 +66,20 @@ export class Candidacies implements ElectionListener {
   }
 
   private recordRequest(message: MessageArrival): void {
-    const own = this.open.get(message.from);
-    if (message.kind !== "lost" || own === undefined) return;
-    if (this.adapter.requestIn(message) === own.number) own.lostRequests++;
+    const candidacy = this.open.get(message.from);
+    if (message.kind !== "lost" || candidacy === undefined) return;
+    if (this.adapter.requestIn(message) === candidacy.number) candidacy.lostRequests++;
   }
 
   private recordReply(message: MessageArrival): void {
-    const own = this.open.get(message.to);
-    const reply = own && this.adapter.replyIn(message);
-    if (!own || reply?.number !== own.number) return;
-    if (!reply.isYes) own.refusals++;
-    else if (message.kind === "lost") own.lostSupport++;
+    const candidacy = this.open.get(message.to);
+    const reply = candidacy && this.adapter.replyIn(message);
+    if (!candidacy || reply?.number !== candidacy.number) return;
+    if (!reply.isYes) candidacy.refusals++;
+    else if (message.kind === "lost") candidacy.lostSupport++;
     // Votes beyond a majority aren't counted.
-    else if (1 + own.supporters.size <= Math.floor(this.context.nodes / 2)) {
-      own.supporters.add(message.from);
+    else if (1 + candidacy.supporters.size <= Math.floor(this.context.nodes / 2)) {
+      candidacy.supporters.add(message.from);
     }
   }
 
@@ -89,18 +89,18 @@ export class Candidacies implements ElectionListener {
       const role = row[0];
       const isCandidate = role === candidateRole;
       const becomesLeader = role === leading && before[node]?.[0] !== leading;
-      let own = this.open.get(node);
-      if (own === undefined && !isCandidate && !becomesLeader) continue;
+      let candidacy = this.open.get(node);
+      if (candidacy === undefined && !isCandidate && !becomesLeader) continue;
       const number = this.adapter.numberOf(row);
-      if (isCandidate && own !== undefined && own.number !== number) {
-        this.close(own, step, "timer");
-        own = undefined;
+      if (isCandidate && candidacy !== undefined && candidacy.number !== number) {
+        this.close(candidacy, step, "timer");
+        candidacy = undefined;
       }
-      own ??= this.begin(node, number, step);
-      if (becomesLeader) this.close(own, step, "won");
+      candidacy ??= this.begin(node, number, step);
+      if (becomesLeader) this.close(candidacy, step, "won");
       else if (!isCandidate) {
-        own.reported = this.reported.get(node) ?? null;
-        this.close(own, step, "stepped down");
+        candidacy.reported = this.reported.get(node) ?? null;
+        this.close(candidacy, step, "stepped down");
       }
     }
     this.reported.clear();
@@ -131,7 +131,7 @@ export class Candidacies implements ElectionListener {
   }
 
   end(steps: number): readonly Episode[] {
-    for (const own of this.open.values()) own.until = steps;
+    for (const candidacy of this.open.values()) candidacy.until = steps;
     return describeElections(this.adapter, this.context, this.all);
   }
 }

@@ -124,7 +124,7 @@ function linksText(links: readonly Link[]): string {
 function withCuts(scenario: CutScenario, userCuts: readonly UserCut[]): EditedScenario {
   const { nodes, partition = [], outage = [] } = scenario.values as Values;
   const isPartitioned = ({ src, dst }: Link) =>
-    partition.some((one) => one.src === src && one.dst === dst);
+    partition.some((link) => link.src === src && link.dst === dst);
   const isWhole = ({ from, end }: UserCut) => from === 0 && end >= scenario.steps;
   const whole = userCuts.filter(isWhole).flatMap(({ links }) => links.filter(isPartitioned));
   // An outage after the end of this run is kept, in case the run gets longer.
@@ -187,7 +187,9 @@ function nodesToMark(links: readonly Link[]): number[] {
     for (const id of rest.flatMap(({ src, dst }) => [src, dst])) {
       counts.set(id, (counts.get(id) ?? 0) + 1);
     }
-    const [commonest] = [...counts].reduce((best, one) => (one[1] > best[1] ? one : best));
+    const [commonest] = [...counts].reduce((best, candidate) =>
+      candidate[1] > best[1] ? candidate : best,
+    );
     nodes.push(commonest);
     rest = rest.filter(({ src, dst }) => src !== commonest && dst !== commonest);
   }

@@ -71,8 +71,8 @@ export class ClusterFoundation implements FoundationWatcher {
   }
 
   defect(): FoundationDefect | null {
-    const found = findGeneratorDefect(this.samples, this.seed);
-    if (found !== null) return { kind: "generator", ...found };
+    const defect = findGeneratorDefect(this.samples, this.seed);
+    if (defect !== null) return { kind: "generator", ...defect };
     // A loss in the wrong tick looks out of order, whatever order the program has.
     return (this.areLossesOnTime ? this.arrivals : this.deliveries).defect;
   }

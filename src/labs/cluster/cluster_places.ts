@@ -115,10 +115,10 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
 }
 
 /** Adds the descriptions of broken rules that all clusters share to a lab's own. */
-export function clusterRules(own: BrokenRules): BrokenRules {
+export function clusterRules(labRules: BrokenRules): BrokenRules {
   return {
     start_election: "A node begins its election wrongly",
-    ...own,
+    ...labRules,
   };
 }
 

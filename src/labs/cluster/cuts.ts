@@ -104,19 +104,24 @@ function splitIntoUserCuts(
     .filter((id) => counts.get(id) === 2 * (nodes - 1))
     .sort((a, b) => a - b);
   const isAll = links.length === nodes * (nodes - 1);
-  const own = isAll
-    ? isolated.filter((id) => chosen.some((one) => one.from === from && one.node === id))
+  const unpluggedIds = isAll
+    ? isolated.filter((id) => chosen.some((choice) => choice.from === from && choice.node === id))
     : isolated;
-  if (isAll && own.length === 0) return [{ ...group, unplugged: isolated }];
+  if (isAll && unpluggedIds.length === 0) return [{ ...group, unplugged: isolated }];
   const unplug = (node: number) => ({ ...group, links: linksOf(node, nodes), unplugged: [node] });
-  const rest = links.filter(({ src, dst }) => !own.includes(src) && !own.includes(dst));
-  if (own.length === 0) {
+  const rest = links.filter(
+    ({ src, dst }) => !unpluggedIds.includes(src) && !unpluggedIds.includes(dst),
+  );
+  if (unpluggedIds.length === 0) {
     // The node counts as unplugged if its remaining links are covered by other cuts.
     const ends = [...counts.keys()].filter((id) => counts.get(id) === links.length);
     const [only, ...more] = ends.filter((id) => all.isIsolated(id, nodes, from, until));
     if (only !== undefined && more.length === 0) return [unplug(only)];
   }
-  return [...own.map(unplug), ...splitByNodePair(rest).map((some) => ({ ...group, links: some }))];
+  return [
+    ...unpluggedIds.map(unplug),
+    ...splitByNodePair(rest).map((some) => ({ ...group, links: some })),
+  ];
 }
 
 /** Splits links by pair of nodes. They stay one group if they separate two sides, or if there are many. */
@@ -187,9 +192,9 @@ export class LinkCuts {
     for (const cut of cuts) {
       for (const { src, dst } of cut.links) {
         const key = `${src},${dst}`;
-        const own = this.times.get(key) ?? [];
-        this.times.set(key, own);
-        own.push(cut);
+        const linkCuts = this.times.get(key) ?? [];
+        this.times.set(key, linkCuts);
+        linkCuts.push(cut);
       }
     }
   }

@@ -54,7 +54,7 @@ export function describeElections(
   const byNumber = Map.groupBy(candidacies, ({ number }) => number);
   const elections = [...byNumber]
     .sort(([a], [b]) => compareDottedNumbers(a, b))
-    .map(([number, own]) => describer.electionOf(number, own));
+    .map(([number, rivals]) => describer.electionOf(number, rivals));
   const episodes: Episode[] = [];
   for (let i = 0; i < elections.length; ) {
     const { failure } = elections[i] as Election;
@@ -116,7 +116,7 @@ class ElectionDescriber {
     };
     // A candidacy that outlasted a round trip failed for another reason.
     if (learns && last.until - last.from < ROUND_TRIP_TICKS) return learns;
-    const unheard = candidacies.find((one) => one.lostSupport > 0);
+    const unheard = candidacies.find((candidacy) => candidacy.lostSupport > 0);
     if (unheard !== undefined) {
       return { kind: "answers", words: `${support}s for node ${unheard.node} are lost` };
     }
@@ -197,7 +197,9 @@ class ElectionDescriber {
 
 /** Describes the timeout that starts the earliest candidacy. */
 function describeStart(candidacies: readonly Candidacy[]): string {
-  const { node, from } = candidacies.reduce((first, one) => (one.from < first.from ? one : first));
+  const { node, from } = candidacies.reduce((first, candidacy) =>
+    candidacy.from < first.from ? candidacy : first,
+  );
   return `Node ${node}'s election timer runs out in tick ${from}.`;
 }
 

@@ -77,14 +77,14 @@ function fitElection(
   if (first === undefined) return [{ ...expected, unknowns: 0, wrong: 0 }];
   const minOf = ({ node, start, ticks }: TimerSample, span: number): number =>
     ticks - jitter(values, node, start, span);
-  const unexpected = all.filter((one) => minOf(one, expected.span) !== expected.min);
+  const unexpected = all.filter((sample) => minOf(sample, expected.span) !== expected.min);
   // Timers that draw the same random number count once.
   const wrong = new Set(unexpected.map(({ node, start }) => node ^ start)).size;
   const longest = all.reduce((max, { ticks }) => Math.max(max, ticks), expected.span);
   const fits: FittedConstants<"min" | "span">[] = [];
   for (let span = 1; span <= Math.min(MAX_SPAN.times * longest, MAX_SPAN.ticks); span++) {
     const min = minOf(first, span);
-    if (min < 0 || all.some((one) => minOf(one, span) !== min)) continue;
+    if (min < 0 || all.some((sample) => minOf(sample, span) !== min)) continue;
     const unknowns = countUnknowns(min, span);
     // Two free values fit nearly any two samples.
     if (unknowns < 2 || wrong > 2) fits.push({ min, span, unknowns, wrong });

@@ -135,8 +135,8 @@ export class MisreadNetwork extends SimulatedNetwork {
 
   /** Delivers the messages for one node in this tick. */
   deliverTo(dst: number, receiver: Receiver, watcher: ArrivalWatcher | null): void {
-    const own = this.arrivals().filter((message) => message.dst === dst);
-    for (const message of own) this.deliverOne(message, receiver, watcher);
+    const inbox = this.arrivals().filter((message) => message.dst === dst);
+    for (const message of inbox) this.deliverOne(message, receiver, watcher);
     const others = this.arrivals().filter((message) => message.dst !== dst);
     this.arriving.set(this.now, others);
   }

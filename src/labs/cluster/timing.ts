@@ -18,9 +18,9 @@ export function timingId({ heartbeat, min, span }: Timing): string {
 
 /** The constants in the id of a misreading; null for other ids. With eight digits, a deadline is still a small integer. */
 export function parseTimingId(id: string): Timing | null {
-  const found = /^timers-([1-9]\d{0,7})-(0|[1-9]\d{0,7})-([1-9]\d{0,7})$/.exec(id);
-  if (found === null || id === timingId(EXPECTED_TIMING)) return null;
-  return { heartbeat: Number(found[1]), min: Number(found[2]), span: Number(found[3]) };
+  const match = /^timers-([1-9]\d{0,7})-(0|[1-9]\d{0,7})-([1-9]\d{0,7})$/.exec(id);
+  if (match === null || id === timingId(EXPECTED_TIMING)) return null;
+  return { heartbeat: Number(match[1]), min: Number(match[2]), span: Number(match[3]) };
 }
 
 const halves = new Int32Array(2);

@@ -27,9 +27,9 @@ export function parseDigestLine(text: string): DigestLine | null {
 }
 
 function parseJsonLine(text: string): DigestLine | null {
-  const found = OBJECT.exec(text);
-  if (found === null) return null;
-  const members = [found.slice(1, 4), found.slice(4, 7)].map(([name = "", quoted, plain]) => ({
+  const match = OBJECT.exec(text);
+  if (match === null) return null;
+  const members = [match.slice(1, 4), match.slice(4, 7)].map(([name = "", quoted, plain]) => ({
     name,
     word: quoted ?? plain ?? "",
     isNumber: /^\d{1,15}$/.test(plain ?? ""),

@@ -6,8 +6,8 @@ import type { Run, Scenario } from "../lab.ts";
  * labs, a digest covers only that dump.
  */
 export function dumpsOfDigest(scenario: Scenario, step: number): readonly Scenario[] {
-  const runTo = (one: Scenario): Run => {
-    const run = one.start();
+  const runTo = (target: Scenario): Run => {
+    const run = target.start();
     while (run.step_index <= step) run.step();
     return run;
   };

@@ -68,16 +68,16 @@ export class StateHashes {
   async between(from: number, until: number): Promise<string[]> {
     if (from >= until) return [];
     let hash = await this.after(from);
-    const found = [hash];
+    const collected = [hash];
     for (let step = from + 1; step < until; step++) {
       const { run, last } = this;
       const before = workOf(run);
       run.step();
       if (this.takeState(step, before)) await this.options.runContext?.pause();
       if (this.last !== last) hash = await sha256Hex(this.last as Uint8Array);
-      found.push(hash);
+      collected.push(hash);
     }
-    return found;
+    return collected;
   }
 
   /** Writes the current state into `last`, and counts that and the run's work since `before`. Returns whether it is time to pause. */

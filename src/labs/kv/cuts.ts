@@ -63,7 +63,7 @@ export const cuts: CutPlan = {
 
 function withCut({ query }: CutScenario, cut: ReplicaCut | null): EditedScenario {
   const rest = Object.fromEntries(query.filter(([name]) => !REPLACED_PARAMETERS.includes(name)));
-  const own: Record<string, string> =
+  const cutParameters: Record<string, string> =
     cut === null
       ? { workload: "default" }
       : {
@@ -72,7 +72,7 @@ function withCut({ query }: CutScenario, cut: ReplicaCut | null): EditedScenario
           cut_from: String(cut.from),
           cut_until: String(cut.until),
         };
-  return { parameters: { ...rest, ...own }, unplugged: null };
+  return { parameters: { ...rest, ...cutParameters }, unplugged: null };
 }
 
 function cutIn({ values }: CutScenario): ReplicaCut | null {

@@ -57,8 +57,8 @@ class WorkloadFoundation implements FoundationWatcher {
   }
 
   defect(): FoundationDefect | null {
-    const found = findGeneratorDefect(this.samples, this.seed);
-    return found === null || this.isOnlyUsageWrong() ? null : { kind: "generator", ...found };
+    const defect = findGeneratorDefect(this.samples, this.seed);
+    return defect === null || this.isOnlyUsageWrong() ? null : { kind: "generator", ...defect };
   }
 
   private addSample(use: string, at: number, fits: RandomSample["fits"], chance: number): void {
@@ -76,8 +76,8 @@ class WorkloadFoundation implements FoundationWatcher {
     for (let at = 0; at < (DRAWS_PER_OPERATION + 1) * MAX_OPERATIONS; at++) {
       outputs.add(randomOf(this.argument(at)) % BigInt(VALUES));
     }
-    const found = this.values.filter((value) => outputs.has(value % BigInt(VALUES))).length;
-    return 2 * found > this.values.length;
+    const matchCount = this.values.filter((value) => outputs.has(value % BigInt(VALUES))).length;
+    return 2 * matchCount > this.values.length;
   }
 }
 

@@ -79,7 +79,7 @@ export class MisreadCluster extends Cluster {
   /** The layout of snapshots. It writes negative numbers in the names of keys. */
   get layout(): Layout<Snapshot> {
     if (this.negative.size === 0) return layout;
-    const names = new Map([...this.negative].map(([own, slot]) => [keyText(slot), keyText(own)]));
+    const names = new Map([...this.negative].map(([key, slot]) => [keyText(slot), keyText(key)]));
     const renamed = (snapshot: Snapshot): Entry[] =>
       allEntries(snapshot)
         .map((entry) => ({ ...entry, key: names.get(entry.key) ?? entry.key }))

@@ -147,8 +147,8 @@ class KvRun implements Run {
   }
 
   private snapshot(replica: Replica, encoding: Encoding | undefined): Uint8Array {
-    const own = this.layoutFor(replica);
-    return encode(layoutOf(own, encodingBugs, encoding), this.snapshotOf(replica));
+    const replicaLayout = this.layoutFor(replica);
+    return encode(layoutOf(replicaLayout, encodingBugs, encoding), this.snapshotOf(replica));
   }
 
   private layoutFor(replica: Replica): Layout<Snapshot> {

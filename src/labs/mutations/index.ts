@@ -91,7 +91,7 @@ export class Mutations {
     this.generated = generated;
     this.simulation = simulation;
     const { name, mutator, hash } = readColumns(simulation.ids);
-    this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
+    this.ids = ["", ...name.map((scopeName, i) => `${scopeName}:${mutator[i]}:${hash[i]}`)];
     this.count = name.length;
     this.layoutBugs = generated.layoutBugs;
   }
@@ -154,11 +154,11 @@ export class Mutations {
         const before = spent;
         spent = run.messages + run.step_index;
         if (!counter.shouldYieldAfter(INSTRUMENTED_SLOWDOWN * (spent - before))) continue;
-        const seen = $.c.slice();
+        const savedCoverage = $.c.slice();
         $.watch(false);
         yield;
         $.watch(true);
-        $.c.set(seen);
+        $.c.set(savedCoverage);
       }
       const { fuel } = run;
       run.digestInput();
@@ -257,9 +257,14 @@ function classesOf({ scenarios, sizes, members, outcomes, bugs }: ClassColumns):
   const columns = new Map(scenarios.map((id, column) => [id, column]));
   const numbers = sumsOf(members);
   return sumsOf(sizes).map((end, i, ends) => {
-    const own = numbers.slice(ends[i - 1] ?? 0, end);
+    const classMembers = numbers.slice(ends[i - 1] ?? 0, end);
     const letters = outcomes.slice(i * columns.size, (i + 1) * columns.size);
     const outcomeIn = (id: string) => letters[columns.get(id) ?? -1] ?? null;
-    return { number: own[0] as number, members: own, outcomeIn, bugs: bugs[i] ?? [] };
+    return {
+      number: classMembers[0] as number,
+      members: classMembers,
+      outcomeIn,
+      bugs: bugs[i] ?? [],
+    };
   });
 }

@@ -166,7 +166,7 @@ export interface Misreading {
 
 /** Finds a misreading by its id. Throws an Error if the lab doesn't have it. */
 export function misreadingOf<T extends Misreading>(all: readonly T[], id: string): T {
-  const found = all.find((one) => one.id === id);
-  if (found === undefined) throw new Error(`there is no misreading ${id}`);
-  return found;
+  const match = all.find((bug) => bug.id === id);
+  if (match === undefined) throw new Error(`there is no misreading ${id}`);
+  return match;
 }

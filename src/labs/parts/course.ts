@@ -22,14 +22,14 @@ export function differenceOf(
 export function isBeyondCourse(scenario: Scenario): boolean {
   const { lab, published, after, query } = scenario;
   if (lab.course === undefined) return false;
-  const own = query.flatMap(([name]) =>
+  const extensions = query.flatMap(([name]) =>
     lab.parameters[name]?.extension ? lab.parameters[name] : [],
   );
   // The course requires equal snapshots after a heal.
-  if (isHealedFollower(scenario) && own.every(({ is_view }) => is_view)) return false;
+  if (isHealedFollower(scenario) && extensions.every(({ is_view }) => is_view)) return false;
   if (after !== null) return true;
   if (published !== null) return false;
-  return lab.course.fixes === "published-scenarios" || own.length > 0;
+  return lab.course.fixes === "published-scenarios" || extensions.length > 0;
 }
 
 /** The member that marks a mismatch in a scenario's dump. */
@@ -61,7 +61,10 @@ export interface CourseMarks {
 
 /** The members that mark a whole program. It gets none if it misses a hash that the course fixes. */
 export function courseMarksOfProgram(lab: Lab, results: readonly FinalResult[]): CourseMarks {
-  if (lab.course === undefined || results.some((one) => !one.agrees && !one.isBeyondCourse))
+  if (
+    lab.course === undefined ||
+    results.some((result) => !result.agrees && !result.isBeyondCourse)
+  )
     return {};
   const hasAll = lab.scenarios.every(({ id }) => results.some(({ scenario }) => scenario === id));
   return { beyond_course: true, ...(hasAll && { has_published_hashes: true }) };

@@ -15,9 +15,9 @@ export function dumpInvariant<D>(
 
 /** Finds the lab's invariant that a dump invariant checks too. */
 export function findInvariant(invariants: readonly Invariant[], id: string): Invariant {
-  const found = invariants.find((invariant) => invariant.id === id);
-  if (found === undefined) throw new Error(`there is no invariant ${id}`);
-  return found;
+  const match = invariants.find((invariant) => invariant.id === id);
+  if (match === undefined) throw new Error(`there is no invariant ${id}`);
+  return match;
 }
 
 /** The number in a text such as `cmd-7`: a u32 without leading zeros, after `prefix`. Null for other texts. */

@@ -143,9 +143,9 @@ export const SHARED_EVENT_KINDS: readonly string[] = ["sent", "delivered", "lost
 
 /** The declaration of an event's kind. Throws an Error if the lab hasn't declared it. */
 export function kindOf(kinds: readonly EventKind[], event: LabEvent): EventKind {
-  const found = kinds.find(({ kind }) => kind === event.kind);
-  if (found === undefined) throw new Error(`no event of kind ${event.kind} is declared`);
-  return found;
+  const eventKind = kinds.find(({ kind }) => kind === event.kind);
+  if (eventKind === undefined) throw new Error(`no event of kind ${event.kind} is declared`);
+  return eventKind;
 }
 
 /** A bug in the random generator or the delivery order. The program's own events show it, whatever its protocol does. */

@@ -131,16 +131,16 @@ export function findGeneratorDefect(
 ): GeneratorDefect | null {
   const isCorrect = ({ x, fits }: RandomSample): boolean => fits(correctMix(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
-  const isByChance = (own: readonly RandomSample[]): boolean =>
-    !isBeyondChance(own.filter(isCorrect).length, own, MIN_DEVIATIONS);
+  const isByChance = (useSamples: readonly RandomSample[]): boolean =>
+    !isBeyondChance(useSamples.filter(isCorrect).length, useSamples, MIN_DEVIATIONS);
   if (uses.length === 0 || !uses.every(isByChance)) return null;
   const odds = all.reduce(
     (odds, { chance }) => Math.min(MIN_ODDS, odds * Math.floor(PROBABILITY_SCALE / chance)),
     1,
   );
-  const wrongUses = uses.filter((own) => !own.every(isCorrect)).length;
+  const wrongUses = uses.filter((useSamples) => !useSamples.every(isCorrect)).length;
   const variants = VARIANTS.filter(({ isCast }) => !isCast || wrongUses > 1);
-  const found =
+  const matchingVariant =
     odds < MIN_ODDS
       ? undefined
       : variants.find(({ mix }) => all.every(({ x, fits }) => fits(mix(x))));
@@ -148,9 +148,13 @@ export function findGeneratorDefect(
   const isSure =
     seed < LARGE_SEED &&
     uses.length > 1 &&
-    uses.every((own) => isBeyondChance(own.length, own, 2 * MIN_DEVIATIONS));
-  if (found === undefined && !isSure) return null;
-  return { drawings: all.length, right: all.filter(isCorrect).length, does: found?.does ?? null };
+    uses.every((useSamples) => isBeyondChance(useSamples.length, useSamples, 2 * MIN_DEVIATIONS));
+  if (matchingVariant === undefined && !isSure) return null;
+  return {
+    drawings: all.length,
+    right: all.filter(isCorrect).length,
+    does: matchingVariant?.does ?? null,
+  };
 }
 
 /** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */

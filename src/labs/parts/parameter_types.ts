@@ -172,15 +172,15 @@ export function tuples<const Name extends string>(
 /** Parses parameters. Throws a Problem that lists all unknown, missing and invalid ones. */
 export function readParameters<D extends ParameterDeclarations>(
   declaration: D,
-  given: ReadonlyMap<string, string>,
+  parameterTexts: ReadonlyMap<string, string>,
 ): Values<D> {
   const problems: ProblemItem[] = [];
   const values: Record<string, unknown> = {};
-  for (const name of given.keys()) {
+  for (const name of parameterTexts.keys()) {
     if (!Object.hasOwn(declaration, name)) problems.push(unknownParameter(declaration, name));
   }
   for (const [name, parameter] of Object.entries(declaration)) {
-    const text = given.get(name);
+    const text = parameterTexts.get(name);
     if (text === undefined) {
       if (parameter.required) problems.push(missingParameter(name, parameter.type.expected));
       continue;

@@ -82,9 +82,9 @@ const OLDER_IDS: Readonly<Record<string, string>> = { complete: "catalogue" };
 /** Finds a suite by its id or a former one. The result has the id that was asked for. Returns null if there is none. */
 export function suiteById(suites: readonly Suite[], id: string): Suite | null {
   const now = Object.hasOwn(OLDER_IDS, id) ? OLDER_IDS[id] : id;
-  const found = suites.find((suite) => suite.id === now);
-  if (found === undefined) return null;
-  return found.id === id ? found : { ...found, id };
+  const match = suites.find((suite) => suite.id === now);
+  if (match === undefined) return null;
+  return match.id === id ? match : { ...match, id };
 }
 
 /**
@@ -94,15 +94,15 @@ export function suiteById(suites: readonly Suite[], id: string): Suite | null {
 export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
   const { scenarios, earlier = [] } = suite;
   const size = scenarios.findIndex(({ id }) => !ids.has(id));
-  const found = earlier.find((one) => one.size === size);
-  if (found === undefined || scenarios.slice(size).some(({ id }) => ids.has(id))) return suite;
+  const match = earlier.find((candidate) => candidate.size === size);
+  if (match === undefined || scenarios.slice(size).some(({ id }) => ids.has(id))) return suite;
   const kills = Object.entries(suite.kills).map(([bug, rows]) => {
     return [bug, rows.map((row) => row.slice(0, size))] as const;
   });
   return {
     ...suite,
-    version: found.version,
-    earlier: earlier.filter((one) => one.size < size),
+    version: match.version,
+    earlier: earlier.filter((candidate) => candidate.size < size),
     scenarios: scenarios.slice(0, size),
     kills: Object.fromEntries(kills),
     mutation: null,
@@ -136,9 +136,9 @@ export function ownScenarios(
   const seen = new Set<SuiteScenario>();
   return new Map(
     suites.map((suite) => {
-      const own = suite.scenarios.filter((scenario) => !seen.has(scenario));
-      for (const scenario of own) seen.add(scenario);
-      return [suite, own] as const;
+      const newScenarios = suite.scenarios.filter((scenario) => !seen.has(scenario));
+      for (const scenario of newScenarios) seen.add(scenario);
+      return [suite, newScenarios] as const;
     }),
   );
 }
@@ -212,17 +212,17 @@ export function distinguishingScenarios(suite: Suite, bugs: readonly string[]): 
 export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string>): boolean {
   const rows = rowsOf(suite, id);
   const isCaught = (row: string): boolean =>
-    suite.scenarios.some((one, column) => row[column] !== SURVIVES && passed.has(one.id));
+    suite.scenarios.some((scenario, column) => row[column] !== SURVIVES && passed.has(scenario.id));
   return rows.length > 0 && rows.every(isCaught);
 }
 
 /** The first suite that detects all variants of the bug; null if there is none. */
 export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite | null {
-  const found = diagnosticSuites(suites).find((suite) => {
+  const match = diagnosticSuites(suites).find((suite) => {
     const all = new Set(suite.scenarios.map(({ id }) => id));
     return isRuledOut(suite, bug, all);
   });
-  return found ?? null;
+  return match ?? null;
 }
 
 /** The name of the first suite that detects the bug, which may be `auto`; null if there is none. */

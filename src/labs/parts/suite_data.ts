@@ -54,18 +54,23 @@ export function suitesOf(
   { listings, catalogue, thorough, kills, ambiguous, mutation }: SuiteData,
   basic?: BasicSuiteData,
 ): readonly [Suite, ...Suite[]] {
-  const known = published.map((one) => ({ ...one, digests_sha256: listings[one.id] ?? "" }));
+  const known = published.map((scenario) => ({
+    ...scenario,
+    digests_sha256: listings[scenario.id] ?? "",
+  }));
   const small = catalogue.scenarios.map(scenarioOf);
   const all = [...known, ...small, ...thorough.scenarios.map(scenarioOf)];
   const suite = (
-    own: Pick<Suite, "id" | "version" | "title" | "scenarios" | "earlier">,
+    definition: Pick<Suite, "id" | "version" | "title" | "scenarios" | "earlier">,
     from: number,
   ): Suite => ({
-    ...own,
-    is_published: own.id === "published",
-    kills: columnsOf(kills, from, from + own.scenarios.length),
-    ambiguous: ambiguous.split(" ").filter((id) => own.scenarios.some((one) => one.id === id)),
-    mutation: mutation && scoreOf(mutation, own),
+    ...definition,
+    is_published: definition.id === "published",
+    kills: columnsOf(kills, from, from + definition.scenarios.length),
+    ambiguous: ambiguous
+      .split(" ")
+      .filter((id) => definition.scenarios.some((scenario) => scenario.id === id)),
+    mutation: mutation && scoreOf(mutation, definition),
   });
   const catalogueSuite = suite(
     {
@@ -88,11 +93,11 @@ export function suitesOf(
     },
     0,
   );
-  const found = [
+  const extraSuites = [
     ...(basic === undefined ? [] : [basicSuiteOf(basic)]),
     ...(thorough.scenarios.length === 0 ? [] : [thoroughSuite]),
   ];
-  if (known.length === 0) return [catalogueSuite, ...found];
+  if (known.length === 0) return [catalogueSuite, ...extraSuites];
   const publishedSuite = suite(
     {
       id: "published",
@@ -102,7 +107,7 @@ export function suitesOf(
     },
     0,
   );
-  return [publishedSuite, catalogueSuite, ...found];
+  return [publishedSuite, catalogueSuite, ...extraSuites];
 }
 
 /** The contents of data/<lab>/basic.json. */
@@ -110,15 +115,15 @@ export type BasicSuiteData = Omit<GeneratedSuiteData, "earlier"> &
   Pick<SuiteData, "kills" | "ambiguous" | "mutation">;
 
 function basicSuiteOf({ version, kills, ambiguous, mutation, ...data }: BasicSuiteData): Suite {
-  const own = { id: "basic", scenarios: data.scenarios.map(scenarioOf) };
+  const definition = { id: "basic", scenarios: data.scenarios.map(scenarioOf) };
   return {
-    ...own,
+    ...definition,
     version,
     title: "Scenarios with only the published flags, chosen to detect bugs by the final hash",
     is_published: false,
-    kills: columnsOf(kills, 0, own.scenarios.length),
+    kills: columnsOf(kills, 0, definition.scenarios.length),
     ambiguous: ambiguous === "" ? [] : ambiguous.split(" "),
-    mutation: mutation && scoreOf(mutation, own),
+    mutation: mutation && scoreOf(mutation, definition),
   };
 }
 
@@ -154,7 +159,7 @@ function scoreOf(
 ): MutationScore | null {
   const [by_dump, by_listing] = shown[id]?.split(" ").map(Number) ?? [];
   if (by_dump === undefined || by_listing === undefined) return null;
-  const own = new Set(scenarios.map((scenario) => scenario.id));
+  const scenarioIds = new Set(scenarios.map((scenario) => scenario.id));
   return {
     tried,
     seen,
@@ -162,7 +167,9 @@ function scoreOf(
     by_listing,
     random,
     by_scenario: Object.fromEntries(
-      pairsOf(by_scenario).flatMap(([one, count]) => (own.has(one) ? [[one, Number(count)]] : [])),
+      pairsOf(by_scenario).flatMap(([scenarioId, count]) =>
+        scenarioIds.has(scenarioId) ? [[scenarioId, Number(count)]] : [],
+      ),
     ),
   };
 }

@@ -18,8 +18,8 @@ export function formatNodeSet(set: PeerSet, nodes: number): string {
 export function formatByNode(values: Int32Array, text: (value: number) => string | null): string {
   let all = "";
   for (let id = 0; id < values.length; id++) {
-    const one = text(values[id] as number);
-    if (one !== null) all += all === "" ? `${id}:${one}` : ` ${id}:${one}`;
+    const cell = text(values[id] as number);
+    if (cell !== null) all += all === "" ? `${id}:${cell}` : ` ${id}:${cell}`;
   }
   return all === "" ? NOBODY : all;
 }

@@ -121,9 +121,9 @@ function acceptedOf(nodes: readonly Node[]): Map<string, AcceptedValue> {
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
       const key = `${slot}:${formatBallot(ballot)}`;
-      const one = accepted.get(key) ?? { slot, ballot, value, by: new Set<number>() };
-      accepted.set(key, one);
-      if (one.value === value) one.by.add(index);
+      const acceptance = accepted.get(key) ?? { slot, ballot, value, by: new Set<number>() };
+      accepted.set(key, acceptance);
+      if (acceptance.value === value) acceptance.by.add(index);
     }
   }
   return accepted;
@@ -133,10 +133,10 @@ function* findConflictingAccepts(nodes: readonly Node[]): Iterable<string> {
   const accepted = acceptedOf(nodes);
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
-      const one = accepted.get(`${slot}:${formatBallot(ballot)}`);
-      if (one === undefined || one.value === value) continue;
-      const [first = index] = one.by;
-      yield `nodes ${first} and ${index}: slot ${slot} under ${formatBallot(ballot)} is ${formatValue(one.value)} and ${formatValue(value)}`;
+      const acceptance = accepted.get(`${slot}:${formatBallot(ballot)}`);
+      if (acceptance === undefined || acceptance.value === value) continue;
+      const [first = index] = acceptance.by;
+      yield `nodes ${first} and ${index}: slot ${slot} under ${formatBallot(ballot)} is ${formatValue(acceptance.value)} and ${formatValue(value)}`;
     }
   }
 }
@@ -144,16 +144,22 @@ function* findConflictingAccepts(nodes: readonly Node[]): Iterable<string> {
 function* findReplacedChoices(nodes: readonly Node[]): Iterable<string> {
   const quorum = quorumOf(nodes);
   const chosen = new Map<bigint, AcceptedValue>();
-  for (const one of acceptedOf(nodes).values()) {
-    const other = chosen.get(one.slot);
-    if (one.by.size < quorum) continue;
-    if (other === undefined || compare(one.ballot, other.ballot) < 0) chosen.set(one.slot, one);
+  for (const acceptance of acceptedOf(nodes).values()) {
+    const earliest = chosen.get(acceptance.slot);
+    if (acceptance.by.size < quorum) continue;
+    if (earliest === undefined || compare(acceptance.ballot, earliest.ballot) < 0)
+      chosen.set(acceptance.slot, acceptance);
   }
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
-      const one = chosen.get(slot);
-      if (one === undefined || compare(ballot, one.ballot) <= 0 || value === one.value) continue;
-      yield `node ${index}: slot ${slot} is ${formatValue(value)} under ${formatBallot(ballot)}; a quorum has accepted ${formatValue(one.value)} under ${formatBallot(one.ballot)}`;
+      const chosenValue = chosen.get(slot);
+      if (
+        chosenValue === undefined ||
+        compare(ballot, chosenValue.ballot) <= 0 ||
+        value === chosenValue.value
+      )
+        continue;
+      yield `node ${index}: slot ${slot} is ${formatValue(value)} under ${formatBallot(ballot)}; a quorum has accepted ${formatValue(chosenValue.value)} under ${formatBallot(chosenValue.ballot)}`;
     }
   }
 }

@@ -80,21 +80,21 @@ export class InvariantChecker {
 
   /** The violations after the last tick. */
   check(): BrokenInvariant[] {
-    const found: BrokenInvariant[] = [];
+    const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
-      this.checkBallots(node, found);
-      this.checkAccepts(node, found);
+      this.checkBallots(node, violations);
+      this.checkAccepts(node, violations);
     }
-    for (const node of this.cluster.nodes) this.checkLearned(node, found);
-    return found;
+    for (const node of this.cluster.nodes) this.checkLearned(node, violations);
+    return violations;
   }
 
-  private checkBallots(node: Node, found: BrokenInvariant[]): void {
+  private checkBallots(node: Node, violations: BrokenInvariant[]): void {
     const { id, promised, my_ballot, role } = node;
     const before = this.previous[id] as PreviousState;
     if (promised < before.promised || my_ballot < before.my_ballot) {
       const name = promised < before.promised ? "promised" : "my_ballot";
-      found.push([
+      violations.push([
         "nothing-goes-down",
         `node ${id} has gone back from ${this.formatBallot(before[name])} to ${this.formatBallot(node[name])} (${name})`,
       ]);
@@ -106,10 +106,13 @@ export class InvariantChecker {
       const reason = isOwn
         ? `but has promised only ${this.formatBallot(promised)}`
         : "which is another node's";
-      found.push(["ballot-is-own", `node ${id} uses ${this.formatBallot(my_ballot)}, ${reason}`]);
+      violations.push([
+        "ballot-is-own",
+        `node ${id} uses ${this.formatBallot(my_ballot)}, ${reason}`,
+      ]);
     }
     if (role !== FOLLOWER && promised !== my_ballot) {
-      found.push([
+      violations.push([
         "leader-promised-itself",
         `node ${id} still uses ${this.formatBallot(my_ballot)}, though it has promised ${this.formatBallot(promised)}`,
       ]);
@@ -121,7 +124,7 @@ export class InvariantChecker {
     return `ballot ${ballots.round(ballot)}.${ballots.proposer(ballot)}`;
   }
 
-  private checkAccepts({ promised, id }: Node, found: BrokenInvariant[]): void {
+  private checkAccepts({ promised, id }: Node, violations: BrokenInvariant[]): void {
     const { pvalues } = this.cluster;
     const { accepts } = this.previous[id] as PreviousState;
     for (const [slot, before, pvalue] of accepts.splice(0)) {
@@ -130,10 +133,14 @@ export class InvariantChecker {
       const describe = (reason: string) =>
         `node ${id} has accepted ${formatValue(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${reason}`;
       if (ballot < pvalues.ballot(before))
-        found.push(["nothing-goes-down", describe("though it had accepted a higher ballot there")]);
-      if (ballot > promised) found.push(["accepts-within-promised", describe("above its promise")]);
+        violations.push([
+          "nothing-goes-down",
+          describe("though it had accepted a higher ballot there"),
+        ]);
+      if (ballot > promised)
+        violations.push(["accepts-within-promised", describe("above its promise")]);
       if (!this.noteAccepted(slot, ballot, value, id)) {
-        found.push([
+        violations.push([
           "one-value-per-ballot",
           describe("but that slot and ballot already had another value"),
         ]);
@@ -159,7 +166,7 @@ export class InvariantChecker {
     return false;
   }
 
-  private checkLearned({ id, learned }: Node, found: BrokenInvariant[]): void {
+  private checkLearned({ id, learned }: Node, violations: BrokenInvariant[]): void {
     const { pvalues, scheduled } = this.cluster;
     const before = this.previous[id] as PreviousState;
     if (learned.changes === before.learned_changes) return;
@@ -171,9 +178,12 @@ export class InvariantChecker {
       now[slot] = choice;
       if (choice === earlier) continue;
       if (earlier !== NONE)
-        found.push(["learned-stays", `node ${id} has taken back its decision for slot ${slot}`]);
+        violations.push([
+          "learned-stays",
+          `node ${id} has taken back its decision for slot ${slot}`,
+        ]);
       if (choice === NONE) continue;
-      this.checkNew(id, slot, pvalues.valueOf(choice), scheduled, found);
+      this.checkNew(id, slot, pvalues.valueOf(choice), scheduled, violations);
     }
     before.learned = now;
   }
@@ -183,22 +193,22 @@ export class InvariantChecker {
     slot: number,
     value: number,
     scheduled: number,
-    found: BrokenInvariant[],
+    violations: BrokenInvariant[],
   ): void {
     const describe = (reason: string) =>
       `node ${id} takes ${formatValue(value)} as decided for slot ${slot}, though ${reason}`;
     const first = this.learned.get(slot) ?? value;
     this.learned.set(slot, first);
     if (first !== value) {
-      found.push(["agreement", describe(`${formatValue(first)} was decided there`)]);
+      violations.push(["agreement", describe(`${formatValue(first)} was decided there`)]);
     }
     if (!this.wasChosen(slot, value))
-      found.push(["learned-was-chosen", describe("no quorum has accepted it there")]);
+      violations.push(["learned-was-chosen", describe("no quorum has accepted it there")]);
     if (value === NO_OP) return;
     const other = this.slotOf.get(value) ?? slot;
     this.slotOf.set(value, other);
     if (value < scheduled && other === slot) return;
     const reason = other === slot ? "no client has sent it" : `it was decided for slot ${other}`;
-    found.push(["learned-was-scheduled", describe(reason)]);
+    violations.push(["learned-was-scheduled", describe(reason)]);
   }
 }

@@ -27,16 +27,17 @@ export function randomScenario(draws: Draws): Map<string, string> {
   const isDirected = nodes > 1 && rounds > ELECTION_TICKS && kind > 1;
   const proposals = draws.below(draws.pick(isDirected ? [20, 100, 300, 300] : [1, 2, 20, 200]));
   const seed = draws.u64();
-  const given = withoutFaults(seed, nodes, rounds, proposals);
-  if (nodes === 1) return given;
-  if (draws.below(6) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
-  if (!isDirected && kind !== 1) given.set("outage", randomOutages(draws, nodes, rounds).join(","));
+  const parameters = withoutFaults(seed, nodes, rounds, proposals);
+  if (nodes === 1) return parameters;
+  if (draws.below(6) === 0) parameters.set("partition", randomPartition(draws, nodes).join(","));
+  if (!isDirected && kind !== 1)
+    parameters.set("outage", randomOutages(draws, nodes, rounds).join(","));
   if (isDirected) {
     const u64 = parseU64(seed) ?? { hi: 0, lo: 0 };
     const plan = directedPlan(draws, { seed: u64, nodes, rounds, proposals, partition: [] });
-    if (plan.length > 0) given.set("outage", outagesText(plan));
+    if (plan.length > 0) parameters.set("outage", outagesText(plan));
   }
-  return given;
+  return parameters;
 }
 
 type Size = Omit<PaxosParameters, "outage">;

@@ -115,9 +115,9 @@ function* findLogMismatches(nodes: readonly Node[]): Iterable<string> {
         known.set(key, { node: index, before });
         continue;
       }
-      const one = nodes[other.node]?.log[place];
-      if (!isSame(one, entry)) {
-        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} is ${quoted(one?.payload ?? "")} and ${quoted(entry.payload)}`;
+      const otherEntry = nodes[other.node]?.log[place];
+      if (!isSame(otherEntry, entry)) {
+        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} is ${quoted(otherEntry?.payload ?? "")} and ${quoted(entry.payload)}`;
       } else if (other.before !== before) {
         yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} comes after different terms`;
       }

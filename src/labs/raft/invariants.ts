@@ -79,21 +79,21 @@ export class InvariantChecker {
 
   /** The violations after the last tick. */
   check(): BrokenInvariant[] {
-    const found: BrokenInvariant[] = [];
+    const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
-      this.checkEntries(node, found);
-      this.checkAgainstPreviousTick(node, found);
-      this.checkCommitted(node, found);
+      this.checkEntries(node, violations);
+      this.checkAgainstPreviousTick(node, violations);
+      this.checkCommitted(node, violations);
     }
-    for (const node of this.cluster.nodes) this.checkLeader(node, found);
-    return found;
+    for (const node of this.cluster.nodes) this.checkLeader(node, violations);
+    return violations;
   }
 
   /** Checks each entry only once, because the entries before it never change. */
-  private checkEntries(node: Node, found: BrokenInvariant[]): void {
+  private checkEntries(node: Node, violations: BrokenInvariant[]): void {
     const { logs } = this;
     if (node.last_term > node.current_term) {
-      found.push([
+      violations.push([
         "terms-ascend",
         `node ${node.id} has an entry of term ${node.last_term}, but is only in term ${node.current_term}`,
       ]);
@@ -102,7 +102,7 @@ export class InvariantChecker {
       this.known.add(id);
       const [term, index] = [logs.term(id), logs.index(id)];
       if (term < logs.term(logs.parent(id))) {
-        found.push([
+        violations.push([
           "terms-ascend",
           `node ${node.id}'s entry ${index} of term ${term} follows one of a later term`,
         ]);
@@ -111,26 +111,26 @@ export class InvariantChecker {
       const same = this.entryOf.get(key) ?? id;
       this.entryOf.set(key, same);
       if (this.isPrefix(same, id)) continue;
-      found.push([
+      violations.push([
         "logs-match",
         `node ${node.id}'s log and a log seen earlier both have entry ${index} of term ${term}, but they differ at or before that entry`,
       ]);
     }
   }
 
-  private checkAgainstPreviousTick(node: Node, found: BrokenInvariant[]): void {
+  private checkAgainstPreviousTick(node: Node, violations: BrokenInvariant[]): void {
     const before = this.previous[node.id] as PreviousState;
     const { current_term, voted_for, role, commit_index, last_entry } = node;
     for (const name of MONOTONIC_FIELDS) {
       if (node[name] >= before[name]) continue;
-      found.push([
+      violations.push([
         "nothing-goes-down",
         `node ${node.id}'s ${name} has gone down from ${before[name]} to ${node[name]}`,
       ]);
     }
     if (current_term === before.current_term) {
       if (before.voted_for !== NONE && voted_for !== before.voted_for) {
-        found.push([
+        violations.push([
           "one-vote-per-term",
           `node ${node.id} has taken back its vote for node ${before.voted_for}, so it can vote twice in term ${current_term}`,
         ]);
@@ -140,7 +140,7 @@ export class InvariantChecker {
         led &&
         this.logs.at(last_entry, this.logs.index(before.last_entry)) !== before.last_entry
       ) {
-        found.push([
+        violations.push([
           "leader-appends-only",
           `node ${node.id} has dropped its entry ${this.logs.index(before.last_entry)} while it leads term ${current_term}`,
         ]);
@@ -149,10 +149,10 @@ export class InvariantChecker {
     Object.assign(before, { current_term, voted_for, role, commit_index, last_entry });
   }
 
-  private checkCommitted(node: Node, found: BrokenInvariant[]): void {
+  private checkCommitted(node: Node, violations: BrokenInvariant[]): void {
     const { logs } = this;
     if (node.commit_index > node.length) {
-      found.push([
+      violations.push([
         "committed-within-log",
         `node ${node.id} has committed up to entry ${node.commit_index}, but its log ends at entry ${node.length}`,
       ]);
@@ -161,7 +161,7 @@ export class InvariantChecker {
     const isLonger = logs.index(end) > logs.index(this.longest);
     const [short, long] = isLonger ? [this.longest, end] : [end, this.longest];
     if (!this.isPrefix(short, long)) {
-      found.push([
+      violations.push([
         "committed-prefixes-agree",
         `node ${node.id}'s committed entries up to entry ${logs.index(short)} differ from those committed before`,
       ]);
@@ -171,20 +171,20 @@ export class InvariantChecker {
     if (logs.index(end) > logs.index(inTerm)) this.committedIn.set(node.current_term, end);
   }
 
-  private checkLeader(node: Node, found: BrokenInvariant[]): void {
+  private checkLeader(node: Node, violations: BrokenInvariant[]): void {
     if (node.role !== LEADER) return;
     const { current_term, last_entry } = node;
     const leader = this.leaderOf.get(current_term) ?? node.id;
     this.leaderOf.set(current_term, leader);
     if (leader !== node.id) {
-      found.push([
+      violations.push([
         "one-leader-per-term",
         `nodes ${leader} and ${node.id} have both led term ${current_term}`,
       ]);
     }
     for (const [term, end] of this.committedIn) {
       if (term >= current_term || this.isPrefix(end, last_entry)) continue;
-      found.push([
+      violations.push([
         "leader-complete",
         `node ${node.id} leads term ${current_term} without entry ${this.logs.index(end)}, which was committed in term ${term}`,
       ]);

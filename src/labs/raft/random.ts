@@ -30,17 +30,17 @@ export function randomScenario(draws: Draws): Map<string, string> {
   const rounds = draws.between(0, draws.pick([800, 2000, 3000]));
   const proposals = draws.pick([0, 1, draws.below(20), draws.below(200)]);
   const seed = draws.u64();
-  const given = withoutFaults(seed, nodes, rounds, proposals);
-  if (nodes === 1) return given;
-  if (draws.below(5) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
+  const parameters = withoutFaults(seed, nodes, rounds, proposals);
+  if (nodes === 1) return parameters;
+  if (draws.below(5) === 0) parameters.set("partition", randomPartition(draws, nodes).join(","));
   const kind = draws.below(6);
   if (kind === 0 || (kind < 5 && rounds <= FIRST_LEADER_TICKS)) {
-    given.set("outage", randomOutages(draws, nodes, rounds).join(","));
+    parameters.set("outage", randomOutages(draws, nodes, rounds).join(","));
   } else if (kind < 5) {
     const size = { seed: parseU64(seed) as U64, nodes, rounds, proposals };
-    given.set("outage", outagesText(directedOutages(draws, size)));
+    parameters.set("outage", outagesText(directedOutages(draws, size)));
   }
-  return given;
+  return parameters;
 }
 
 /** Cuts off the leader again and again, alone or with others. The rest usually has time to elect a new one in between. */

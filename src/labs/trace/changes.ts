@@ -135,9 +135,9 @@ class RecordReader {
 
   /** Compares the positions of two records in the layout. Negative if this one comes first. */
   compare(other: RecordReader): number {
-    const [own, others] = [this.leaves[0] as Leaf, other.leaves[0] as Leaf];
-    const shared = sharedRepeats(own, others);
-    const isKeyed = own.keyKind !== null && own.keyKind === others.keyKind;
+    const [leaf, otherLeaf] = [this.leaves[0] as Leaf, other.leaves[0] as Leaf];
+    const shared = sharedRepeats(leaf, otherLeaf);
+    const isKeyed = leaf.keyKind !== null && leaf.keyKind === otherLeaf.keyKind;
     for (let i = 0; i < (isKeyed ? shared - 1 : shared); i++) {
       const difference = (this.indexes[i] as number) - (other.indexes[i] as number);
       if (difference !== 0) return difference;
@@ -146,7 +146,7 @@ class RecordReader {
       const { type } = this.leaves[this.key] as Leaf;
       return compareKeys(type, this.bytes(this.key), other.bytes(other.key));
     }
-    return own.index - others.index;
+    return leaf.index - otherLeaf.index;
   }
 
   /** Compares the bytes of a field with those of another reader's field. */
@@ -175,14 +175,16 @@ function merge(
     const newLeaves = isAfter ? after.leaves : [];
     // In the same element, either side may have an optional part that the other lacks.
     for (let i = 0, j = 0; i < oldLeaves.length || j < newLeaves.length; ) {
-      const [own, other] = [oldLeaves[i], newLeaves[j]];
-      const isOwn = own !== undefined && (other === undefined || own.index <= other.index);
-      const isOther = other !== undefined && (own === undefined || other.index <= own.index);
-      if (!isOwn || !isOther || before.compareBytes(i, after, j) !== 0) {
-        onChange(isOwn ? before.fieldAt(i) : null, isOther ? after.fieldAt(j) : null);
+      const [oldLeaf, newLeaf] = [oldLeaves[i], newLeaves[j]];
+      const isInOld =
+        oldLeaf !== undefined && (newLeaf === undefined || oldLeaf.index <= newLeaf.index);
+      const isInNew =
+        newLeaf !== undefined && (oldLeaf === undefined || newLeaf.index <= oldLeaf.index);
+      if (!isInOld || !isInNew || before.compareBytes(i, after, j) !== 0) {
+        onChange(isInOld ? before.fieldAt(i) : null, isInNew ? after.fieldAt(j) : null);
       }
-      if (isOwn) i++;
-      if (isOther) j++;
+      if (isInOld) i++;
+      if (isInNew) j++;
     }
     if (isBefore) before.next();
     if (isAfter) after.next();

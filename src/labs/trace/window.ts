@@ -83,11 +83,11 @@ const STEPS_BEFORE_MARK = 25;
 /** The default window of a diagram: around the marked step, or at the beginning of the run. */
 export function defaultWindow(
   { steps }: Scenario,
-  given: { readonly from: number | null; readonly until: number | null },
+  requested: { readonly from: number | null; readonly until: number | null },
   mark: number | null,
 ): { from: number; until: number } {
   const before =
-    given.until === null ? (mark ?? 0) - STEPS_BEFORE_MARK : given.until - DEFAULT_STEPS;
-  const from = given.from ?? Math.max(0, before);
-  return { from, until: given.until ?? Math.min(steps, from + DEFAULT_STEPS) };
+    requested.until === null ? (mark ?? 0) - STEPS_BEFORE_MARK : requested.until - DEFAULT_STEPS;
+  const from = requested.from ?? Math.max(0, before);
+  return { from, until: requested.until ?? Math.min(steps, from + DEFAULT_STEPS) };
 }

@@ -56,8 +56,8 @@ function firstDifference(
   length: number,
 ): number | null {
   for (let i = 0; i < length; i++) {
-    const [one, other] = [a[i] as Transaction, b[i] as Transaction];
-    if (compare(one.zxid, other.zxid) !== 0 || one.payload !== other.payload) return i;
+    const [fromA, fromB] = [a[i] as Transaction, b[i] as Transaction];
+    if (compare(fromA.zxid, fromB.zxid) !== 0 || fromA.payload !== fromB.payload) return i;
   }
   return null;
 }

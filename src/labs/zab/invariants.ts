@@ -53,44 +53,44 @@ export class InvariantChecker {
 
   /** The violations after the last tick. */
   check(): BrokenInvariant[] {
-    const found: BrokenInvariant[] = [];
+    const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
-      this.checkLeadership(node, found);
-      this.checkOrder(node, found);
-      this.checkHistory(node, found);
-      this.checkPrefix(node, found);
-      this.checkMonotonicity(node, found);
+      this.checkLeadership(node, violations);
+      this.checkOrder(node, violations);
+      this.checkHistory(node, violations);
+      this.checkPrefix(node, violations);
+      this.checkMonotonicity(node, violations);
     }
-    return found;
+    return violations;
   }
 
-  private checkLeadership(node: Node, found: BrokenInvariant[]): void {
+  private checkLeadership(node: Node, violations: BrokenInvariant[]): void {
     if (node.role !== LEADING || !node.established) return;
     const leader = this.leaderOf.get(node.current_epoch) ?? node.id;
     this.leaderOf.set(node.current_epoch, leader);
     if (leader === node.id) return;
-    found.push([
+    violations.push([
       "one-leader-per-epoch",
       `nodes ${leader} and ${node.id} have both led epoch ${node.current_epoch}`,
     ]);
   }
 
-  private checkOrder(node: Node, found: BrokenInvariant[]): void {
+  private checkOrder(node: Node, violations: BrokenInvariant[]): void {
     if (node.current_epoch > node.accepted_epoch) {
-      found.push([
+      violations.push([
         "current-within-accepted",
         `node ${node.id} is in epoch ${node.current_epoch}, but has accepted only epoch ${node.accepted_epoch}`,
       ]);
     }
     if (this.histories.compare(node.last_committed, node.last_zxid) > 0) {
-      found.push([
+      violations.push([
         "committed-within-history",
         `node ${node.id} has committed up to ${this.zxid(node.last_committed)}, but its history ends at ${this.zxid(node.last_zxid)}`,
       ]);
     }
   }
 
-  private checkHistory(node: Node, found: BrokenInvariant[]): void {
+  private checkHistory(node: Node, violations: BrokenInvariant[]): void {
     const { histories } = this;
     for (let id = node.last_zxid; !this.inOrder.has(id); id = histories.parent(id)) {
       this.inOrder.add(id);
@@ -100,7 +100,7 @@ export class InvariantChecker {
       if (histories.compare(id, parent) <= 0 || histories.counter(id) !== successor) {
         const place =
           histories.historyLength(id) === 1 ? "first" : `right after ${this.zxid(parent)}`;
-        found.push([
+        violations.push([
           "history-contiguous",
           `node ${node.id} has transaction ${this.zxid(id)} ${place}, but each epoch counts 1, 2, 3 without a gap`,
         ]);
@@ -108,11 +108,11 @@ export class InvariantChecker {
     }
   }
 
-  private checkPrefix(node: Node, found: BrokenInvariant[]): void {
+  private checkPrefix(node: Node, violations: BrokenInvariant[]): void {
     const { histories } = this;
     const end = histories.highestAtMost(node.last_zxid, node.last_committed);
     if (histories.compare(end, node.last_committed) !== 0) {
-      found.push([
+      violations.push([
         "committed-prefixes-agree",
         `node ${node.id} has committed ${this.zxid(node.last_committed)}, which it lacks`,
       ]);
@@ -122,7 +122,7 @@ export class InvariantChecker {
     const long = isLonger ? end : this.longest;
     const short = isLonger ? this.longest : end;
     if (!this.isPrefix(short, long)) {
-      found.push([
+      violations.push([
         "committed-prefixes-agree",
         `node ${node.id}'s committed transactions up to ${this.zxid(end)} differ from those committed before`,
       ]);
@@ -146,7 +146,7 @@ export class InvariantChecker {
     return true;
   }
 
-  private checkMonotonicity(node: Node, found: BrokenInvariant[]): void {
+  private checkMonotonicity(node: Node, violations: BrokenInvariant[]): void {
     const before = this.previous[node.id] as PreviousState;
     const isLower =
       node.current_epoch < before.current_epoch ||
@@ -154,10 +154,10 @@ export class InvariantChecker {
       this.histories.compare(node.last_committed, before.last_committed) < 0;
     if (isLower) {
       const [was, is] = [before, node].map(
-        (one) =>
-          `current_epoch ${one.current_epoch}, accepted_epoch ${one.accepted_epoch} and last_committed ${this.zxid(one.last_committed)}`,
+        (state) =>
+          `current_epoch ${state.current_epoch}, accepted_epoch ${state.accepted_epoch} and last_committed ${this.zxid(state.last_committed)}`,
       );
-      found.push(["nothing-goes-down", `node ${node.id} has gone back from ${was} to ${is}`]);
+      violations.push(["nothing-goes-down", `node ${node.id} has gone back from ${was} to ${is}`]);
     }
     before.current_epoch = node.current_epoch;
     before.accepted_epoch = node.accepted_epoch;

@@ -17,23 +17,23 @@ import type { HistoryTree, TransactionId } from "./history.ts";
 import { payloadText } from "./messages.ts";
 import { type Node, ROLE_NAMES } from "./node.ts";
 
-/** A node with the tree of its history. The fields of a node are read from this. */
+/** The source of a node's dump fields: the node, and the shared tree that stores its history. */
 export interface NodeView {
   readonly node: Node;
   readonly histories: HistoryTree;
 }
 
-/** A transaction of a history that is being written. */
+/** A cursor pointing at the transaction currently being encoded. */
 export interface Transaction {
   readonly histories: HistoryTree;
   id: TransactionId;
 }
 
-function zxid(name: string, of: (view: NodeView) => TransactionId) {
+function zxid(name: string, getId: (view: NodeView) => TransactionId) {
   return group<NodeView>(
     name,
-    u32le("epoch", (view) => view.histories.epoch(of(view))),
-    u32le("counter", (view) => view.histories.counter(of(view))),
+    u32le("epoch", (view) => view.histories.epoch(getId(view))),
+    u32le("counter", (view) => view.histories.counter(getId(view))),
   );
 }
 
@@ -57,7 +57,7 @@ const payload = numberedText<Transaction>(
   ({ histories, id }) => payloadText(histories.proposal(id)),
 );
 
-/** docs/specification/zab.md, "Canonical dump". */
+/** The dump format, as specified in docs/specification/zab.md, "Canonical dump". */
 export const layout: Layout<Cluster> = [
   magic("DSEZAB01"),
   u32le("node_count", (cluster) => cluster.nodes.length),
@@ -98,8 +98,8 @@ export const layout: Layout<Cluster> = [
 ];
 
 /**
- * Whether the dump has changed since the last call. A history is determined by its last transaction, because a {@link HistoryTree} only
- * grows.
+ * Whether the dump has changed since the last call, whose values are kept in `numbers`. Comparing
+ * each history's last transaction is enough, because a {@link HistoryTree} is append-only.
  */
 export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;

@@ -61,18 +61,18 @@ export class LeaderSearches implements ElectionListener {
 
   /** Does nothing if the node isn't looking for a leader. */
   private close(node: number, until: number, end: Search["end"]): void {
-    const own = this.open.get(node);
-    if (own === undefined) return;
-    own.until = until;
-    own.end = end;
+    const search = this.open.get(node);
+    if (search === undefined) return;
+    search.until = until;
+    search.end = end;
     this.open.delete(node);
   }
 
   end(steps: number): readonly Episode[] {
-    for (const own of this.open.values()) own.until = steps;
+    for (const search of this.open.values()) search.until = steps;
     const rest = new Set(this.searches);
     const episodes = this.victories.map((victory) => {
-      const own = [...rest].filter(({ node, from, until, end }) =>
+      const related = [...rest].filter(({ node, from, until, end }) =>
         end === "leads"
           ? node === victory.node && until === victory.tick
           : end === "follows" &&
@@ -80,8 +80,8 @@ export class LeaderSearches implements ElectionListener {
             until >= victory.tick - GROUPING_TICKS &&
             until <= victory.tick + GROUPING_TICKS,
       );
-      for (const search of own) rest.delete(search);
-      return episodeOfVictory(victory, own);
+      for (const search of related) rest.delete(search);
+      return episodeOfVictory(victory, related);
     });
     return [...episodes, ...groupByEndTick([...rest]).map(episodeOfSearches)];
   }
@@ -91,12 +91,12 @@ function episodeOfVictory(
   { node, tick, epoch, isAccepted }: Victory,
   searches: readonly Search[],
 ): Episode {
-  const from = Math.min(tick, ...searches.map((one) => one.from));
+  const from = Math.min(tick, ...searches.map((search) => search.from));
   return {
     kind: "election",
     from,
     until: tick + 1,
-    nodes: [...new Set([node, ...searches.map((one) => one.node)])].sort((a, b) => a - b),
+    nodes: [...new Set([node, ...searches.map((search) => search.node)])].sort((a, b) => a - b),
     title: `Epoch ${epoch}: node ${node} is elected${isAccepted ? "" : ", but no majority accepts the epoch"}`,
     sentences: [
       ...describeStart(searches),

@@ -8,16 +8,16 @@ const MAX_SMALL_CLUSTER_NODES = 9;
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9, 11, 15]);
   const rounds = draws.between(0, nodes > MAX_SMALL_CLUSTER_NODES ? 800 : 3000);
-  const given = withoutFaults(
+  const parameters = withoutFaults(
     draws.u64(),
     nodes,
     rounds,
     draws.pick([0, 1, draws.below(20), draws.below(200)]),
   );
-  if (nodes === 1) return given;
-  if (draws.below(4) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
-  if (draws.below(3) > 0) given.set("outage", randomOutages(draws, nodes, rounds).join(","));
-  return given;
+  if (nodes === 1) return parameters;
+  if (draws.below(4) === 0) parameters.set("partition", randomPartition(draws, nodes).join(","));
+  if (draws.below(3) > 0) parameters.set("outage", randomOutages(draws, nodes, rounds).join(","));
+  return parameters;
 }
 
 /**
@@ -36,8 +36,8 @@ export function directedScenario(draws: Draws): Map<string, string> {
     draws.below(40),
     draws.below(nodes > 5 ? 60 : 400),
   ]);
-  const given = withoutFaults(draws.u64(), nodes, rounds, proposals);
-  if (kind === 0) return given;
+  const parameters = withoutFaults(draws.u64(), nodes, rounds, proposals);
+  if (kind === 0) return parameters;
   const outages: number[] = [];
   for (let i = draws.between(1, 3); i > 0; i--) {
     const length = draws.pick([1, draws.between(2, 60), draws.between(100, 500)]);
@@ -45,14 +45,14 @@ export function directedScenario(draws: Draws): Map<string, string> {
     const until =
       kind === 1 ? rounds - draws.below(Math.min(rounds, 250)) : draws.between(length, rounds + 1);
     const from = Math.max(0, until - length);
-    const one = draws.below(nodes);
+    const isolated = draws.below(nodes);
     const isOneWay = draws.below(3) === 0;
     for (let other = 0; other < nodes; other++) {
-      if (other === one) continue;
-      outages.push(from, Math.max(from, until), one, other);
-      if (!isOneWay) outages.push(from, Math.max(from, until), other, one);
+      if (other === isolated) continue;
+      outages.push(from, Math.max(from, until), isolated, other);
+      if (!isOneWay) outages.push(from, Math.max(from, until), other, isolated);
     }
   }
-  given.set("outage", outages.join(","));
-  return given;
+  parameters.set("outage", outages.join(","));
+  return parameters;
 }
