@@ -14,64 +14,42 @@ export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
 }
 
 /** How many bytes are equal from `i` in one view and `j` in the other; at most `max`. */
-export function equalAfter(
-  one: DataView,
-  i: number,
-  other: DataView,
-  j: number,
-  max: number,
-): number {
-  let size = max < BLOCK ? 0 : equalBlockBytes(one, i, other, j, max);
-  size += 4 * equalWords(one, i + size, other, j + size, 4, (max - size) >> 2);
-  while (size < max && one.getUint8(i + size) === other.getUint8(j + size)) size++;
+export function equalAfter(a: DataView, i: number, b: DataView, j: number, max: number): number {
+  let size = max < BLOCK ? 0 : equalBlockBytes(a, i, b, j, max);
+  size += 4 * equalWords(a, i + size, b, j + size, 4, (max - size) >> 2);
+  while (size < max && a.getUint8(i + size) === b.getUint8(j + size)) size++;
   return size;
 }
 
 /** Like {@link equalAfter}, but counts backwards from the bytes before `i` and `j`. */
-export function equalBefore(
-  one: DataView,
-  i: number,
-  other: DataView,
-  j: number,
-  max: number,
-): number {
-  let size = 4 * equalWords(one, i - 4, other, j - 4, -4, max >> 2);
-  while (size < max && one.getUint8(i - size - 1) === other.getUint8(j - size - 1)) size++;
+export function equalBefore(a: DataView, i: number, b: DataView, j: number, max: number): number {
+  let size = 4 * equalWords(a, i - 4, b, j - 4, -4, max >> 2);
+  while (size < max && a.getUint8(i - size - 1) === b.getUint8(j - size - 1)) size++;
   return size;
 }
 
 /** Like {@link equalAfter}, but counts only whole blocks. Returns 0 outside of Node. */
-function equalBlockBytes(
-  one: DataView,
-  i: number,
-  other: DataView,
-  j: number,
-  max: number,
-): number {
+function equalBlockBytes(a: DataView, i: number, b: DataView, j: number, max: number): number {
   if (nativeCompare === null) return 0;
   const block = ({ buffer, byteOffset }: DataView, at: number) =>
     new Uint8Array(buffer, byteOffset + at, BLOCK);
   let size = 0;
-  while (size + BLOCK <= max && nativeCompare(block(one, i + size), block(other, j + size)) === 0)
+  while (size + BLOCK <= max && nativeCompare(block(a, i + size), block(b, j + size)) === 0)
     size += BLOCK;
   return size;
 }
 
 /** V8 makes this loop three times as fast if it is alone in its function. */
 function equalWords(
-  one: DataView,
+  a: DataView,
   i: number,
-  other: DataView,
+  b: DataView,
   j: number,
   step: number,
   max: number,
 ): number {
   let count = 0;
-  for (
-    let at = 0;
-    count < max && one.getInt32(i + at, true) === other.getInt32(j + at, true);
-    at += step
-  )
+  for (let at = 0; count < max && a.getInt32(i + at, true) === b.getInt32(j + at, true); at += step)
     count++;
   return count;
 }

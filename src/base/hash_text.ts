@@ -36,9 +36,9 @@ export function hashInText(text: string): string | null {
   if (singleLineHash !== undefined) return singleLineHash.toLowerCase();
   if (words.length > MAX_CHARACTERS) return null;
   const lines = words.replace(/[ \t\r]+$/gm, "");
-  const [found, other] = WINDOWS_PATTERNS.flatMap((pattern) => [...lines.matchAll(pattern)]);
-  if (found === undefined || other !== undefined) return null;
-  return (found[1] as string).replaceAll(" ", "").toLowerCase();
+  const [match, secondMatch] = WINDOWS_PATTERNS.flatMap((pattern) => [...lines.matchAll(pattern)]);
+  if (match === undefined || secondMatch !== undefined) return null;
+  return (match[1] as string).replaceAll(" ", "").toLowerCase();
 }
 
 /** Tells the user which texts are read as a hash. */

@@ -30,8 +30,8 @@ export const BASE64: ByteNotation = {
     const isCut = head !== inner.trim();
     return /^[\w+/-]+=+$/.test(head) || (/^[\w+/-]+$/.test(head) && !isCut && endsOnByte(head));
   },
-  read(given) {
-    const text = blankOut(unquoted(given), BASE64_PREFIX);
+  read(rawText) {
+    const text = blankOut(unquoted(rawText), BASE64_PREFIX);
     const pem = text.indexOf("-----BEGIN ");
     if (pem >= 0) throw new NotationError(pem, "this is PEM; expected base64 alone, or --as pem");
     const end = skip(/[\w+/\s-]*/y, text, 0);

@@ -35,20 +35,20 @@ export function contentsOf(files: Files, areTexts?: boolean): Contents {
   return read ?? [binary(files[0]), binary(files[1])];
 }
 
-export function haveSameEncoding([one, other]: Contents): boolean {
-  return one.encoding === other.encoding && one.hasMark === other.hasMark;
+export function haveSameEncoding([a, b]: Contents): boolean {
+  return a.encoding === b.encoding && a.hasMark === b.hasMark;
 }
 
 function decodeTexts(files: Files, forceText: boolean): Contents | null {
-  const [one, other] = files.map(
+  const [a, b] = files.map(
     (bytes) => decodeUtf16(bytes) ?? (forceText || isText(bytes) ? utf8Content(bytes) : null),
   );
-  if (!one || !other) return null;
-  if (forceText || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
+  if (!a || !b) return null;
+  if (forceText || a.encoding === "UTF-8" || b.encoding === "UTF-8") return [a, b];
   // Dumps of small numbers look like UTF-16 too, but have no byte order mark.
-  if (!one.hasMark || !other.hasMark) return null;
+  if (!a.hasMark || !b.hasMark) return null;
   // If the texts differ only in byte order, a binary comparison is more useful.
-  return one.encoding !== other.encoding && areEqual(one.bytes, other.bytes) ? null : [one, other];
+  return a.encoding !== b.encoding && areEqual(a.bytes, b.bytes) ? null : [a, b];
 }
 
 function headOf(bytes: Uint8Array): Uint8Array {

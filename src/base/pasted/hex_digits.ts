@@ -58,12 +58,13 @@ function readGroups(text: string): Uint8Array {
   let nibbles = 0;
   let at = skip(SEPARATORS, text, 0);
   while (at < text.length) {
-    const [, prefix = "", found] = matchAt(GROUP, text, at) ?? [];
-    if (found === undefined) throw unexpected(text, at, "a hex digit");
+    const [, prefix = "", groupDigits] = matchAt(GROUP, text, at) ?? [];
+    if (groupDigits === undefined) throw unexpected(text, at, "a hex digit");
     const start = at + prefix.length;
     // In `0x0a0x04`, the last 0 begins the next group.
-    const isJoined = prefix !== "" && found.endsWith("0") && text[start + found.length] === "x";
-    const end = start + found.length - Number(isJoined);
+    const isJoined =
+      prefix !== "" && groupDigits.endsWith("0") && text[start + groupDigits.length] === "x";
+    const end = start + groupDigits.length - Number(isJoined);
     if (prefix !== "" && end - start === 1) nibbles++;
     for (let i = start; i < end; i++, nibbles++) {
       const code = text.charCodeAt(i);

@@ -41,9 +41,9 @@ export function unexpected(text: string, at: number, expected: string): Notation
     return new NotationError(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
   }
   const code = text.codePointAt(at);
-  const found =
+  const actual =
     code === undefined ? "the text ends" : `found ${JSON.stringify(String.fromCodePoint(code))}`;
-  return new NotationError(at, `${found}; expected ${expected}`);
+  return new NotationError(at, `${actual}; expected ${expected}`);
 }
 
 /** The match of a sticky pattern at an index. */
@@ -61,7 +61,7 @@ export const SPACE = /\s*/y;
 
 /** Replaces the first match with spaces, which preserves all offsets. */
 export function blankOut(text: string, pattern: RegExp): string {
-  return text.replace(pattern, (found) => " ".repeat(found.length));
+  return text.replace(pattern, (match) => " ".repeat(match.length));
 }
 
 /** Blanks the quotes around a text, with the `b` that Python prints before the result of `b64encode`. */

@@ -36,6 +36,6 @@ export function mayBePasted(files: readonly Uint8Array[], areTexts: boolean): bo
   );
   if (!heads.every((head) => BEGINNINGS.some((pattern) => pattern.test(head)))) return false;
   if (ORDINARY_TEXTS.some((pattern) => heads.every((head) => pattern.test(head)))) return false;
-  const [one, other] = heads.map((head) => HASH.exec(head)?.[0].length);
-  return one === undefined || one !== other;
+  const [lengthA, lengthB] = heads.map((head) => HASH.exec(head)?.[0].length);
+  return lengthA === undefined || lengthA !== lengthB;
 }

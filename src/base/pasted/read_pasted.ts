@@ -45,10 +45,10 @@ export function detectNotations(
     if (text === null) return null;
     return areHexLists ? HEX_NUMBERS : detectNotation(text, named);
   });
-  const own = resolveAmbiguity(texts, detected, named);
-  if (named === undefined) return own;
-  const isMet = own.some((notation) => notation?.encodings.includes(named));
-  return own.map((notation, i) =>
+  const resolved = resolveAmbiguity(texts, detected, named);
+  if (named === undefined) return resolved;
+  const isMet = resolved.some((notation) => notation?.encodings.includes(named));
+  return resolved.map((notation, i) =>
     texts[i] === null ? null : (isMet && notation) || DEFAULT_NOTATIONS[named],
   );
 }

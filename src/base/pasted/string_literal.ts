@@ -28,8 +28,8 @@ export const STRING_LITERAL: ByteNotation = {
     const isHex = /^((\\x[0-9a-f]{1,2}[\s,]*)+(\\x?)?|\\x[0-9a-f]+)$/i.test(headOf(text));
     return /^[ -~]*\\x[0-9a-f]{2}/i.test(head) && !isHex;
   },
-  read(given) {
-    const text = given.trimEnd();
+  read(rawText) {
+    const text = rawText.trimEnd();
     const bytes = new Uint8Array(text.length);
     let size = 0;
     const call = CALL.exec(text)?.[0] ?? "";

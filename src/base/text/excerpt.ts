@@ -31,10 +31,10 @@ function isLong(bytes: Uint8Array): boolean {
 
 /** Returns excerpts of two texts around their first difference, and the length of their common prefix in bytes. */
 export function excerpts(
-  one: Uint8Array,
-  other: Uint8Array,
+  a: Uint8Array,
+  b: Uint8Array,
 ): { readonly texts: readonly [string, string]; readonly equal: number } {
-  const equal = firstDifference(one, other);
-  const from = isLong(one) || isLong(other) ? Math.max(0, equal - EQUAL_BYTES_SHOWN) : 0;
-  return { texts: [excerpt(one, from), excerpt(other, from)], equal };
+  const equal = firstDifference(a, b);
+  const from = isLong(a) || isLong(b) ? Math.max(0, equal - EQUAL_BYTES_SHOWN) : 0;
+  return { texts: [excerpt(a, from), excerpt(b, from)], equal };
 }

@@ -42,12 +42,12 @@ const SEPARATOR = /^sep=([,;\t])\r?\n/i;
  * A literal reading knows no Markdown or backticks, and finds columns only by their titles.
  */
 export function readFlagTable(
-  given: string,
+  rawText: string,
   refuse: (line: number, why: string) => never,
   { isLiteral = false } = {},
 ): FlagTable {
-  const text = given.replaceAll("\r\n", "\n").replace(SEPARATOR, "\n");
-  const [, declared] = SEPARATOR.exec(given) ?? [];
+  const text = rawText.replaceAll("\r\n", "\n").replace(SEPARATOR, "\n");
+  const [, declared] = SEPARATOR.exec(rawText) ?? [];
   const markdown = isLiteral ? null : markdownRows(text, refuse);
   const separator = markdown ? null : ((declared as Separator | undefined) ?? separatorOf(text));
   const written = markdown ?? rowsOf(text, separator ?? "\t");
@@ -59,9 +59,9 @@ export function readFlagTable(
     : written;
   const inferred = isLiteral ? null : columnsByValues(all);
   const { heading, body, doubt } = inferred ?? columnsByTitles(all);
-  const found = heading && columnOrder(heading);
+  const headingOrder = heading && columnOrder(heading);
   // Names may be aligned with several tabs, so their column index can differ from the heading's.
-  const order = separator === "\t" && found?.join() === "0,1" ? null : found;
+  const order = separator === "\t" && headingOrder?.join() === "0,1" ? null : headingOrder;
   const rows = body.map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
     if (FORMULA_ERROR.test(flags)) {
@@ -118,8 +118,8 @@ function separatorOf(text: string): Separator | null {
   if (lines.some((line) => line.trim().includes("\t"))) return "\t";
   const beside = /^\s*"(?:[^"]|"")*"\s*([,;])|([,;])\s*"?[0-9a-f]{64}"?\s*(?:[,;]|$)/i;
   for (const line of lines) {
-    const found = beside.exec(line);
-    if (found !== null) return (found[1] ?? found[2]) as Separator;
+    const match = beside.exec(line);
+    if (match !== null) return (match[1] ?? match[2]) as Separator;
   }
   return lines.some((line) => /;\s*[A-Za-z][\w.-]*[\s;]*$/.test(line)) ? ";" : null;
 }
@@ -155,9 +155,9 @@ function rowsOf(text: string, separator: Separator): Row[] {
     const read: { whole: string; content: string | undefined }[] = [];
     for (;;) {
       quoted.lastIndex = at;
-      const found = quoted.exec(text);
+      const match = quoted.exec(text);
       plain.lastIndex = at;
-      const [whole, content] = found ?? (plain.exec(text) as RegExpExecArray);
+      const [whole, content] = match ?? (plain.exec(text) as RegExpExecArray);
       read.push({ whole, content });
       line += whole.split("\n").length - 1;
       at += whole.length;

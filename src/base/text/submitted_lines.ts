@@ -72,9 +72,10 @@ export class SubmittedLines {
     return this.read(head);
   }
 
-  private async read(given: Uint8Array): Promise<void> {
+  private async read(rawChunk: Uint8Array): Promise<void> {
     const { decoder } = this;
-    const chunk = decoder === null ? given : utf8Bytes(decoder.decode(given, { stream: true }));
+    const chunk =
+      decoder === null ? rawChunk : utf8Bytes(decoder.decode(rawChunk, { stream: true }));
     let start = 0;
     for (;;) {
       const end = chunk.indexOf(LINE_FEED, start);

@@ -40,7 +40,8 @@ const HAS_OPTION = /(^|\s)--?[a-z]/i;
 export const HEADING_ADVICE = "add a heading with the titles name, flags and sha256";
 
 function titled(titles: readonly string[]): Heading {
-  const find = (kind: keyof typeof COLUMNS) => titles.findIndex((one) => COLUMNS[kind].test(one));
+  const find = (kind: keyof typeof COLUMNS) =>
+    titles.findIndex((title) => COLUMNS[kind].test(title));
   return {
     titles,
     flags: find("flags"),
@@ -87,7 +88,9 @@ export function columnsByValues(rows: readonly Row[]): Columns | null {
       "can't tell which column has the program's flags; expected one with the title flags";
     return { heading: null, body: rows, doubt: { line, why } };
   }
-  const names = nameColumns(body).filter((one) => ![flags, known.size, known.hash].includes(one));
+  const names = nameColumns(body).filter(
+    (column) => ![flags, known.size, known.hash].includes(column),
+  );
   const name = known.name >= 0 && known.name !== flags ? known.name : onlyOne(names);
   const heading = { ...known, flags, name };
   return withHashColumn(heading, body, line) ?? { heading, body };
@@ -117,10 +120,12 @@ function headsHashes(cells: readonly string[], body: readonly Row[]): boolean {
 /** null if the hashes have a known title, or if no column with a title has any. */
 function withHashColumn(heading: Heading, body: readonly Row[], line: number): Columns | null {
   const { titles, flags, name } = heading;
-  const found = hashColumns(body, titles).filter((at) => titles[at] && at !== flags && at !== name);
-  if (heading.hash >= 0 || found.length === 0) return null;
-  if (found.length === 1) return { heading: { ...heading, hash: onlyOne(found) }, body };
-  const listed = found.map((at) => JSON.stringify(titles[at])).join(" and ");
+  const candidates = hashColumns(body, titles).filter(
+    (at) => titles[at] && at !== flags && at !== name,
+  );
+  if (heading.hash >= 0 || candidates.length === 0) return null;
+  if (candidates.length === 1) return { heading: { ...heading, hash: onlyOne(candidates) }, body };
+  const listed = candidates.map((at) => JSON.stringify(titles[at])).join(" and ");
   const why = `the columns ${listed} have hashes; give the expected ones the title sha256`;
   return { heading, body, doubt: { line, why } };
 }
