@@ -91,28 +91,28 @@ export function alternatives(node: Node, site: MutationSite): Alternative[] {
 export function mutateCondition(node: Node, site: MutationSite, isLoop: boolean): Alternative[] {
   if (isRule(node, site) || unwrap(node).type === "Literal") return [];
   const test = code(node, site);
-  const found: Alternative[] = [
+  const candidates: Alternative[] = [
     {
       mutator: "condition-false",
       text: "false",
       what: phrase`the condition ${test} is always false`,
     },
   ];
-  if (isLoop) return found;
-  found.push({
+  if (isLoop) return candidates;
+  candidates.push({
     mutator: "condition-true",
     text: "true",
     what: phrase`the condition ${test} is always true`,
   });
   // Comparisons and `!a` already have their negation among their own alternatives.
   if (!["BinaryExpression", "UnaryExpression"].includes(unwrap(node).type)) {
-    found.push({
+    candidates.push({
       mutator: "condition-negated",
       text: `!(${test})`,
       what: phrase`the condition ${test} is negated`,
     });
   }
-  return found;
+  return candidates;
 }
 
 function code({ start, end }: Node, { source }: MutationSite): string {
@@ -195,7 +195,7 @@ function mutateBinary(node: Node, site: MutationSite): Alternative[] {
     const signed = `${code(left, site)} >> 0`;
     return operator === ">>>" ? [replacement("signed-shift", node, signed, site)] : [];
   }
-  const found = (ARITHMETIC[operator] ?? []).map((other) =>
+  const candidates = (ARITHMETIC[operator] ?? []).map((other) =>
     replacement(
       operator === ">>>" && other === ">>" ? "signed-shift" : "arithmetic",
       node,
@@ -203,25 +203,25 @@ function mutateBinary(node: Node, site: MutationSite): Alternative[] {
       site,
     ),
   );
-  found.push(withoutOperand(left, right, node, site));
-  if (COMMUTATIVE.includes(operator)) found.push(withoutOperand(right, left, node, site));
-  return found;
+  candidates.push(withoutOperand(left, right, node, site));
+  if (COMMUTATIVE.includes(operator)) candidates.push(withoutOperand(right, left, node, site));
+  return candidates;
 }
 
 function mutateLogical(node: Node, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
-  const found: Alternative[] = [];
+  const candidates: Alternative[] = [];
   const hasRule = [left, right].some((side) => isRule(side, site));
   if (operator !== "??" && !hasRule) {
     const other = operator === "&&" ? "||" : "&&";
-    found.push(replacement("logic", node, withOperator(node, other, site), site));
+    candidates.push(replacement("logic", node, withOperator(node, other, site), site));
   }
   // Leaving out the left side of `??` ignores the given value. Leaving out the right side leaves no default.
   if (operator !== "??" && !isRule(right, site)) {
-    found.push(withoutOperand(left, right, node, site));
+    candidates.push(withoutOperand(left, right, node, site));
   }
-  if (!isRule(left, site)) found.push(withoutOperand(right, left, node, site));
-  return found;
+  if (!isRule(left, site)) candidates.push(withoutOperand(right, left, node, site));
+  return candidates;
 }
 
 function mutateUnary(node: Node, site: MutationSite): Alternative[] {
@@ -233,14 +233,14 @@ function mutateUpdate(node: Node, site: MutationSite): Alternative[] {
   const argument = code(node["argument"], site);
   const other = node["operator"] === "++" ? "--" : "++";
   const same = node["prefix"] ? `${other}${argument}` : `${argument}${other}`;
-  const found = [replacement("update", node, same, site)];
+  const candidates = [replacement("update", node, same, site)];
   if (site.ancestors.at(-1)?.type !== "ExpressionStatement") {
     const moved = node["prefix"]
       ? `${argument}${node["operator"]}`
       : `${node["operator"]}${argument}`;
-    found.push(replacement("update", node, moved, site));
+    candidates.push(replacement("update", node, moved, site));
   }
-  return found;
+  return candidates;
 }
 
 function mutateAssignment(node: Node, site: MutationSite): Alternative[] {
@@ -262,34 +262,35 @@ function mutateCall(node: Node, site: MutationSite): Alternative[] {
   const { callee, arguments: args } = node as unknown as { callee: Node; arguments: Node[] };
   const name = code(callee, site);
   const list = args.map((argument) => code(argument, site));
-  const found: Alternative[] = [];
+  const candidates: Alternative[] = [];
   const other = OPPOSITE_FUNCTIONS[name];
   if (other !== undefined) {
-    found.push(replacement("min-max", node, `${other}(${list.join(", ")})`, site));
+    candidates.push(replacement("min-max", node, `${other}(${list.join(", ")})`, site));
   }
   if (/^Math\.(min|max)$/.test(name) && list.length > 1) {
     for (let i = 0; i < list.length; i++) {
       const fewer = list.toSpliced(i, 1);
       const text = fewer.length === 1 ? (fewer[0] as string) : `${name}(${fewer.join(", ")})`;
       const what = phrase`${list[i] as string} is left out of ${code(node, site)}`;
-      found.push({ mutator: "operand-left-out", text, what });
+      candidates.push({ mutator: "operand-left-out", text, what });
     }
   }
   if (callee.type === "MemberExpression" && ORDERING.includes(nameOf(callee) ?? "")) {
-    found.push(replacement("order-left-out", node, code(callee["object"], site), site));
+    candidates.push(replacement("order-left-out", node, code(callee["object"], site), site));
   }
-  if (name.startsWith("Math.") && name !== "Math.imul") return found;
+  if (name.startsWith("Math.") && name !== "Math.imul") return candidates;
   for (let i = 0; i + 1 < args.length; i++) {
     const [a, b] = [args[i] as Node, args[i + 1] as Node];
     if (!isSameType(callee, i, site) || list[i] === list[i + 1]) continue;
-    if ([a, b].some((one) => isNamedConstant(one) || unwrap(one).type === "Literal")) continue;
+    if ([a, b].some((argument) => isNamedConstant(argument) || unwrap(argument).type === "Literal"))
+      continue;
     const exchanged = list.with(i, list[i + 1] as string).with(i + 1, list[i] as string);
     const made = node.type === "NewExpression" ? "new " : "";
-    found.push(
+    candidates.push(
       replacement("arguments-exchanged", node, `${made}${name}(${exchanged.join(", ")})`, site),
     );
   }
-  return found;
+  return candidates;
 }
 
 /** Whether arguments `i` and `i + 1` have the same type in every function of this name. */
@@ -409,7 +410,7 @@ const MUTATORS_BY_PLAUSIBILITY: readonly string[] = [
 
 /** Ranks a kind of mistake; 0 is the likeliest. Mistakes in code specific to Assay's implementation come last. */
 export function plausibilityRank(mutator: string, isAssaySpecific: boolean): number {
-  const found = MUTATORS_BY_PLAUSIBILITY.indexOf(mutator);
-  const rank = found < 0 ? MUTATORS_BY_PLAUSIBILITY.length : found;
+  const index = MUTATORS_BY_PLAUSIBILITY.indexOf(mutator);
+  const rank = index < 0 ? MUTATORS_BY_PLAUSIBILITY.length : index;
   return isAssaySpecific ? MUTATORS_BY_PLAUSIBILITY.length + 1 + rank : rank;
 }

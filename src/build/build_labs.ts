@@ -56,10 +56,10 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
       const folder = join(labs, id);
       const lab = await copyLab(folder, fresh, check);
       served.push({ id, version: lab.sha256 });
-      const own = countFiles(join(fresh, id));
-      assets += own;
+      const labFileCount = countFiles(join(fresh, id));
+      assets += labFileCount;
       warnings.push(...findWarnings(folder, lab).map((warning) => `${folder}: ${warning}`));
-      warnings.push(...checkAssetCount(folder, own, assets));
+      warnings.push(...checkAssetCount(folder, labFileCount, assets));
     }
     rmSync(built, { recursive: true, force: true });
     if (served.length === 0) return { ids, warnings };
@@ -96,14 +96,15 @@ function findWarnings(folder: string, lab: RecordedLab): string[] {
 
 function countFiles(folder: string): number {
   if (!existsSync(folder)) return 0;
-  return readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile())
-    .length;
+  return readdirSync(folder, { recursive: true, withFileTypes: true }).filter((dirent) =>
+    dirent.isFile(),
+  ).length;
 }
 
 /** Throws an Error if no plan takes `total` files. Returns a warning if only the paid one does. */
-export function checkAssetCount(folder: string, own: number, total: number): string[] {
+export function checkAssetCount(folder: string, labFileCount: number, total: number): string[] {
   const { assets, free_plan_assets } = LIMITS;
-  const message = `${folder}: with its ${own} files, the deployment has ${total}; Cloudflare takes ${free_plan_assets} on the free plan, and ${assets} on the paid one`;
+  const message = `${folder}: with its ${labFileCount} files, the deployment has ${total}; Cloudflare takes ${free_plan_assets} on the free plan, and ${assets} on the paid one`;
   if (total > assets) throw new Error(message);
   return total > free_plan_assets ? [message] : [];
 }
@@ -131,10 +132,10 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
     await check?.(lab);
     if (lab.hasInputs) write(FILE_LIST, fileListText(lab));
     for (const { path } of filesOfCases(lab.cases)) await read(path);
-    for (const one of lab.cases) {
-      if (!needsRecording(one) || lab.manifest?.cases.has(one.name) !== true) continue;
-      await readGoldenDump(lab, one);
-      await readGoldenDigests(lab, one);
+    for (const testCase of lab.cases) {
+      if (!needsRecording(testCase) || lab.manifest?.cases.has(testCase.name) !== true) continue;
+      await readGoldenDump(lab, testCase);
+      await readGoldenDigests(lab, testCase);
     }
     return lab;
   } catch (error) {

@@ -67,9 +67,9 @@ export async function buildMutants(): Promise<void> {
   const modules = new Map<string, string>();
   const sites = new Map<string, readonly InstrumentedMutation[]>();
   for (const lab of labs) {
-    const { mutations, modules: own } = await instrumentLab(lab);
+    const { mutations, modules: labModules } = await instrumentLab(lab);
     sites.set(lab, mutations);
-    for (const [path, text] of own) modules.set(`${lab}/${path}`, text);
+    for (const [path, text] of labModules) modules.set(`${lab}/${path}`, text);
     modules.set(`${lab}/classes.js`, classesModule(mutations, readTable(lab)));
   }
   const columns = [
@@ -277,7 +277,7 @@ function numbersOf(
   mutations: readonly InstrumentedMutation[],
   flag: keyof InstrumentedMutation,
 ): string {
-  const numbers = mutations.filter((one) => one[flag]).map(({ number }) => number);
+  const numbers = mutations.filter((mutation) => mutation[flag]).map(({ number }) => number);
   return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
 }
 

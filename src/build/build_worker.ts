@@ -40,7 +40,7 @@ interface Span {
 
 /** The source ranges of DOC_PROPERTIES in calls of defineEndpoint, in order. Handlers are skipped. */
 function findDocProperties(node: unknown, isInEndpoint: boolean): Span[] {
-  if (Array.isArray(node)) return node.flatMap((one) => findDocProperties(one, isInEndpoint));
+  if (Array.isArray(node)) return node.flatMap((child) => findDocProperties(child, isInEndpoint));
   if (typeof node !== "object" || node === null) return [];
   const { type, callee, key, start, end } = node as {
     type?: string;

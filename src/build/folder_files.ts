@@ -73,7 +73,7 @@ function listFiles(
   const nearMisses: string[] = [];
   const brokenLinks: string[] = [];
   const reaches = (all: readonly FilePattern[], path: string) =>
-    all.some((one) => one.reaches(path));
+    all.some((pattern) => pattern.reaches(path));
 
   /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
   const visitFolder = (prefix: string, above: readonly string[]): void => {

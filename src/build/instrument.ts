@@ -110,7 +110,7 @@ const NO_TYPES: ReadonlyMap<string, string> = new Map();
 
 /** The types of parameters by function name; for a constructor, by class name. */
 export function signaturesOf({ program, text }: Source): [string, (string | null)[]][] {
-  const found: [string, (string | null)[]][] = [];
+  const signatures: [string, (string | null)[]][] = [];
   const visit = (node: Node, className: string): void => {
     const name =
       node.type === "FunctionDeclaration"
@@ -121,28 +121,28 @@ export function signaturesOf({ program, text }: Source): [string, (string | null
     if (name !== null) {
       const made: Node = node.type === "MethodDefinition" ? node["value"] : node;
       const types = (made["params"] as Node[]).map((parameter) => typeOf(parameter, text));
-      found.push([name === "constructor" ? className : name, types]);
+      signatures.push([name === "constructor" ? className : name, types]);
     }
     const inner = node.type === "ClassDeclaration" ? node["id"].name : className;
     for (const child of children(node)) visit(child, inner);
   };
   visit(program, "");
-  return found;
+  return signatures;
 }
 
 /** The names of the boolean properties of an exported object. These rules are changed by the catalogue of known bugs. */
 export function rulesOf({ program }: Source, name: string): string[] {
-  const found: string[] = [];
+  const ruleNames: string[] = [];
   some(program, (node) => {
     if (node.type !== "VariableDeclarator" || asPublished(node["id"].name ?? "") !== name)
       return false;
     for (const property of unwrap(node["init"])["properties"] as Node[]) {
       if (typeof property["value"]?.value === "boolean")
-        found.push(asPublished(property["key"].name));
+        ruleNames.push(asPublished(property["key"].name));
     }
     return true;
   });
-  return found;
+  return ruleNames;
 }
 
 /** The type of a field or parameter, as declared or as its initial value shows; null if neither does. */
@@ -217,10 +217,15 @@ export class Instrumenter {
     return `let ${names};\n$.constant(() => { ${values} });`;
   }
 
-  /** Writes code inside a function, class or constant with the name `own`. */
-  private inScope<T>(own: string, node: Node, write: () => T, change: Partial<Scope> = {}): T {
+  /** Writes code inside a function, class or constant with the name `declaredName`. */
+  private inScope<T>(
+    declaredName: string,
+    node: Node,
+    write: () => T,
+    change: Partial<Scope> = {},
+  ): T {
     const { names, scope } = this;
-    const name = nameInLab(asPublished(own));
+    const name = nameInLab(asPublished(declaredName));
     this.names = [...names, name];
     this.scope = {
       ...scope,
@@ -241,7 +246,10 @@ export class Instrumenter {
     const head = this.source.comments.filter(
       ({ end }) => this.names.length === 1 && end <= (first?.start ?? 0),
     );
-    const cited = [...commentsBefore(this.source, node), ...head.map((one) => this.slice(one))];
+    const cited = [
+      ...commentsBefore(this.source, node),
+      ...head.map((headNode) => this.slice(headNode)),
+    ];
     return this.state.specification.sectionOf(name, cited);
   }
 
@@ -427,13 +435,15 @@ export class Instrumenter {
   /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
   private mutatedCopyOf(around: Node, owner: Node | undefined): MutatedCopy | null {
     const names = (around["params"] as Node[]).map(
-      (one): string | undefined => one["name"] ?? one["left"]?.name,
+      (parameter): string | undefined => parameter["name"] ?? parameter["left"]?.name,
     );
     if (around["generator"] || names.some((name) => name === undefined)) return null;
     const isMethod = owner?.type === "MethodDefinition";
     const name = `${nameOf(isMethod ? owner["key"] : around["id"])}$changed`;
     const kind = isMethod ? (owner["static"] ? "static " : "") : "function ";
-    const parameters = (around["params"] as Node[]).map((one) => this.slice(one)).join();
+    const parameters = (around["params"] as Node[])
+      .map((parameter) => this.slice(parameter))
+      .join();
     return {
       head: `${kind}${name}(${parameters})`,
       call: `${isMethod ? "this." : ""}${name}(${names.join()})`,
@@ -453,11 +463,11 @@ export class Instrumenter {
     const { mutations } = this.state;
     const first = mutations.length;
     const changed = write();
-    const own = mutations.slice(first);
+    const bodyMutations = mutations.slice(first);
     // An inner function that was emitted twice checks for its own mutations.
-    if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
+    if (bodyMutations.length === 0 || bodyMutations.some(({ body }) => body !== 0)) return changed;
     const body = ++this.state.bodies;
-    for (const mutation of own) mutation.body = body;
+    for (const mutation of bodyMutations) mutation.body = body;
     const plain = this.withoutMutations(() => this.statements(statements));
     const unchanged = `if ($.b[${body}] === 0) {${plain}\nreturn;}\n`;
     if (copy === null) return unchanged + changed;
@@ -526,8 +536,11 @@ export class Instrumenter {
       !some(statement, ({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
     if (!movable(first) || !movable(second)) return null;
     // The order of two assignments rarely matters.
-    if (![first, second].some((one) => some(one, isCallStatement))) return null;
-    const [a, b] = [first, second].map((one) => headOf(one, this.source.text)) as [string, string];
+    if (![first, second].some((statement) => some(statement, isCallStatement))) return null;
+    const [a, b] = [first, second].map((statement) => headOf(statement, this.source.text)) as [
+      string,
+      string,
+    ];
     const loop = ({ type }: Node): string => (type === "ForOfStatement" ? "the loop over " : "");
     const what = phrase([loop(second), ` comes before ${loop(first)}`, ""], b, a);
     if (loop(first) === loop(second) && what.code[0] === what.code[1]) return null;
@@ -547,7 +560,7 @@ export class Instrumenter {
       case "ThrowStatement":
         return true;
       case "BlockStatement":
-        return (statement["body"] as Node[]).every((one) => this.isBookkeeping(one));
+        return (statement["body"] as Node[]).every((child) => this.isBookkeeping(child));
       case "IfStatement": {
         const { test, consequent, alternate } = statement as unknown as Record<string, Node | null>;
         if (mentions(test as Node)) return true;
@@ -677,11 +690,11 @@ export class Instrumenter {
   /** Writes an expression that isn't always evaluated. If something in it is changed, it gets a region of its own. */
   private arm(node: Node): string {
     const outer = this.region;
-    const own: Region = { id: null };
-    this.region = own;
+    const armRegion: Region = { id: null };
+    this.region = armRegion;
     const text = this.emit(node);
     this.region = outer;
-    return own.id === null ? text : `($.c[${own.id}] = 1, ${text})`;
+    return armRegion.id === null ? text : `($.c[${armRegion.id}] = 1, ${text})`;
   }
 
   private construction(node: Node): string {
@@ -725,9 +738,14 @@ export class Instrumenter {
     const file = this.file.path;
     const before = this.source.text.slice(0, node.start);
     const where = state.specification.nameOf(scope.name);
-    const words = { ...what, code: what.code.map((one) => state.specification.withNames(one)) };
+    const words = {
+      ...what,
+      code: what.code.map((snippet) => state.specification.withNames(snippet)),
+    };
     const { halves, memory, messages } = state.own;
-    const isAssaySpecific = [file, this.names.join(".")].some((one) => messages.includes(one));
+    const isAssaySpecific = [file, this.names.join(".")].some((location) =>
+      messages.includes(location),
+    );
     state.mutations.push({
       number,
       id: this.idOf(node, mutator, text),
@@ -753,8 +771,8 @@ export class Instrumenter {
   private mentions(node: Node, names: readonly string[]): boolean {
     const around = this.ancestors.at(-1);
     const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
-    return shown.some((one) =>
-      some(one, ({ type, name }) => type === "Identifier" && names.includes(asPublished(name))),
+    return shown.some((subtree) =>
+      some(subtree, ({ type, name }) => type === "Identifier" && names.includes(asPublished(name))),
     );
   }
 

@@ -41,7 +41,7 @@ export function licensePlugins(): [collect: Plugin, write: Plugin] {
 function noticeOf(folder: string): string {
   const read = (file: string) => readFileSync(join(folder, file), "utf8");
   const { name, version, license } = JSON.parse(read("package.json"));
-  const file = readdirSync(folder).find((one) => /^(licen[cs]e|copying)/i.test(one));
+  const file = readdirSync(folder).find((fileName) => /^(licen[cs]e|copying)/i.test(fileName));
   if (file === undefined) throw new Error(`${name} is bundled, but has no licence file`);
   return `## ${name} - ${version} (${license})\n\n${read(file).trim()}\n`;
 }

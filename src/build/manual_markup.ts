@@ -128,7 +128,7 @@ function linkOf(href: string, markup: string, folder: string, targets: LinkTarge
   }
   const bug = targets.labs
     .flatMap((lab) => lab.bugs.map((bug) => ({ ...bug, anchor: `${lab.id}-${bug.id}` })))
-    .find((one) => one.anchor === anchor);
+    .find((candidate) => candidate.anchor === anchor);
   const mark = bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeHtml(bug.title)}"`;
   return `<a href="${address}${anchor === undefined ? "" : `#${anchor}`}"${mark}>${markup}</a>`;
 }

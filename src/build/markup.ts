@@ -13,7 +13,7 @@ export function markupOf(node: ComponentChildren): string {
   const { type, props } = node as VNode<Readonly<Record<string, unknown>>>;
   const children = props["children"] as ComponentChildren;
   if (typeof type === "function") {
-    return markupOf((type as (given: object) => ComponentChildren)(props));
+    return markupOf((type as (componentProps: object) => ComponentChildren)(props));
   }
   if (type === "select") return selectOf(props, markupOf(children));
   const start = `<${type}${attributesOf(props)}>`;

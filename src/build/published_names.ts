@@ -33,7 +33,7 @@ export function namesOf(program: Node): ModuleNames {
 
 /** The constants, functions, types and members of a module. Other modules may use them. */
 export function sharedNames(node: Node): string[] {
-  const own: string | undefined = DECLARING.test(node.type)
+  const declaredName: string | undefined = DECLARING.test(node.type)
     ? (node["id"] ?? node["key"])?.name
     : undefined;
   const inner: Node[] =
@@ -41,7 +41,7 @@ export function sharedNames(node: Node): string[] {
       ? node["declaration"].body.body
       : children(node);
   return [
-    ...(own === undefined ? [] : [own]),
+    ...(declaredName === undefined ? [] : [declaredName]),
     ...(isFunction(node) ? [] : inner.flatMap(sharedNames)),
   ];
 }
@@ -70,18 +70,18 @@ function boundNames(pattern: Node): string[] {
 /** Detects renames: pairs each unlisted name with the nearest missing name that had the same predecessor. */
 export function renamingsOf(listed: readonly string[], declared: readonly string[]): Renamings {
   const count = (names: readonly string[], name: string) =>
-    names.filter((one) => one === name).length;
+    names.filter((candidate) => candidate === name).length;
   const gone = (name: string): boolean => count(declared, name) < count(listed, name);
-  const found = new Map<string, string>();
+  const renamings = new Map<string, string>();
   for (const [i, name] of declared.entries()) {
-    if (listed.includes(name) || found.has(name)) continue;
-    const before = found.get(declared[i - 1] ?? "") ?? declared[i - 1];
+    if (listed.includes(name) || renamings.has(name)) continue;
+    const before = renamings.get(declared[i - 1] ?? "") ?? declared[i - 1];
     const [at] = [...listed.keys()]
-      .filter((one) => listed[one - 1] === before && gone(listed[one] as string))
+      .filter((index) => listed[index - 1] === before && gone(listed[index] as string))
       .sort((a, b) => Math.abs(a - i) - Math.abs(b - i));
-    if (at !== undefined) found.set(name, listed[at] as string);
+    if (at !== undefined) renamings.set(name, listed[at] as string);
   }
-  return found;
+  return renamings;
 }
 
 /** The renames that apply to all modules of a simulation. Skips a new name that another module has published, as it is ambiguous. */

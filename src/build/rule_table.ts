@@ -45,13 +45,13 @@ export function rulesOfPage(page: string, markdown: string): Rule[] {
   const written = writtenRules(page, new Marked().lexer(markdown));
   const procedures = written.filter(({ isProcedure }) => isProcedure);
   const stepsUnder = (heading: string) =>
-    written.find((one) => one.heading === heading)?.steps ?? [];
+    written.find((candidate) => candidate.heading === heading)?.steps ?? [];
   // The rows of the state's tables are named after their fields.
   const fields = stepsUnder("Node state").flatMap(({ id }) => /\.(\w\w+)$/.exec(id)?.[1] ?? []);
   return written
     .filter(({ heading }) => heading !== "Names")
     .map((rule) => {
-      const others = procedures.filter((one) => one !== rule);
+      const others = procedures.filter((procedure) => procedure !== rule);
       const kind = kindOf(rule);
       const name = `\`${rule.id.split("#")[1]}\``;
       const meaning = stepsUnder("Names").find(({ text }) => text.startsWith(name))?.text;
@@ -89,7 +89,9 @@ function stepOf(
   const words = new Set(text.match(/\w+/g));
   const code = new Set([...text.matchAll(/`(\w+)/g)].map(([, word]) => word));
   const lists = {
-    calls: procedures.map((one) => one.id).filter((one) => code.has(one.split("#")[1])),
+    calls: procedures
+      .map((procedure) => procedure.id)
+      .filter((procedure) => code.has(procedure.split("#")[1])),
     names: fields.filter((name) => words.has(name)),
     bugs: [...markdown.matchAll(BUG_LINK)].map(([, bug]) => bug),
   };

@@ -55,8 +55,8 @@ export class Specification {
       );
       if (match === null) continue;
       const [, name = "", section] = match;
-      const own = this.pages.find((page) => page.name !== "kernel.md")?.name;
-      const page = name === "<lab>" ? own : `${name}.md`;
+      const labPage = this.pages.find((page) => page.name !== "kernel.md")?.name;
+      const page = name === "<lab>" ? labPage : `${name}.md`;
       return section === undefined
         ? `${page}`
         : `${page}, "${section.replace(/\s+(\*\s+)?/g, " ")}"`;
@@ -78,8 +78,8 @@ export class Specification {
     const event = name.startsWith("on") ? name.slice(2) : name;
     // The function may handle just a part of the event, for example onTickLeading.
     for (let part = snake(name); part.includes("_"); part = part.replace(/_[^_]*$/, "")) {
-      const found = this.headingOf(`${part}|${event}`);
-      if (found !== null) return found;
+      const eventHeading = this.headingOf(`${part}|${event}`);
+      if (eventHeading !== null) return eventHeading;
     }
     return null;
   }

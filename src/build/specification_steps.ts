@@ -62,9 +62,10 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
   let parent = item;
   let previous = item;
   const add = (name: string | undefined, text: string, prepend: WrittenStep["prepend"]): RuleId => {
-    const own = name === undefined || names.has(name) ? String.fromCharCode(97 + letters++) : name;
-    names.add(own);
-    const id: RuleId = `${owner}.${own}`;
+    const stepName =
+      name === undefined || names.has(name) ? String.fromCharCode(97 + letters++) : name;
+    names.add(stepName);
+    const id: RuleId = `${owner}.${stepName}`;
     // An `else` step needs its `if` as context, so that becomes its parent.
     const above = /^(\d+\. |- )?else\b/i.test(text) ? previous : parent;
     steps.push({ id, text: text.replace(/^/gm, indent), parent: above, prepend });

@@ -72,9 +72,9 @@ export function usesSpecificationTerms(
   { code }: Phrase,
   isKnown: (name: string) => boolean,
 ): boolean {
-  const names = code.flatMap((one) => one.match(/\w+/g) ?? []);
+  const names = code.flatMap((snippet) => snippet.match(/\w+/g) ?? []);
   return (
-    !code.some((one) => CODE_ONLY_SYNTAX.test(one)) &&
+    !code.some((snippet) => CODE_ONLY_SYNTAX.test(snippet)) &&
     names.every((name) => PLAIN.test(name) || isKnown(name))
   );
 }

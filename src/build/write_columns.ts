@@ -72,14 +72,17 @@ export function classesModule(
   const numbers = new Map(mutations.map(({ id, number }) => [keyOf(id), number]));
   const { scenarios = [], classes = [], unseen = [], broken = [] } = table ?? {};
   const known = classes
-    .map((one) => ({ ...one, members: one.members.flatMap((key) => numbers.get(key) ?? []) }))
+    .map((mutationClass) => ({
+      ...mutationClass,
+      members: mutationClass.members.flatMap((key) => numbers.get(key) ?? []),
+    }))
     .filter(({ members }) => members.length > 0);
   for (const key of [...unseen, ...broken, ...classes.flatMap(({ members }) => members)]) {
     numbers.delete(key);
   }
   const members = [
-    ...known.map((one) => one.members),
-    ...[...numbers.values()].map((one) => [one]),
+    ...known.map((mutationClass) => mutationClass.members),
+    ...[...numbers.values()].map((number) => [number]),
   ];
   const columns: ClassColumns = {
     scenarios,
