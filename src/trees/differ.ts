@@ -53,7 +53,7 @@ export function diff(
   return new Differ(expected, actual, selection, options).run();
 }
 
-/** An expected node (`one`) and an actual node (`other`) at the same position. Either may be NONE. */
+/** An expected node and an actual node at the same position. Either may be NONE. */
 interface NodePair {
   readonly one: number;
   readonly other: number;
@@ -129,38 +129,47 @@ class Differ {
   }
 
   /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
-  private compare(given: NodePair): Work<void> | null {
+  private compare(originalPair: NodePair): Work<void> | null {
     const { expected, actual } = this;
-    const { one, other, place, scope } = given;
-    const reason = ignoreReason(actual, other, scope);
-    if (reason !== null && ignoreReason(expected, one, scope) !== null) {
+    const { one: expectedNode, other: actualNode, place, scope } = originalPair;
+    const reason = ignoreReason(actual, actualNode, scope);
+    if (reason !== null && ignoreReason(expected, expectedNode, scope) !== null) {
       // Bit fields share their bytes with others.
-      const isSame = this.areWholeBytes(given)
-        ? this.haveSameScatteredBytes(one, other)
-        : expected.show(one) === actual.show(other);
-      if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
+      const isSame = this.areWholeBytes(originalPair)
+        ? this.haveSameScatteredBytes(expectedNode, actualNode)
+        : expected.show(expectedNode) === actual.show(actualNode);
+      if (!isSame)
+        this.ignore(
+          { what: "changed", one: expectedNode, other: actualNode, place },
+          reason,
+          scope,
+        );
       return null;
     }
-    const pair = scope.leftOutBy === null ? given : { ...given, scope: FULL_SCOPE };
-    const shape = expected.shape(one);
+    const pair = scope.leftOutBy === null ? originalPair : { ...originalPair, scope: FULL_SCOPE };
+    const shape = expected.shape(expectedNode);
     const isAlike =
-      shape === actual.shape(other) &&
-      expected.about?.(one).variant === actual.about?.(other).variant;
+      shape === actual.shape(actualNode) &&
+      expected.about?.(expectedNode).variant === actual.about?.(actualNode).variant;
     if (isAlike && shape !== "value" && !this.isCutShort(pair)) this.compareStyles(pair);
     const { packed } = this.options;
-    if (packed !== undefined && expected.isPacked?.(one) && actual.isPacked?.(other)) {
+    if (
+      packed !== undefined &&
+      expected.isPacked?.(expectedNode) &&
+      actual.isPacked?.(actualNode)
+    ) {
       return this.comparePacked(pair, packed);
     }
     if (isAlike && shape === "value") this.compareValues(pair);
     else if (!isAlike || place.depth === this.maxDepth) {
-      this.findings.add({ what: "changed", one, other, place });
+      this.findings.add({ what: "changed", one: expectedNode, other: actualNode, place });
     } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
     return null;
   }
 
   /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
-  private isTooDeep({ one, other, scope }: NodePair): boolean {
-    if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
+  private isTooDeep({ one: expectedNode, other: actualNode, scope }: NodePair): boolean {
+    if (!this.expected.isDeep?.(expectedNode) || !this.actual.isDeep?.(actualNode)) return false;
     const { selection } = this;
     const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
     return scope !== FULL_SCOPE || ignoresForm || selection.tolerance !== null;
@@ -169,11 +178,15 @@ class Differ {
   /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
   private *agree(pair: NodePair): Work<boolean | null> {
     const { expected, actual, findings, options } = this;
-    const { one, other } = pair;
+    const { one: expectedNode, other: actualNode } = pair;
     this.trialBytesLeft -=
-      1 + expected.end(one) - expected.start(one) + actual.end(other) - actual.start(other);
+      1 +
+      expected.end(expectedNode) -
+      expected.start(expectedNode) +
+      actual.end(actualNode) -
+      actual.start(actualNode);
     if (this.trialBytesLeft < 0) return null;
-    if (this.haveSameBytes(one, other)) return true;
+    if (this.haveSameBytes(expectedNode, actualNode)) return true;
     this.options = { listed: 0 };
     this.findings = new FindingCollector(expected, actual, this.bytes, this.options);
     yield* this.compare(pair) ?? [];
@@ -185,21 +198,34 @@ class Differ {
   /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
   private compareStyles(pair: NodePair, isRespelled = false): void {
     const { expected, actual } = this;
-    const { one, other, place, scope } = pair;
-    if (expected.about?.(one).interleaving !== actual.about?.(other).interleaving) {
-      const finding = { what: "respelled", one, other, place, form: MEMBER_ORDER } as const;
+    const { one: expectedNode, other: actualNode, place, scope } = pair;
+    if (expected.about?.(expectedNode).interleaving !== actual.about?.(actualNode).interleaving) {
+      const finding = {
+        what: "respelled",
+        one: expectedNode,
+        other: actualNode,
+        place,
+        form: MEMBER_ORDER,
+      } as const;
       if (scope.isOnly) this.findings.ignore(finding, "--only", THE_REST);
       else this.addForm(finding);
     }
-    if (!isRespelled && expected.about?.(one).style === actual.about?.(other).style) return;
+    if (!isRespelled && expected.about?.(expectedNode).style === actual.about?.(actualNode).style)
+      return;
     if (scope.isOnly) this.findings.ignore({ ...pair, what: "respelled" }, "--only", THE_REST);
-    else this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other));
+    else
+      this.compareSpelling(
+        "value",
+        pair,
+        spanOf(expected, expectedNode),
+        spanOf(actual, actualNode),
+      );
   }
 
   private *comparePacked(pair: NodePair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
-    const { one, other, place, scope } = pair;
+    const { one: expectedNode, other: actualNode, place, scope } = pair;
     // null if both unpack to the same bytes.
-    const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope });
+    const inner = yield* packed({ nodes: [expectedNode, actualNode], path: pathOf(place), scope });
     const [expectedSpan, actualSpan] = [
       spanOf(this.expected, pair.one),
       spanOf(this.actual, pair.other),
@@ -214,14 +240,14 @@ class Differ {
 
   private compareValues(pair: NodePair): void {
     const { expected, actual, values, findings } = this;
-    const { one, other, place } = pair;
-    const marked = expected.about?.(one).tolerance;
+    const { one: expectedNode, other: actualNode, place } = pair;
+    const marked = expected.about?.(expectedNode).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
     // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
-    let distances = tolerance === null ? null : values.distances(one, other);
+    let distances = tolerance === null ? null : values.distances(expectedNode, actualNode);
     const isPaddedAlike = distances === null || values.arePaddedAlike();
-    const isSame = !distances?.length && values.areSame(one, other);
-    if (tolerance === null && !isSame) distances = values.distances(one, other);
+    const isSame = !distances?.length && values.areSame(expectedNode, actualNode);
+    if (tolerance === null && !isSame) distances = values.distances(expectedNode, actualNode);
     let isTolerated = tolerance !== null && distances !== null;
     for (const distance of distances ?? []) {
       const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);
@@ -231,7 +257,7 @@ class Differ {
     findings.hasOtherPadding ||= isTolerated && !isPaddedAlike;
     isTolerated &&= isPaddedAlike;
     if (!isSame) {
-      const finding = { what: "changed", one, other, place } as const;
+      const finding = { what: "changed", one: expectedNode, other: actualNode, place } as const;
       if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
       else if (this.isTooDeep(pair)) findings.isTooDeep = true;
       else findings.add(finding);
@@ -239,7 +265,13 @@ class Differ {
     if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
     // If the tolerance accepts 1.0000001 for 1, it must accept the spelling 1.0 too.
     const excused = isTolerated ? VALUE_SPELLING : null;
-    this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other), excused);
+    this.compareSpelling(
+      "value",
+      pair,
+      spanOf(expected, expectedNode),
+      spanOf(actual, actualNode),
+      excused,
+    );
   }
 
   private compareRecords(pair: NodePair): Work<void> | null {
@@ -262,11 +294,16 @@ class Differ {
       if (this.counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) {
         return chainWork(pause(), () => this.compareChanged(whole, changed, i));
       }
-      const one = changed[i] as number;
-      const other = changed[i + 1] as number;
-      const name = this.expected.name(one);
-      const place = memberPosition(whole.place, name, noRepeat, one, other);
-      const rest = this.compare({ one, other, place, scope: whole.scope.member(name) });
+      const expectedNode = changed[i] as number;
+      const actualNode = changed[i + 1] as number;
+      const name = this.expected.name(expectedNode);
+      const place = memberPosition(whole.place, name, noRepeat, expectedNode, actualNode);
+      const rest = this.compare({
+        one: expectedNode,
+        other: actualNode,
+        place,
+        scope: whole.scope.member(name),
+      });
       if (rest !== null) return chainWork(rest, () => this.compareChanged(whole, changed, i + 2));
     }
     return null;
@@ -389,8 +426,8 @@ class Differ {
       return { partners, isMoved: false, isGivenUp: false, key: null };
     }
     const hasTolerance = this.selection.tolerance !== null;
-    const found = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
-    return found.isMoved && isInOrder ? pairByIndex(lists) : found;
+    const pairing = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
+    return pairing.isMoved && isInOrder ? pairByIndex(lists) : pairing;
   }
 
   /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
@@ -422,13 +459,13 @@ class Differ {
       if (i > 0 && partners[i - 1] === j - 1 && j > 0) {
         this.compareGap(whole, paired, expected.from + i, actual.from + j);
       }
-      const one = expected.parts[expected.from + i] as number;
-      const other = actual.parts[actual.from + j] as number;
-      const isSame = this.haveSameBytes(one, other);
-      const isLeadSame = this.haveSameLead(one, other);
+      const expectedNode = expected.parts[expected.from + i] as number;
+      const actualNode = actual.parts[actual.from + j] as number;
+      const isSame = this.haveSameBytes(expectedNode, actualNode);
+      const isLeadSame = this.haveSameLead(expectedNode, actualNode);
       if (isSame && isLeadSame) continue;
       const { place, scope } = paired.locate(i, j);
-      const pair = { one, other, place, scope };
+      const pair = { one: expectedNode, other: actualNode, place, scope };
       const before = findings.wrong;
       if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
@@ -513,7 +550,7 @@ class Differ {
 
   /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
   private addOrder(
-    { one, other, place }: NodePair,
+    { one: expectedNode, other: actualNode, place }: NodePair,
     { expected, actual, partners }: PairedParts,
     of: OrderDifference["of"],
     key: string | null,
@@ -530,11 +567,11 @@ class Differ {
         sideOf(this.actual, actual.parts[actual.from + j] as number),
       ] as const;
       const areSorted =
-        looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
-        looksSorted(this.actual, other, actual.parts, actual.from + j, key);
+        looksSorted(this.expected, expectedNode, expected.parts, expected.from + i, key) &&
+        looksSorted(this.actual, actualNode, actual.parts, actual.from + j, key);
       const indexes = movedItems(partners);
       const first = Array.from(indexes.subarray(0, LISTED_MOVES), (at) => ({
-        index: this.actual.index?.(other, actual.from + at) ?? actual.from + at,
+        index: this.actual.index?.(actualNode, actual.from + at) ?? actual.from + at,
         text: sideOf(this.actual, actual.parts[actual.from + at] as number).text,
       }));
       const moved = { count: indexes.length, first };
@@ -551,15 +588,15 @@ class Differ {
     };
     const finding = {
       what: "moved",
-      one,
-      other,
+      one: expectedNode,
+      other: actualNode,
       place,
       order,
       partners,
       from: expected.from,
       key,
     } as const;
-    const isForm = of === "members" || this.expected.about?.(one).isUnordered;
+    const isForm = of === "members" || this.expected.about?.(expectedNode).isUnordered;
     if (isForm) this.addForm({ ...finding, form: MEMBER_ORDER });
     else this.findings.add(finding);
     return listed;
@@ -600,7 +637,7 @@ class Differ {
 
   private compareSpelling(
     region: Region,
-    { one, other, place }: NodePair,
+    { one: expectedNode, other: actualNode, place }: NodePair,
     expectedSpan: Span,
     actualSpan: Span,
     excused: string | null = null,
@@ -608,12 +645,18 @@ class Differ {
     const { expected, actual } = this;
     const forms = expected.spelling?.(
       region,
-      { tree: expected, node: one, start: expectedSpan.start, end: expectedSpan.end },
-      { tree: actual, node: other, start: actualSpan.start, end: actualSpan.end },
+      { tree: expected, node: expectedNode, start: expectedSpan.start, end: expectedSpan.end },
+      { tree: actual, node: actualNode, start: actualSpan.start, end: actualSpan.end },
     ) ?? [VALUE_SPELLING];
     for (const form of forms) {
       if (form === excused) continue;
-      const finding = { what: "respelled", one, other, place, form } as const;
+      const finding = {
+        what: "respelled",
+        one: expectedNode,
+        other: actualNode,
+        place,
+        form,
+      } as const;
       this.addForm(
         region === "value" ? finding : { ...finding, region, spans: [expectedSpan, actualSpan] },
       );
@@ -629,26 +672,29 @@ class Differ {
     this.findings.ignore(finding, reason, /^--(ignore|only)$/.test(reason) ? leftOutBy : null);
   }
 
-  private haveSameBytes(one: number, other: number): boolean {
+  private haveSameBytes(expectedNode: number, actualNode: number): boolean {
     const { expected, actual } = this;
     return (
       this.bytes.areEqual(
-        expected.start(one),
-        expected.end(one),
-        actual.start(other),
-        actual.end(other),
+        expected.start(expectedNode),
+        expected.end(expectedNode),
+        actual.start(actualNode),
+        actual.end(actualNode),
       ) &&
-      (expected.isReadAlike?.(one, actual, other) ?? true)
+      (expected.isReadAlike?.(expectedNode, actual, actualNode) ?? true)
     );
   }
 
   /** An archive entry has bytes outside its span, so this compares its members one by one. */
-  private haveSameScatteredBytes(one: number, other: number): boolean {
+  private haveSameScatteredBytes(expectedNode: number, actualNode: number): boolean {
     const { expected, actual } = this;
-    const about = expected.about?.(one);
-    if (!about?.isScattered || expected.shape(one) !== "record") return false;
-    if (about.style !== actual.about?.(other).style) return false;
-    const [parts, otherParts] = [Array.from(expected.parts(one)), actual.parts(other)];
+    const about = expected.about?.(expectedNode);
+    if (!about?.isScattered || expected.shape(expectedNode) !== "record") return false;
+    if (about.style !== actual.about?.(actualNode).style) return false;
+    const [parts, otherParts] = [
+      Array.from(expected.parts(expectedNode)),
+      actual.parts(actualNode),
+    ];
     const isSame = (part: number, otherPart: number) =>
       expected.name(part) === actual.name(otherPart) && this.haveSameBytes(part, otherPart);
     return (
@@ -657,26 +703,26 @@ class Differ {
     );
   }
 
-  private isCutShort({ one, other }: NodePair): boolean {
-    return isCutShort(this.expected, one) || isCutShort(this.actual, other);
+  private isCutShort({ one: expectedNode, other: actualNode }: NodePair): boolean {
+    return isCutShort(this.expected, expectedNode) || isCutShort(this.actual, actualNode);
   }
 
-  private haveSameLead(one: number, other: number): boolean {
+  private haveSameLead(expectedNode: number, actualNode: number): boolean {
     const { expected, actual } = this;
     return (
       expected.lead === undefined ||
       this.bytes.areEqual(
-        expected.lead(one),
-        expected.start(one),
-        leadOf(actual, other),
-        actual.start(other),
+        expected.lead(expectedNode),
+        expected.start(expectedNode),
+        leadOf(actual, actualNode),
+        actual.start(actualNode),
       )
     );
   }
 
-  private areWholeBytes({ one, other }: NodePair): boolean {
+  private areWholeBytes({ one: expectedNode, other: actualNode }: NodePair): boolean {
     const { expected, actual } = this;
-    return isByteAligned(expected, one) && isByteAligned(actual, other);
+    return isByteAligned(expected, expectedNode) && isByteAligned(actual, actualNode);
   }
 }
 
@@ -701,9 +747,15 @@ function pairedMembers(
   const locate = (i: number, j: number) => {
     const members = j < 0 ? expected : actual;
     const at = j < 0 ? i : j;
-    const one = i < 0 ? NONE : (expected.parts[i] as number);
-    const other = j < 0 ? NONE : (actual.parts[j] as number);
-    const place = memberPosition(above, members.name(at), () => members.repeat(at), one, other);
+    const expectedNode = i < 0 ? NONE : (expected.parts[i] as number);
+    const actualNode = j < 0 ? NONE : (actual.parts[j] as number);
+    const place = memberPosition(
+      above,
+      members.name(at),
+      () => members.repeat(at),
+      expectedNode,
+      actualNode,
+    );
     return { place, scope: members.scope(at, scope) };
   };
   const all = ({ parts }: Members) => ({ parts, from: 0, size: parts.length });

@@ -140,10 +140,10 @@ export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
   const { differences, floats, tolerated } = diff;
   return {
     ...diff,
-    differences: differences.map((one) => ({
-      ...one,
-      path: change(one.path),
-      others: one.others.map(change),
+    differences: differences.map((difference) => ({
+      ...difference,
+      path: change(difference.path),
+      others: difference.others.map(change),
     })),
     floats: floats && { ...floats, path: change(floats.path) },
     tolerated: tolerated && { ...tolerated, path: change(tolerated.path) },
@@ -191,7 +191,7 @@ export interface DiffOptions {
    */
   readonly group?: "kinds" | "places";
   /** Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them all. */
-  readonly each?: (found: DiffEvent) => void;
+  readonly each?: (event: DiffEvent) => void;
   /** For logs and tables: if the ends of a list have more ignored differences, those are only counted, and the diff `hasSkippedEvents`. */
   readonly maxIgnoredEvents?: number;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */

@@ -51,8 +51,8 @@ export function isSpecificElement(step: Step): boolean {
   return "index" in step || "key" in step;
 }
 
-export function isSameStep(one: Step, other: Step): boolean {
-  return stepText(one, true) === stepText(other, true);
+export function isSameStep(a: Step, b: Step): boolean {
+  return stepText(a, true) === stepText(b, true);
 }
 
 const PLAIN_NAME = /^[\w$-]+$/;

@@ -42,24 +42,23 @@ export function widerType(
   return Math.fround(value) === value && Math.fround(otherValue) === otherValue ? "f4" : "f8";
 }
 
-export function distanceOf(one: number, other: number, type: NumberType): Distance {
-  if (one === other || Object.is(one, other)) return { relative: 0, absolute: 0, ulp: 0 };
-  if (!Number.isFinite(one) || !Number.isFinite(other)) {
+export function distanceOf(a: number, b: number, type: NumberType): Distance {
+  if (a === b || Object.is(a, b)) return { relative: 0, absolute: 0, ulp: 0 };
+  if (!Number.isFinite(a) || !Number.isFinite(b)) {
     return { relative: Infinity, absolute: Infinity, ulp: Infinity };
   }
-  const absolute = Math.abs(one - other);
-  const relative = absolute / Math.max(Math.abs(one), Math.abs(other));
-  return { relative, absolute, ulp: stepsBetween(one, other, type) };
+  const absolute = Math.abs(a - b);
+  const relative = absolute / Math.max(Math.abs(a), Math.abs(b));
+  return { relative, absolute, ulp: stepsBetween(a, b, type) };
 }
 
 /** The larger of two distances in each measure. */
-export function maxDistance(one: Distance, other: Distance): Distance {
-  if (other.relative <= one.relative && other.absolute <= one.absolute && other.ulp <= one.ulp)
-    return one;
+export function maxDistance(a: Distance, b: Distance): Distance {
+  if (b.relative <= a.relative && b.absolute <= a.absolute && b.ulp <= a.ulp) return a;
   return {
-    relative: Math.max(one.relative, other.relative),
-    absolute: Math.max(one.absolute, other.absolute),
-    ulp: Math.max(one.ulp, other.ulp),
+    relative: Math.max(a.relative, b.relative),
+    absolute: Math.max(a.absolute, b.absolute),
+    ulp: Math.max(a.ulp, b.ulp),
   };
 }
 
@@ -71,15 +70,15 @@ export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boo
 const BITS = new DataView(new ArrayBuffer(16));
 
 /** The bits of a magnitude, read as an integer, count the floats between it and zero. */
-function stepsBetween(one: number, other: number, type: NumberType): number {
-  const sign = one < 0 === other < 0 ? -1 : 1;
+function stepsBetween(a: number, b: number, type: NumberType): number {
+  const sign = a < 0 === b < 0 ? -1 : 1;
   if (type === "f4") {
-    BITS.setFloat32(0, Math.abs(one));
-    BITS.setFloat32(8, Math.abs(other));
+    BITS.setFloat32(0, Math.abs(a));
+    BITS.setFloat32(8, Math.abs(b));
     return Math.abs(BITS.getUint32(0) + sign * BITS.getUint32(8));
   }
-  BITS.setFloat64(0, Math.abs(one));
-  BITS.setFloat64(8, Math.abs(other));
+  BITS.setFloat64(0, Math.abs(a));
+  BITS.setFloat64(8, Math.abs(b));
   const high = BITS.getUint32(0) + sign * BITS.getUint32(8);
   const low = BITS.getUint32(4) + sign * BITS.getUint32(12);
   return Math.abs(high * 2 ** 32 + low);

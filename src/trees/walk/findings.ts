@@ -102,23 +102,23 @@ export class FindingCollector {
   }
 
   /** Adds the diff of two packed files, which begin at `offsets`. */
-  include(given: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
+  include(packedDiff: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
     const above = pathOf(place);
-    const inner = mapPaths(given, (path) => [...above, ...path]);
+    const inner = mapPaths(packedDiff, (path) => [...above, ...path]);
     this.total += inner.total;
     this.wrong += inner.wrong;
     this.orderOrFormCount += inner.orderOrFormCount;
     this.isGivenUp ||= inner.isGivenUp;
     this.hasOtherPadding ||= inner.hasOtherPadding === true;
-    for (const one of inner.differences) {
-      const isElement = !("name" in (one.path.at(-1) ?? {}));
-      const ranked = this.ranked[rankOf(one, isElement, one.follows)] as Difference[];
-      const innerOffsets = one.innerOffsets ?? one.offsets;
-      if (ranked.length < this.listed) ranked.push({ ...one, offsets, innerOffsets });
+    for (const difference of inner.differences) {
+      const isElement = !("name" in (difference.path.at(-1) ?? {}));
+      const ranked = this.ranked[rankOf(difference, isElement, difference.follows)] as Difference[];
+      const innerOffsets = difference.innerOffsets ?? difference.offsets;
+      if (ranked.length < this.listed) ranked.push({ ...difference, offsets, innerOffsets });
     }
-    for (const one of inner.ignored) {
-      const count = one.count + (this.ignored.get(one.name)?.count ?? 0);
-      this.ignored.set(one.name, { ...one, count });
+    for (const difference of inner.ignored) {
+      const count = difference.count + (this.ignored.get(difference.name)?.count ?? 0);
+      this.ignored.set(difference.name, { ...difference, count });
     }
     for (const which of ["floats", "tolerated"] as const) {
       const { count = 0, max, path = [] } = inner[which] ?? {};
@@ -224,10 +224,11 @@ export class FindingCollector {
   }
 
   private startGroup(finding: DiffFinding): Group {
-    const { what, place, one, other, form = null } = finding;
+    const { what, place, one: expectedNode, other: actualNode, form = null } = finding;
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const region = finding.region ?? (isStyled ? ("style" as const) : null);
-    const about = one === NONE ? this.actual.about?.(other) : this.expected.about?.(one);
+    const about =
+      expectedNode === NONE ? this.actual.about?.(actualNode) : this.expected.about?.(expectedNode);
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
@@ -237,7 +238,7 @@ export class FindingCollector {
     const otherInterpretation = what === "changed" ? about?.alternativeValue : undefined;
     const mayBeSame =
       otherInterpretation !== undefined &&
-      otherInterpretation === this.actual.about?.(other).alternativeValue;
+      otherInterpretation === this.actual.about?.(actualNode).alternativeValue;
     const group = {
       what,
       path: pathOf(place),
@@ -261,8 +262,8 @@ export class FindingCollector {
   }
 
   private stylesOf({
-    one,
-    other,
+    one: expectedNode,
+    other: actualNode,
     spans,
     region,
     form,
@@ -273,8 +274,8 @@ export class FindingCollector {
     });
     const { expected, actual } = this;
     const [expectedSpan, actualSpan] = [
-      spelled(expected, one, spans?.[0]),
-      spelled(actual, other, spans?.[1]),
+      spelled(expected, expectedNode, spans?.[0]),
+      spelled(actual, actualNode, spans?.[1]),
     ];
     const [text = "", otherText = ""] =
       expected.styles?.(
@@ -290,10 +291,10 @@ export class FindingCollector {
   }
 
   private sidesOf(finding: DiffFinding): readonly [DifferenceSide | null, DifferenceSide | null] {
-    const { one, other, spans } = finding;
+    const { one: expectedNode, other: actualNode, spans } = finding;
     const { expected, actual } = this;
-    if (one === NONE) return [null, this.sideOf(actual, other)];
-    if (other === NONE) return [this.sideOf(expected, one), null];
+    if (expectedNode === NONE) return [null, this.sideOf(actual, actualNode)];
+    if (actualNode === NONE) return [this.sideOf(expected, expectedNode), null];
     if (spans !== undefined) {
       const [expectedSpan, actualSpan] = spans;
       const { texts } = excerpts(
@@ -301,34 +302,44 @@ export class FindingCollector {
         actual.bytes.subarray(actualSpan.start, actualSpan.end),
       );
       return [
-        { node: one, start: expectedSpan.start, end: expectedSpan.end, text: texts[0] },
-        { node: other, start: actualSpan.start, end: actualSpan.end, text: texts[1] },
+        { node: expectedNode, start: expectedSpan.start, end: expectedSpan.end, text: texts[0] },
+        { node: actualNode, start: actualSpan.start, end: actualSpan.end, text: texts[1] },
       ];
     }
-    const whole = [this.sideOf(expected, one), this.sideOf(actual, other)] as const;
+    const whole = [this.sideOf(expected, expectedNode), this.sideOf(actual, actualNode)] as const;
     if (!whole.some(({ text }) => text.endsWith("…"))) {
-      const isStyled = expected.about?.(one).isVerbatim && whole[0].text === whole[1].text;
+      const isStyled = expected.about?.(expectedNode).isVerbatim && whole[0].text === whole[1].text;
       return isStyled ? this.stylesOf(finding) : whole;
     }
     // Long values are shown from where they differ.
-    const [start, otherStart] = [Math.floor(expected.start(one)), Math.floor(actual.start(other))];
-    const max = Math.floor(Math.min(expected.end(one) - start, actual.end(other) - otherStart));
-    const from = Math.max(0, this.bytes.after(start, otherStart, max) - EQUAL_BYTES_SHOWN);
-    return [this.sideOf(expected, one, from), this.sideOf(actual, other, from)];
+    const [expectedStart, actualStart] = [
+      Math.floor(expected.start(expectedNode)),
+      Math.floor(actual.start(actualNode)),
+    ];
+    const max = Math.floor(
+      Math.min(expected.end(expectedNode) - expectedStart, actual.end(actualNode) - actualStart),
+    );
+    const from = Math.max(0, this.bytes.after(expectedStart, actualStart, max) - EQUAL_BYTES_SHOWN);
+    return [this.sideOf(expected, expectedNode, from), this.sideOf(actual, actualNode, from)];
   }
 
-  private offsetsOf({ one, other, at = 0, spans }: DiffFinding): Difference["offsets"] {
+  private offsetsOf({
+    one: expectedNode,
+    other: actualNode,
+    at = 0,
+    spans,
+  }: DiffFinding): Difference["offsets"] {
     if (spans !== undefined) return [spans[0].start, spans[1].start];
     return [
-      Math.floor(one === NONE ? at : this.expected.start(one)),
-      Math.floor(other === NONE ? at : this.actual.start(other)),
+      Math.floor(expectedNode === NONE ? at : this.expected.start(expectedNode)),
+      Math.floor(actualNode === NONE ? at : this.actual.start(actualNode)),
     ];
   }
 
   /** Whether a later place has the same two values as the first. */
   private hasSameBytes(
     { expected, actual }: Difference,
-    { one, other, spans }: DiffFinding,
+    { one: expectedNode, other: actualNode, spans }: DiffFinding,
   ): boolean {
     const isSame = (
       tree: Tree,
@@ -345,17 +356,24 @@ export class FindingCollector {
       return true;
     };
     return (
-      isSame(this.expected, expected, one, spans?.[0]) &&
-      isSame(this.actual, actual, other, spans?.[1])
+      isSame(this.expected, expected, expectedNode, spans?.[0]) &&
+      isSame(this.actual, actual, actualNode, spans?.[1])
     );
   }
 
   private emit(finding: DiffFinding, ignoredBy: string | null): void {
-    const { what, place, one, other, partners = null, from = 0 } = finding;
+    const {
+      what,
+      place,
+      one: expectedNode,
+      other: actualNode,
+      partners = null,
+      from = 0,
+    } = finding;
     this.options.each?.({
       what,
-      expected: one,
-      actual: other,
+      expected: expectedNode,
+      actual: actualNode,
       offsets: this.offsetsOf(finding),
       form: finding.form ?? null,
       ignoredBy,

@@ -92,14 +92,14 @@ export class IgnoredEnds {
   /** Counts the differences of two rows. Returns false if one may matter. */
   private takeRow(i: number, j: number): boolean {
     const { expected, actual, lists } = this;
-    const one = elementAt(lists[0], i);
-    const other = elementAt(lists[1], j);
+    const expectedNode = elementAt(lists[0], i);
+    const actualNode = elementAt(lists[1], j);
     const row = lists[1].from + j;
-    if (expected.shape(one) !== "record" || actual.shape(other) !== "record") {
-      const forms = expected.onlyForms?.(one, actual, other) ?? null;
+    if (expected.shape(expectedNode) !== "record" || actual.shape(actualNode) !== "record") {
+      const forms = expected.onlyForms?.(expectedNode, actual, actualNode) ?? null;
       return forms !== null && this.takeForms(forms, row);
     }
-    const changed = expected.changedParts?.(one, actual, other) ?? null;
+    const changed = expected.changedParts?.(expectedNode, actual, actualNode) ?? null;
     if (changed === null) return false;
     for (let at = 0; at < changed.length; at += 2) {
       if (!this.takeCell(changed[at] as number, changed[at + 1] as number, row)) return false;
@@ -115,11 +115,11 @@ export class IgnoredEnds {
     return true;
   }
 
-  private takeCell(one: number, other: number, row: number): boolean {
-    const column = this.expected.name(one);
+  private takeCell(expectedNode: number, actualNode: number, row: number): boolean {
+    const column = this.expected.name(expectedNode);
     const scope = this.rowScope.member(column);
-    const reason = ignoreReason(this.expected, one, scope);
-    const distances = reason === null ? this.toleratedDistances(one, other) : [];
+    const reason = ignoreReason(this.expected, expectedNode, scope);
+    const distances = reason === null ? this.toleratedDistances(expectedNode, actualNode) : [];
     if (distances === null) return false;
     const tally = this.count(reason ?? "--tolerance", scope.leftOutBy, column, row);
     for (const distance of distances) {
@@ -131,17 +131,27 @@ export class IgnoredEnds {
   }
 
   /** null unless the cells differ in floats within the tolerance, and in nothing else. */
-  private toleratedDistances(one: number, other: number): Distance[] | null {
+  private toleratedDistances(expectedNode: number, actualNode: number): Distance[] | null {
     const { expected, actual, values } = this;
     const { tolerance } = this.selection;
     if (tolerance === null) return null;
-    const distances = values.distances(one, other);
+    const distances = values.distances(expectedNode, actualNode);
     if (!distances?.length || !values.arePaddedAlike()) return null;
     if (!distances.every((distance) => isWithinTolerance(distance, tolerance))) return null;
     const forms = expected.spelling?.(
       "value",
-      { tree: expected, node: one, start: expected.start(one), end: expected.end(one) },
-      { tree: actual, node: other, start: actual.start(other), end: actual.end(other) },
+      {
+        tree: expected,
+        node: expectedNode,
+        start: expected.start(expectedNode),
+        end: expected.end(expectedNode),
+      },
+      {
+        tree: actual,
+        node: actualNode,
+        start: actual.start(actualNode),
+        end: actual.end(actualNode),
+      },
     );
     return forms?.every((form) => form === VALUE_SPELLING) ? distances : null;
   }

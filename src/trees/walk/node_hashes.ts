@@ -159,7 +159,7 @@ export class NodeHashes {
   }
 
   /** Pushes a record or list on the stack and returns true. For a value or a cached node, sets the hash and returns false. */
-  private enter(node: number, given: Scope): boolean {
+  private enter(node: number, nodeScope: Scope): boolean {
     const { tree, hash } = this;
     const shape = tree.shape(node);
     if (shape === "value") {
@@ -167,7 +167,7 @@ export class NodeHashes {
       this.setHash(hash.high, hash.low);
       return false;
     }
-    const scope = given.leftOutBy === null ? given : FULL_SCOPE;
+    const scope = nodeScope.leftOutBy === null ? nodeScope : FULL_SCOPE;
     const cache = this.isFiltered()
       ? undefined
       : (this.cache.get(node) ?? this.recent.get(node % CACHE_SLOTS));

@@ -98,11 +98,11 @@ export class ListPairer {
     const { lists, counter } = this;
     const [expected, actual] = lists;
     const declared = expected.tree.about?.(expected.list).key;
-    const given = declared === undefined ? null : yield* this.keysOf(declared, true);
-    if (declared !== undefined && given !== null) {
+    const declaredKeys = declared === undefined ? null : yield* this.keysOf(declared, true);
+    if (declared !== undefined && declaredKeys !== null) {
       // Elements whose declared keys differ are never paired.
-      const partners = partnersOf(given);
-      releaseLarge(...given.numbers);
+      const partners = partnersOf(declaredKeys);
+      releaseLarge(...declaredKeys.numbers);
       return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key: declared };
     }
     const isOneChange = expected.size === actual.size && expected.size - expected.spare <= 1;
@@ -139,7 +139,7 @@ export class ListPairer {
   private *isKeyInPlace(name: string): Work<boolean> {
     const [expected, actual] = this.lists;
     if (expected.size !== actual.size) return false;
-    const [one, other, seen] = [new Hash(true), new Hash(true), new Set<number>()];
+    const [expectedHash, actualHash, seen] = [new Hash(true), new Hash(true), new Set<number>()];
     const read = (list: ListSlice, i: number, hash: Hash): boolean => {
       const { tree } = list;
       const part = memberOf(tree, elementAt(list, i), name);
@@ -149,9 +149,13 @@ export class ListPairer {
     };
     for (let i = 0; i < expected.size; i++) {
       if (this.counter.shouldYieldAfter(8)) yield;
-      if (!read(expected, i, one) || !read(actual, i, other) || one.high !== other.high)
+      if (
+        !read(expected, i, expectedHash) ||
+        !read(actual, i, actualHash) ||
+        expectedHash.high !== actualHash.high
+      )
         return false;
-      if (i < SAMPLE_SIZE && seen.add(one.high).size <= i) return false;
+      if (i < SAMPLE_SIZE && seen.add(expectedHash.high).size <= i) return false;
     }
     return true;
   }

@@ -82,15 +82,15 @@ function* pairRequired(
   actual: MarkedList,
   tools: PairingTools,
 ): Work<ListPairing> {
-  const [one, other] = [withoutOptional(expected), withoutOptional(actual)];
-  const found = yield* tools.pair([one, other]);
+  const [requiredExpected, requiredActual] = [withoutOptional(expected), withoutOptional(actual)];
+  const pairing = yield* tools.pair([requiredExpected, requiredActual]);
   const partners = new Int32Array(expected.size).fill(-1);
-  found.partners.forEach((j, i) => {
+  pairing.partners.forEach((j, i) => {
     if (j < 0) return;
-    partners[(one.indexes[i] as number) - expected.from] =
-      (other.indexes[j] as number) - actual.from;
+    partners[(requiredExpected.indexes[i] as number) - expected.from] =
+      (requiredActual.indexes[j] as number) - actual.from;
   });
-  return { ...found, partners };
+  return { ...pairing, partners };
 }
 
 function withoutOptional(list: MarkedList) {
@@ -120,14 +120,14 @@ function* findMatchingPairing(
   const stack: number[] = [];
   /** Adds the pairs that may follow a pair. Returns false if nothing has to follow. */
   const extend = (i: number, j: number): boolean => {
-    const [one, other] = [nextRequired(expected, i + 1), nextRequired(actual, j + 1)];
-    const [hasOne, hasOther] = [one < expected.size, other < actual.size];
-    for (let at = Math.min(other - 1, j + MAX_SKIPPED); hasOne && at > j; at--)
-      stack.push(one, at, i);
-    for (let at = Math.min(one - 1, i + MAX_SKIPPED); hasOther && at > i; at--)
-      stack.push(at, other, i);
-    if (hasOne && hasOther) stack.push(one, other, i);
-    return hasOne || hasOther;
+    const [nextExpected, nextActual] = [nextRequired(expected, i + 1), nextRequired(actual, j + 1)];
+    const [hasExpected, hasActual] = [nextExpected < expected.size, nextActual < actual.size];
+    for (let at = Math.min(nextActual - 1, j + MAX_SKIPPED); hasExpected && at > j; at--)
+      stack.push(nextExpected, at, i);
+    for (let at = Math.min(nextExpected - 1, i + MAX_SKIPPED); hasActual && at > i; at--)
+      stack.push(at, nextActual, i);
+    if (hasExpected && hasActual) stack.push(nextExpected, nextActual, i);
+    return hasExpected || hasActual;
   };
   const isChosen = (list: MarkedList, i: number) =>
     !list.isOptional[i] || scopeAt(list, i, scope).isChosen;

@@ -53,12 +53,12 @@ export function* pairItems(
   if (counter.shouldYieldAfter(units)) yield;
   const edits = searchEdits(expected, actual, whole, MAX_EDITS);
   if (counter.shouldYieldAfter(units)) yield;
-  const found = new PairingBuilder(expected, actual);
+  const builder = new PairingBuilder(expected, actual);
   if (edits === null)
-    yield* searchBetweenAnchors(expected, actual, whole, distinct, found, counter);
-  else for (const gap of edits) found.add(gap);
-  const partners = found.finish();
-  if (MIN_SAVING_FACTOR * found.cost <= costByPosition(expected, actual, whole)) {
+    yield* searchBetweenAnchors(expected, actual, whole, distinct, builder, counter);
+  else for (const gap of edits) builder.add(gap);
+  const partners = builder.finish();
+  if (MIN_SAVING_FACTOR * builder.cost <= costByPosition(expected, actual, whole)) {
     return { partners, isMoved: false, isGivenUp: edits === null };
   }
   releaseLarge(partners);
@@ -71,7 +71,7 @@ function* searchBetweenAnchors(
   actual: Int32Array,
   whole: Gap,
   distinct: number,
-  found: PairingBuilder,
+  builder: PairingBuilder,
   counter: YieldCounter,
 ): Work<void> {
   let { from, start } = whole;
@@ -85,8 +85,8 @@ function* searchBetweenAnchors(
     // Most gaps are empty, or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
     const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_EDITS_BETWEEN_ANCHORS);
-    if (edits === null) found.add(gap);
-    else for (const edit of edits) found.add(edit);
+    if (edits === null) builder.add(gap);
+    else for (const edit of edits) builder.add(edit);
     [from, start] = [until + 1, end + 1];
     if (counter.shouldYieldAfter(1)) yield;
   }

@@ -60,5 +60,7 @@ export function looksSorted(
   const length = Math.min(parts.length, moved + MAX_NEIGHBOURS) - from;
   const keys = Array.from({ length }, (_, i) => keyOf(parts[from + i] as number));
   const rules = length < MIN_KEYS_FOR_RARE_RULES ? COMMON_RULES : ALL_RULES;
-  return rules.some((rule) => keys.every((one, i) => i === 0 || rule(keys[i - 1] as string, one)));
+  return rules.some((rule) =>
+    keys.every((current, i) => i === 0 || rule(keys[i - 1] as string, current)),
+  );
 }

@@ -91,8 +91,8 @@ class ValueBuffer implements ValueSink {
 export class ValueComparer {
   private readonly expected: Tree;
   private readonly actual: Tree;
-  private readonly one = new ValueBuffer();
-  private readonly other = new ValueBuffer();
+  private readonly expectedBuffer = new ValueBuffer();
+  private readonly actualBuffer = new ValueBuffer();
 
   constructor(expected: Tree, actual: Tree) {
     this.expected = expected;
@@ -100,43 +100,43 @@ export class ValueComparer {
   }
 
   areSame(node: number, otherNode: number): boolean {
-    const { one, other } = this;
-    one.read(this.expected, node, false);
-    other.read(this.actual, otherNode, false);
-    if (!one.hasSameUnits(other)) return false;
-    for (let i = 0; i < one.count; i++) {
-      if (!Object.is(one.numbers[i], other.numbers[i])) return false;
+    const { expectedBuffer, actualBuffer } = this;
+    expectedBuffer.read(this.expected, node, false);
+    actualBuffer.read(this.actual, otherNode, false);
+    if (!expectedBuffer.hasSameUnits(actualBuffer)) return false;
+    for (let i = 0; i < expectedBuffer.count; i++) {
+      if (!Object.is(expectedBuffer.numbers[i], actualBuffer.numbers[i])) return false;
     }
     return true;
   }
 
   /** After {@link distances}: whether the spaces beside the numbers are equal, or only make up for a number's other width. */
   arePaddedAlike(): boolean {
-    return this.one.isPaddedLike(this.other);
+    return this.expectedBuffer.isPaddedLike(this.actualBuffer);
   }
 
   /** How far a float is from zero. */
   distanceFromZero(tree: Tree, node: number): Distance {
-    const { one } = this;
-    one.read(tree, node, true);
-    return distanceOf(one.numbers[0] as number, 0, one.types[0] as NumberType);
+    const { expectedBuffer: buffer } = this;
+    buffer.read(tree, node, true);
+    return distanceOf(buffer.numbers[0] as number, 0, buffer.types[0] as NumberType);
   }
 
   /** The distances between the differing floats of two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
-    const { one, other } = this;
-    one.read(this.expected, node, true);
-    if (one.count === 0) return null;
-    other.read(this.actual, otherNode, true);
-    if (!one.hasSameUnits(other)) return null;
+    const { expectedBuffer, actualBuffer } = this;
+    expectedBuffer.read(this.expected, node, true);
+    if (expectedBuffer.count === 0) return null;
+    actualBuffer.read(this.actual, otherNode, true);
+    if (!expectedBuffer.hasSameUnits(actualBuffer)) return null;
     const distances: Distance[] = [];
     let hasFloat = false;
-    for (let i = 0; i < one.count; i++) {
-      const value = one.numbers[i] as number;
-      const otherValue = other.numbers[i] as number;
-      const type = widerType(value, one.types[i], otherValue, other.types[i]);
+    for (let i = 0; i < expectedBuffer.count; i++) {
+      const value = expectedBuffer.numbers[i] as number;
+      const otherValue = actualBuffer.numbers[i] as number;
+      const type = widerType(value, expectedBuffer.types[i], otherValue, actualBuffer.types[i]);
       hasFloat ||= type !== "integer";
-      if (type === "integer" && one.digits[i] !== other.digits[i]) return null;
+      if (type === "integer" && expectedBuffer.digits[i] !== actualBuffer.digits[i]) return null;
       if (value === otherValue || Object.is(value, otherValue)) continue;
       if (type === "integer") return null;
       distances.push(distanceOf(value, otherValue, type));
