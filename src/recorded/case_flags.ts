@@ -41,7 +41,7 @@ export function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | 
   const [, dash] = LONG_DASH.exec(flags) ?? [];
   if (dash !== undefined) return `the flags have a long dash, ${dash}; type -- instead`;
   const isOdd = row === rows[0] && rows.length > 1 && /^[^\d-]+$/.test(flags);
-  return isOdd && rows.every((one) => one === row || one.cells[0]?.startsWith("-"))
+  return isOdd && rows.every((otherRow) => otherRow === row || otherRow.cells[0]?.startsWith("-"))
     ? `${JSON.stringify(flags)} may be a heading, because all other lines have flags that begin with -; write # before it`
     : null;
 }

@@ -20,10 +20,10 @@ export function caseNameOf(
   isRecorded: (name: string) => boolean,
 ): CaseName {
   const [flags = ""] = row.cells;
-  const given = cell || nameOfFlags(flags);
+  const current = cell || nameOfFlags(flags);
   const former = formerNameOf(row) || nameOfFlags(flags);
-  const isFormer = isRecorded(former) && !isRecorded(given);
-  return { name: isFormer ? former : given, isWritten: cell !== "", isFormer };
+  const isFormer = isRecorded(former) && !isRecorded(current);
+  return { name: isFormer ? former : current, isWritten: cell !== "", isFormer };
 }
 
 export function isValidName(name: string): boolean {

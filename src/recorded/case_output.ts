@@ -40,36 +40,45 @@ export function namesDumpPath({ flags, hasFormerRules }: CaseCall): boolean {
 }
 
 /** Whether the final state is in the file at `{dump}`, not on standard output. */
-export function writesFile(command: string, one: CaseCall): boolean {
-  return command.includes(DUMP_PLACEHOLDER) || (!one.printsHash && namesDumpPath(one));
+export function writesFile(command: string, testCase: CaseCall): boolean {
+  return command.includes(DUMP_PLACEHOLDER) || (!testCase.printsHash && namesDumpPath(testCase));
 }
 
-export function needsDumpFlag(command: string, one: CaseCall): boolean {
-  return !(one.input || one.printsHash || one.printsDump || writesFile(command, one));
+export function needsDumpFlag(command: string, testCase: CaseCall): boolean {
+  return !(
+    testCase.input ||
+    testCase.printsHash ||
+    testCase.printsDump ||
+    writesFile(command, testCase)
+  );
 }
 
-export function requiredOutput(command: string, one: CaseCall): "hash" | "dump" | "either" {
-  if (one.printsHash) return "hash";
-  return one.mayPrintHash && needsDumpFlag(command, one) ? "either" : "dump";
+export function requiredOutput(command: string, testCase: CaseCall): "hash" | "dump" | "either" {
+  if (testCase.printsHash) return "hash";
+  return testCase.mayPrintHash && needsDumpFlag(command, testCase) ? "either" : "dump";
 }
 
 /** The case for a program that is asked for just this output. */
-export function askingFor<Case extends OutputTraits>(output: "hash" | "dump", one: Case): Case {
-  return { ...one, printsHash: output === "hash", mayPrintHash: false };
+export function askingFor<Case extends OutputTraits>(
+  output: "hash" | "dump",
+  testCase: Case,
+): Case {
+  return { ...testCase, printsHash: output === "hash", mayPrintHash: false };
 }
 
 /** 64 digits and CR LF. */
 export const HASH_LINE_BYTES = 66;
 
 /** The hash that stands in for a dump; null if the output is the dump itself. */
-export function printedHashOf(one: OutputTraits, output: Uint8Array): string | null {
-  if (!(one.printsHash || one.mayPrintHash) || output.length > HASH_LINE_BYTES) return null;
+export function printedHashOf(testCase: OutputTraits, output: Uint8Array): string | null {
+  if (!(testCase.printsHash || testCase.mayPrintHash) || output.length > HASH_LINE_BYTES)
+    return null;
   return /^([0-9a-f]{64})\s*$/.exec(latin1Text(output).toLowerCase())?.[1] ?? null;
 }
 
-export function withDumpPath(one: CaseCall, path = DUMP_FILE): string {
-  const { flags } = one;
-  if (!namesDumpPath(one)) return flags;
+export function withDumpPath(testCase: CaseCall, path = DUMP_FILE): string {
+  const { flags } = testCase;
+  if (!namesDumpPath(testCase)) return flags;
   const replace = (text: string) => text.replaceAll(DUMP_PLACEHOLDER, () => path);
   // Flags that an earlier version recorded may need their shell.
   if (shellSyntaxIn(flags) !== null) return replace(flags);
@@ -77,8 +86,8 @@ export function withDumpPath(one: CaseCall, path = DUMP_FILE): string {
 }
 
 /** The command that leaves a case's final state in {@link DUMP_FILE}. `program` has no placeholder. */
-export function saveStateCommand(program: string, one: CaseCall): string {
-  const command = `${program} ${withDumpPath(one)}`.trimEnd();
-  if (needsDumpFlag(program, one)) return dumpToFileCommand(command);
-  return writesFile(program, one) ? command : `${command} > ${DUMP_FILE}`;
+export function saveStateCommand(program: string, testCase: CaseCall): string {
+  const command = `${program} ${withDumpPath(testCase)}`.trimEnd();
+  if (needsDumpFlag(program, testCase)) return dumpToFileCommand(command);
+  return writesFile(program, testCase) ? command : `${command} > ${DUMP_FILE}`;
 }

@@ -42,25 +42,27 @@ export async function chooseInputs(
   if (chosen.length === 0) {
     throw new LabFileError(`${CONFIG_FILE}: every case is left out; check skip and list`);
   }
-  const unpaired = chosen.find((one) => one.expected !== undefined && !existing.has(one.expected));
+  const unpaired = chosen.find(
+    (pair) => pair.expected !== undefined && !existing.has(pair.expected),
+  );
   if (unpaired !== undefined) {
     throw new LabFileError(
       `${unpaired.expected}: no such file; expected the output for ${unpaired.input}`,
     );
   }
 
-  const used = new Set(all.flatMap((one) => [one.input, one.expected]));
+  const used = new Set(all.flatMap((pair) => [pair.input, pair.expected]));
   const doubts = {
     "an expected output without an input": paths.filter((path) => !used.has(path)),
     "no case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
     "a broken link, which may hide cases": listing.brokenLinks,
     "listed, but matches no pattern": [...(listed ?? [])].filter((path) => !existing.has(path)),
     "matches rejected, but counts as valid because it has an expected output": chosen
-      .filter((one) => !one.isRejected && matchesAny(rejected, one.input))
-      .map((one) => one.input),
+      .filter((pair) => !pair.isRejected && matchesAny(rejected, pair.input))
+      .map((pair) => pair.input),
   };
-  const warnings = Object.entries(doubts).flatMap(([what, found]) =>
-    warningsOn(found.filter(isWanted), what),
+  const warnings = Object.entries(doubts).flatMap(([what, doubtfulPaths]) =>
+    warningsOn(doubtfulPaths.filter(isWanted), what),
   );
   return { chosen, leftOut: all.length - chosen.length, warnings };
 }
@@ -94,8 +96,8 @@ async function readList(
   for (const [i, line] of new InputText(bytes).text.split("\n").entries()) {
     const path = line.trim().replace(/^\.\//, "");
     if (path === "" || path.startsWith("#")) continue;
-    const meanings = [folder + path, path].filter((one) => matchesAny(searched, one));
-    const meant = meanings.find((one) => existing.has(one)) ?? meanings[0];
+    const meanings = [folder + path, path].filter((candidate) => matchesAny(searched, candidate));
+    const meant = meanings.find((candidate) => existing.has(candidate)) ?? meanings[0];
     if (meant !== undefined && !existing.has(meant) && !matchesAny(patterns.skip, meant)) {
       throw new LabFileError(`${list}:${i + 1}: ${meant}: no such file`);
     }

@@ -60,11 +60,11 @@ export function readDigests(
     const next = first + words.length * stride;
     if (line?.step === next) words.push(line.word);
     else {
-      const [found, expected] =
+      const [actual, expected] =
         line === null
           ? [JSON.stringify(whole.trim().slice(0, 80)), "a number and a word for each step"]
           : [`of step ${line.step}`, `step ${next}`];
-      parseError = `line ${index + 1} is ${found}; expected ${expected}`;
+      parseError = `line ${index + 1} is ${actual}; expected ${expected}`;
     }
   }
   const { lines } = count;

@@ -73,7 +73,9 @@ type Entries = ReadonlyMap<string, YamlNode>;
 
 function readEntries(text: string): Entries {
   const line =
-    text.split("\n").findIndex((one) => /^(\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(one)) + 1;
+    text
+      .split("\n")
+      .findIndex((sourceLine) => /^(\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(sourceLine)) + 1;
   if (line > 0) {
     refuse(
       { file: CONFIG_FILE, line },
@@ -121,8 +123,8 @@ function readPatterns(entries: Entries): CasePatterns | null {
 function readExpected(entries: Entries, input: readonly FilePattern[]): FilePattern[] {
   const node = entries.get("expected");
   if (node === undefined) return [];
-  const given = readPatternList(entries, "expected");
-  const expected = given.length === 1 ? input.flatMap(() => given) : given;
+  const patterns = readPatternList(entries, "expected");
+  const expected = patterns.length === 1 ? input.flatMap(() => patterns) : patterns;
   if (expected.length !== input.length) {
     refuse(node, "expected needs one pattern, or one for each pattern of input");
   }

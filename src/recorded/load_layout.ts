@@ -35,9 +35,9 @@ export async function loadLayout(files: LabFiles, named?: string): Promise<Loade
     for (const { file, text } of unread) {
       for (const imported of importsOf(file, text)) {
         if (texts.has(imported) || texts.size > LIMITS.layout_files) continue;
-        const found = await readLabText(files, imported);
-        texts.set(imported, found);
-        if (found !== null) unread.push({ file: imported, text: found });
+        const importedText = await readLabText(files, imported);
+        texts.set(imported, importedText);
+        if (importedText !== null) unread.push({ file: imported, text: importedText });
       }
     }
     const layout = readLayout(mainFile, main, (path, from) => {
@@ -55,7 +55,7 @@ export async function loadLayout(files: LabFiles, named?: string): Promise<Loade
 function importsOf(file: string, text: string): string[] {
   if (text.length > LIMITS.layout_characters) return [];
   const imports = importsIn(readYaml(file, text));
-  return imports.map((one) => importedFile(textOf(one, "an import"), file));
+  return imports.map((importNode) => importedFile(textOf(importNode, "an import"), file));
 }
 
 /** `../common/unit` in `parts/a.ksy` is `common/unit.ksy`. A leading slash means the lab's folder. */
@@ -75,7 +75,7 @@ function importedFile(path: string, from: string): string {
  * main layout is ambiguous because a second file isn't imported.
  */
 export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
-  const byName = new Map(texts.map((one) => [one.file, one]));
+  const byName = new Map(texts.map((layoutText) => [layoutText.file, layoutText]));
   if (byName.size < texts.length) {
     throw new LabFileError(
       "two layouts have the same file name; expected the names by which they are imported",
@@ -85,11 +85,11 @@ export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile
   if (main === undefined) return null;
   // Yield, because finding the main layout has parsed every file.
   if (texts.length > 1) yield;
-  const unused = new Set(texts.filter((one) => one !== main));
+  const unused = new Set(texts.filter((layoutText) => layoutText !== main));
   const read = yield* readLayoutInSlices(main.file, main.text, (path) => {
-    const found = byName.get(nameOfImport(path)) ?? null;
-    if (found !== null) unused.delete(found);
-    return found;
+    const imported = byName.get(nameOfImport(path)) ?? null;
+    if (imported !== null) unused.delete(imported);
+    return imported;
   });
   const [other] = unused;
   if (other === undefined) return read;

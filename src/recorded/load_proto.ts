@@ -11,8 +11,8 @@ export async function loadProto(files: LabFiles, main: string): Promise<OptionFi
     // The loop also visits the files that it adds.
     for (const file of loaded.values()) {
       for (const path of importsOf(file)) {
-        const found = await findImport(files, path, file.name);
-        if (found !== null) loaded.set(found.name, found);
+        const imported = await findImport(files, path, file.name);
+        if (imported !== null) loaded.set(imported.name, imported);
       }
     }
   } catch (error) {

@@ -20,10 +20,10 @@ export function pairInputs(paths: readonly string[], patterns: CasePatterns): Pa
   const outputs = new Set(pairs.map(outputOf));
   const valid = pairs
     .filter(({ input }) => !outputs.has(input))
-    .filter((one) => outputOf(one) !== null || !matchesAny(patterns.rejected, one.input));
+    .filter((pair) => outputOf(pair) !== null || !matchesAny(patterns.rejected, pair.input));
   const taken = new Set(valid.flatMap(({ input, expected }) => [input, expected]));
   const invalid = inputsAmong(paths, patterns.rejected).filter(({ input }) => !taken.has(input));
-  return [...valid, ...invalid.map((one) => ({ ...one, isRejected: true as const }))];
+  return [...valid, ...invalid.map((pair) => ({ ...pair, isRejected: true as const }))];
 }
 
 function inputsAmong(
@@ -32,7 +32,7 @@ function inputsAmong(
   outputs: readonly FilePattern[] = [],
 ): PairedInput[] {
   return paths.flatMap((input) => {
-    const index = patterns.findIndex((one) => one.matches(input));
+    const index = patterns.findIndex((candidate) => candidate.matches(input));
     const [pattern, output] = [patterns[index], outputs[index]];
     if (pattern === undefined) return [];
     const name = input.slice(0, input.length - pattern.extension.length) || input;

@@ -33,17 +33,17 @@ export async function readStartRules(
   table: readonly RecordedCase[],
   readDump: (name: string) => Promise<Uint8Array | null>,
 ): Promise<(flags: string) => OutputTraits> {
-  const rulesDiffer = (one: { readonly flags: string }) =>
-    hasPlaceholder(one) ? !output.printsDump : output.mayPrintHash && !output.mayNeedDump;
-  const entries = [...(manifest?.cases ?? [])].filter(([, one]) => rulesDiffer(one));
+  const rulesDiffer = (testCase: { readonly flags: string }) =>
+    hasPlaceholder(testCase) ? !output.printsDump : output.mayPrintHash && !output.mayNeedDump;
+  const entries = [...(manifest?.cases ?? [])].filter(([, recording]) => rulesDiffer(recording));
   const byFlags = new Map<string, StartRules | undefined>();
   const byKind = new Map<boolean, StartRules | undefined>();
   for (const kind of [true, false]) {
-    const alike = entries.filter(([, one]) => hasPlaceholder(one) === kind);
+    const alike = entries.filter(([, recording]) => hasPlaceholder(recording) === kind);
     // Reading a file is a subrequest, so one dump speaks for all.
-    const sample = alike.find(([, one]) => rulesOf(one) === undefined);
+    const sample = alike.find(([, recording]) => rulesOf(recording) === undefined);
     const shown = sample && (await showsFormerRules(sample, table, readDump)) ? "0.8" : undefined;
-    const all = alike.map(([, one]) => rulesOf(one) ?? shown);
+    const all = alike.map(([, recording]) => rulesOf(recording) ?? shown);
     for (const [i, [, { flags }]] of alike.entries()) byFlags.set(flags, all[i]);
     if (all.includes("0.8")) byKind.set(kind, "0.8");
     else if (sample === undefined || kind) byKind.set(kind, "0.9");
@@ -55,25 +55,28 @@ export async function readStartRules(
   };
 }
 
-function rulesOf(one: ManifestCase): StartRules | undefined {
-  if (one.rules !== undefined) return one.rules;
-  if (hasPlaceholder(one)) return one.digests_sha256 === undefined ? "0.8" : undefined;
-  return one.size_bytes === null ? "0.9" : undefined;
+function rulesOf(recording: ManifestCase): StartRules | undefined {
+  if (recording.rules !== undefined) return recording.rules;
+  if (hasPlaceholder(recording)) return recording.digests_sha256 === undefined ? "0.8" : undefined;
+  return recording.size_bytes === null ? "0.9" : undefined;
 }
 
 /** Under the rules of 0.9, a program never sees the placeholder, and a printed hash is never a table's dump. */
 async function showsFormerRules(
-  [name, one]: readonly [string, ManifestCase],
+  [name, recording]: readonly [string, ManifestCase],
   table: readonly RecordedCase[],
   readDump: (name: string) => Promise<Uint8Array | null>,
 ): Promise<boolean> {
-  const listed = table.find(({ flags, sha256 }) => flags === one.flags && sha256 === one.sha256);
+  const listed = table.find(
+    ({ flags, sha256 }) => flags === recording.flags && sha256 === recording.sha256,
+  );
   // The name also stays when 0.9.0 replaces the dump with the file at the placeholder.
-  if (!hasPlaceholder(one) && listed?.hasFormerName) return true;
-  const maxBytes = hasPlaceholder(one) ? LIMITS.reviewed_dump_bytes : HASH_LINE_BYTES;
-  const dump = one.size_bytes !== null && one.size_bytes <= maxBytes ? await readDump(name) : null;
+  if (!hasPlaceholder(recording) && listed?.hasFormerName) return true;
+  const maxBytes = hasPlaceholder(recording) ? LIMITS.reviewed_dump_bytes : HASH_LINE_BYTES;
+  const dump =
+    recording.size_bytes !== null && recording.size_bytes <= maxBytes ? await readDump(name) : null;
   if (dump === null) return false;
-  if (hasPlaceholder(one)) return latin1Text(dump).includes(DUMP_PLACEHOLDER);
+  if (hasPlaceholder(recording)) return latin1Text(dump).includes(DUMP_PLACEHOLDER);
   return listed !== undefined && printedHashOf({ mayPrintHash: true }, dump) !== null;
 }
 
@@ -84,11 +87,11 @@ function mayBeRemark({ flags, sha256 }: RecordedCase, known: ManifestCase): bool
 }
 
 /** The hash that 0.8.0 expects for a case; null unless it may have recorded the case, and would decide it differently. */
-export function formerHashOf(manifest: Manifest | null, one: RecordedCase): string | null {
-  const known = manifest?.cases.get(one.name);
-  if (known?.flags !== one.flags) return null;
-  const mayBeOtherOutput = one.mayHaveFormerRules && hasPlaceholder(one);
-  return mayBeOtherOutput || mayBeRemark(one, known) ? known.sha256 : null;
+export function formerHashOf(manifest: Manifest | null, testCase: RecordedCase): string | null {
+  const known = manifest?.cases.get(testCase.name);
+  if (known?.flags !== testCase.flags) return null;
+  const mayBeOtherOutput = testCase.mayHaveFormerRules && hasPlaceholder(testCase);
+  return mayBeOtherOutput || mayBeRemark(testCase, known) ? known.sha256 : null;
 }
 
 export const UNDECIDED =
@@ -102,16 +105,16 @@ export function adviceOnRules(
 ): string[] {
   const reasons = new Set<string>();
   const edits: string[] = [];
-  for (const { one, result } of results) {
-    const known = manifest?.cases.get(one.name);
+  for (const { one: testCase, result } of results) {
+    const known = manifest?.cases.get(testCase.name);
     if (known === undefined || result.outcome === "passed") continue;
     const isError = result.outcome === "trouble";
-    if (one.mayHaveFormerRules && hasPlaceholder(one))
+    if (testCase.mayHaveFormerRules && hasPlaceholder(testCase))
       reasons.add(`took ${DUMP_PLACEHOLDER} in flags for plain text`);
-    else if (one.mayHaveFormerRules && isError) reasons.add("always gave --dump");
-    if (isError && one.hashCell && mayBeRemark(one, known)) {
+    else if (testCase.mayHaveFormerRules && isError) reasons.add("always gave --dump");
+    if (isError && testCase.hashCell && mayBeRemark(testCase, known)) {
       reasons.add("ignored the hashes in cases.tsv");
-      edits.push(`${one.hashCell.line}s/${one.hashCell.text}/${known.sha256}/`);
+      edits.push(`${testCase.hashCell.line}s/${testCase.hashCell.text}/${known.sha256}/`);
     }
   }
   const program = recordingProgram(manifest?.program);
