@@ -1,4 +1,3 @@
-import { upgradeCommands } from "./report/upgrade_commands.ts";
 /**
  * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here in full, so that the package's
  * declarations need no other package. The report's types are generated from its schema.
@@ -15,6 +14,7 @@ import { resolveScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
+import { upgradeCommands } from "./report/upgrade_commands.ts";
 import { withAnswer } from "./report/with_answer.ts";
 
 export { Problem } from "./base/errors.ts";
@@ -70,8 +70,8 @@ export async function verify(
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
     throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
-  const given = typeof submission === "string" ? hashOf(submission) : submission;
-  return withAnswer(await assay.verify(await assay.expected(scenario), given, CONTEXT));
+  const actual = typeof submission === "string" ? parseHash(submission) : submission;
+  return withAnswer(await assay.verify(await assay.expected(scenario), actual, CONTEXT));
 }
 
 /** A file to compare: its bytes, its text, or its bytes with a name for the report. */
@@ -137,7 +137,7 @@ function formatParameter(name: string, value: unknown): string {
   throw invalidArgument(name, value, "a safe integer, a bigint or a string");
 }
 
-function hashOf(text: string): string {
+function parseHash(text: string): string {
   const hash = hashInText(text);
   if (hash !== null) return hash;
   throw invalidArgument("submission", text, "64 hex digits, or the dump as a Uint8Array");
