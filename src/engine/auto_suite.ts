@@ -40,13 +40,13 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
     ["published", lab.scenarios],
     ["probes", data.probes.map(readAutoLine)],
     ["basic", basicScenarios(lab).filter(({ id }) => basic.includes(id))],
-    ["thorough", listedScenarios(lab).filter((one) => !lab.scenarios.includes(one))],
+    ["thorough", listedScenarios(lab).filter((listed) => !lab.scenarios.includes(listed))],
     ["short", data.short.map(readAutoLine)],
     ["recovery", data.recovery.map(readAutoLine)],
     ["heal", heal.scenarios],
   ];
   const cases = parts.flatMap(([part, scenarios]) =>
-    casesOf(lab, { scenarios }).map((one) => ({ ...one, part })),
+    casesOf(lab, { scenarios }).map((testCase) => ({ ...testCase, part })),
   );
   const suite = { lab, version: data.version, cases, heal };
   loaded.set(lab, suite);
@@ -103,9 +103,9 @@ export function suiteOfChoice(
   const key = `${lab.id} ${hasFollowers} ${scenarios.map(({ id }) => id)}`;
   const known = suites.peek(key);
   if (known !== undefined) return known;
-  const columns = scenarios.map((one) => {
-    const suite = measured.find((other) => other.scenarios.includes(one));
-    return suite && { kills: suite.kills, at: suite.scenarios.indexOf(one) };
+  const columns = scenarios.map((scenario) => {
+    const suite = measured.find((other) => other.scenarios.includes(scenario));
+    return suite && { kills: suite.kills, at: suite.scenarios.indexOf(scenario) };
   });
   const rowOf = (bug: string, variant: number): string =>
     columns.map((column) => column?.kills[bug]?.[variant]?.[column.at] ?? SURVIVES).join("");

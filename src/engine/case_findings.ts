@@ -10,7 +10,7 @@ export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 /** The members of an exam that follow from its cases and their outcomes alone. The exam, the job and --cross all get them here. */
 export function findingsOfCases(
   lab: Lab,
-  results: readonly (readonly [one: LabCase, result: Case])[],
+  results: readonly (readonly [testCase: LabCase, result: Case])[],
   opening: Offers,
 ): CaseFindings {
   const examined = results

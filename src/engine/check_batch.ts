@@ -24,7 +24,9 @@ export async function checkBatch(
   isSpent = (): boolean => false,
 ): Promise<OutputVerdicts[]> {
   const auto = cases.some(({ scenario }) => scenario.listed === null) && (await loadAutoSuite(lab));
-  const ofAuto = new Map(auto ? auto.cases.map((one) => [one.scenario.flags, one.listed]) : []);
+  const ofAuto = new Map(
+    auto ? auto.cases.map((testCase) => [testCase.scenario.flags, testCase.listed]) : [],
+  );
   const verdicts: OutputVerdicts[] = [];
   for (const { scenario, hash, dump, digests } of cases) {
     const listed = scenario.listed ?? ofAuto.get(scenario.flags);

@@ -17,14 +17,14 @@ export interface ServedCase {
   readonly one: RecordedCase;
 }
 
-export function commandOf(one: RecordedCase): string {
-  const { input } = one;
-  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(one)}`.trimEnd();
+export function commandOf(testCase: RecordedCase): string {
+  const { input } = testCase;
+  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(testCase)}`.trimEnd();
 }
 
 /** The URL of a case's endpoint, such as `verify`. */
-export function caseUrl({ origin, lab, one }: ServedCase, endpoint: string): string {
-  return `${origin}/v1/labs/${lab.id}/${endpoint}?scenario=${queryValue(one.name)}`;
+export function caseUrl({ origin, lab, one: testCase }: ServedCase, endpoint: string): string {
+  return `${origin}/v1/labs/${lab.id}/${endpoint}?scenario=${queryValue(testCase.name)}`;
 }
 
 /** Checks a dump or a hash, for the API and the web UI alike. Throws a LabFileError if the lab's options are invalid. */
@@ -34,14 +34,14 @@ export async function checkServed(
   submission: Uint8Array | string,
   runContext?: RunContext,
 ): Promise<Report> {
-  const { lab, one } = served;
+  const { lab, one: testCase } = served;
   const reproduce = commandsFor(served);
   if (typeof submission === "string")
-    return checkRecordedHash(lab, one, expected, submission, reproduce);
+    return checkRecordedHash(lab, testCase, expected, submission, reproduce);
   const settings = await labSettings(lab, runContext);
   const report = await checkRecorded(
     lab,
-    one,
+    testCase,
     expected,
     submission,
     { name: "dump.bin", isSubmitted: true },
@@ -56,12 +56,12 @@ export async function checkServed(
 }
 
 function commandsFor(served: ServedCase): Report["reproduce"] {
-  const { origin, lab, one } = served;
-  const command = commandOf(one);
+  const { origin, lab, one: testCase } = served;
+  const command = commandOf(testCase);
   return {
-    program: one.input
-      ? `curl -fsS -o ${copyName(one.input)} '${origin}${inputHref(lab.id, one.input)}' && ${command} > dump.bin`
-      : saveStateCommand("PROGRAM", one),
+    program: testCase.input
+      ? `curl -fsS -o ${copyName(testCase.input)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > dump.bin`
+      : saveStateCommand("PROGRAM", testCase),
     curl: postCommand("dump.bin", caseUrl(served, "verify")),
     expected_dump: `curl -sS -o expected.bin '${caseUrl(served, "expected")}&format=dump'`,
     page: null,

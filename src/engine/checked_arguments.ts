@@ -27,16 +27,16 @@ function isBytes(value: unknown): value is Uint8Array {
   return Object.prototype.toString.call(value) === "[object Uint8Array]";
 }
 
-export function checkedOptions(given: unknown): CompareOptions {
-  if (!isObject(given)) throw invalidArgument("options", given, "an object");
+export function checkedOptions(rawOptions: unknown): CompareOptions {
+  if (!isObject(rawOptions)) throw invalidArgument("options", rawOptions, "an object");
   const known: string[] = COMPARE_OPTIONS.map(({ name }) => name);
-  for (const parameter of Object.keys(given)) {
+  for (const parameter of Object.keys(rawOptions)) {
     if (known.includes(parameter)) continue;
     const remedy = didYouMean(parameter, known, `expected one of ${known.join(", ")}`);
     const detail = `${parameter} is not an option; ${remedy}`;
     throw new Problem("invalid-parameters", [{ parameter, detail }]);
   }
-  return optionsFrom((option) => checkedValue(option, given[option.name]));
+  return optionsFrom((option) => checkedValue(option, rawOptions[option.name]));
 }
 
 const TYPES = {

@@ -20,9 +20,9 @@ import { findUnbegunRun } from "./shorter_runs/unbegun_run.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "./verdict/ignored_flags.ts";
 
-/** Chooses the one cause of a program's failures, for the command line and for a CI job. */
+/** Chooses the single cause to report for a program's failures, in the CLI and in a CI job. */
 
-/** A runner's means to learn more about a program. */
+/** The operations that a runner provides for gathering more evidence about a program. */
 export interface Inquiry {
   readonly program: string;
   /** A server's budget and cause index. */
@@ -30,11 +30,14 @@ export interface Inquiry {
   /** The flags that the user requires, without dashes. */
   readonly required: readonly string[];
   hashProbe(): Promise<HashProbe>;
-  /** Whether to stop: after Ctrl-C, or because a job must first send more. */
+  /** Whether to stop: after Ctrl-C, or because a job must post more results first. */
   isOver(): boolean;
   findDifferingRuns(): Promise<Exam["differing_runs"] | null>;
   findDivergences(): Promise<Divergences>;
-  /** Diagnoses, and tests the result on new scenarios. Without it, only the suite's results count. */
+  /**
+   * Diagnoses the evidence, and confirms the result on new scenarios. If a runner omits this, the
+   * diagnosis uses only the suite's results.
+   */
   prove?(evidence: Evidence): Promise<EvidenceDiagnosis | null>;
   /** Whether an earlier request found that no ignored flag and no known bug explains the hashes. */
   readonly isUnexplained?: boolean;
@@ -46,10 +49,10 @@ export type Divergences = Pick<
 >;
 
 export interface Cause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
-  /** Missing if none was made. */
+  /** Undefined if no diagnosis was attempted. */
   readonly diagnosis?: Diagnosis | null | undefined;
   readonly divergence?: RunDivergence | undefined;
-  /** Whether the exam knows nothing about the program's rules but its published hashes. */
+  /** Whether hashes of published scenarios are the only evidence of the program's rules. */
   readonly isPublishedExam?: boolean;
 }
 
@@ -59,23 +62,26 @@ export interface ScenarioOutcome {
   readonly part?: AutoPart | undefined;
 }
 
-/** The members of an exam's report that state its cause. */
+/** Builds the fields of an exam report that describe the cause. */
 export function membersOfCause(
   lab: Lab,
   cases: readonly Case[],
-  { diagnosis, divergence, isPublishedExam, ...found }: Cause,
+  { diagnosis, divergence, isPublishedExam, ...otherFields }: Cause,
   isHealTested = false,
 ): Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">> {
-  if (diagnosis === undefined) return found;
+  if (diagnosis === undefined) return otherFields;
   const conclusion = conclusionOf(lab, cases, diagnosis, {
     divergence,
     isPublishedExam,
     isHealTested,
   });
-  return { ...found, conclusion };
+  return { ...otherFields, conclusion };
 }
 
-/** Searches by Assay's rules. For a program that may have others, the published hashes then have the last word. */
+/**
+ * Searches for a cause, assuming Assay's rules. If the program may follow the course's rules
+ * instead, the published hashes take precedence over the result.
+ */
 export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],
@@ -85,8 +91,8 @@ export async function chooseCause(
   if (differing_runs) return { differing_runs };
   if (inquiry.isOver()) return {};
 
-  const evidence = evidenceOf(lab, results);
-  // A user who has digests or events compared asks for Assay's rules, since the course publishes neither.
+  const evidence = collectEvidence(lab, results);
+  // The course publishes neither digests nor events, so comparing them implies Assay's rules.
   const mayHaveOtherRules =
     lab.course?.fixes === "published-scenarios" && !results.some(({ result }) => result.listing);
   const { hasEvents, ...cause } = await searchCause(evidence, results, mayHaveOtherRules, inquiry);
@@ -99,8 +105,9 @@ export async function chooseCause(
 }
 
 /**
- * Looks for these in order, and stops at the first that it finds: no run at all, an ignored flag, a known bug, a divergence.
- * Without a cause or a wrong event, a known bug may still explain the shortest runs.
+ * Checks for these in order, and stops at the first match: a simulation that never ran, an ignored
+ * flag, a known bug, a divergence. If there is neither a cause nor a wrong event, it looks for a
+ * known bug that explains just the shortest runs.
  */
 async function searchCause(
   evidence: Evidence,
@@ -111,85 +118,99 @@ async function searchCause(
   const { runContext, isUnexplained = false } = inquiry;
   const unbegun = await findUnbegunRun(inquiry.program, evidence.cases);
   if (unbegun !== null) return { diagnosis: null, divergence: unbegun };
-  const lookUp = (seen: Evidence) => diagnoseSuite(seen, { runContext });
+  const lookUp = (observed: Evidence) => diagnoseSuite(observed, { runContext });
   const ignored = isUnexplained ? {} : await findIgnored(evidence, mayHaveOtherRules, inquiry);
   if (inquiry.isOver()) return {};
   if (ignored.ignored_flags) {
-    // A first wrong event, or a mutation with the same effect, would only lead away from the flag.
-    const all = await lookUp(evidence);
-    const diagnosis = all === null || isKnownBug(all) ? all : { ...all, findings: [], next: null };
+    // Reporting a wrong event, or a mutation with the same effect, would distract from the flag.
+    const suiteDiagnosis = await lookUp(evidence);
+    const diagnosis =
+      suiteDiagnosis === null || isKnownBug(suiteDiagnosis)
+        ? suiteDiagnosis
+        : { ...suiteDiagnosis, findings: [], next: null };
     return { ...ignored, diagnosis };
   }
 
-  const diagnose = async (seen: Evidence) => {
-    if (inquiry.prove === undefined) return lookUp(seen);
-    const found = await inquiry.prove(seen);
-    return found === null || inquiry.isOver() ? found : withFirstFailureEffects(seen, found);
+  const diagnose = async (observed: Evidence) => {
+    if (inquiry.prove === undefined) return lookUp(observed);
+    const proven = await inquiry.prove(observed);
+    return proven === null || inquiry.isOver() ? proven : withFirstFailureEffects(observed, proven);
   };
   let diagnosis = isUnexplained ? null : await diagnose(evidence);
   if (diagnosis === null && inquiry.isOver()) return {};
   if (isKnownBug(diagnosis)) return { diagnosis, hasEvents: diagnosis?.messages !== "unseen" };
 
-  const found = await inquiry.findDivergences();
-  const { timer_fits } = found;
-  const [divergence] = found.divergences;
-  // A hash that isn't the dump's says nothing about the state.
+  const search = await inquiry.findDivergences();
+  const { timer_fits } = search;
+  const [divergence] = search.divergences;
+  // Shorter runs compare hashes, which say nothing about the state if they don't match the dump.
   const hasOtherHash = results.some(({ result }) => result.dump_fault === "other-hash");
-  const shorterRuns = hasOtherHash ? [] : found.shorterRuns;
-  const all = { ...evidence, timer_fits, further: [...(evidence.further ?? []), ...shorterRuns] };
+  const shorterRuns = hasOtherHash ? [] : search.shorterRuns;
+  const allEvidence = {
+    ...evidence,
+    timer_fits,
+    further: [...(evidence.further ?? []), ...shorterRuns],
+  };
   const isReproduced = diagnosis?.findings.some(isReproducing) === true;
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
   const mayFitTimers = timer_fits.length > 0 && !(coversAllSuites(evidence) && isReproduced);
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
   if ((isUnexplained || mayFitTimers || mayBeRefuted) && !inquiry.isOver())
-    diagnosis = (await diagnose(all)) ?? diagnosis;
+    diagnosis = (await diagnose(allEvidence)) ?? diagnosis;
   const isOnlyState = divergence?.state_only && divergence.section === null;
   if (diagnosis?.findings.length === 0 && isOnlyState && !inquiry.isOver()) {
     const { withFirstBug } = await import("../diagnose/program/first_bug.ts");
-    diagnosis = await withFirstBug(diagnosis, all, runContext);
+    diagnosis = await withFirstBug(diagnosis, allEvidence, runContext);
   }
-  return { diagnosis, divergence, hasEvents: found.hasEvents };
+  return { diagnosis, divergence, hasEvents: search.hasEvents };
 }
 
-/** Assay's hashes show an ignored flag only in a program with Assay's rules. Any other is run without each required flag. */
+/**
+ * Finds flags that the program ignores. The expected hashes reveal those only if it follows Assay's
+ * rules, so a program that may not is also run without each required flag.
+ */
 async function findIgnored(
   evidence: Evidence,
   mayHaveOtherRules: boolean,
   { required, hashProbe }: Inquiry,
 ): Promise<Pick<Exam, "ignored_flags">> {
   const { lab, cases } = evidence;
-  const found = await findIgnoredFlags(lab, cases);
-  if (found.ignored_flags || !mayHaveOtherRules || required.length === 0) return found;
-  const seen = allRunsOf(evidence).flatMap(({ scenario, final }) =>
+  const ignored = await findIgnoredFlags(lab, cases);
+  if (ignored.ignored_flags || !mayHaveOtherRules || required.length === 0) return ignored;
+  const actualHashes = allRunsOf(evidence).flatMap(({ scenario, final }) =>
     final === null ? [] : [[scenario, final.sha256] as const],
   );
   const probes = (await loadProbes(lab)).map(({ scenario }) => scenario);
   const names = await findIgnoredRequirements(
     lab,
     required,
-    new Map(seen),
+    new Map(actualHashes),
     probes,
     await hashProbe(),
   );
   return names.length === 0 ? {} : { ignored_flags: names.map((name) => `--${name}`) };
 }
 
-/** The hashes of all cases with a report, failures first. */
-function evidenceOf(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
+/** Collects the hashes of all cases that have a report, failures first. */
+function collectEvidence(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
   const rank = ({ result }: ScenarioOutcome): number => Number(result.outcome === "passed");
   const sorted = results.toSorted((a, b) => rank(a) - rank(b));
-  // The cause index lacks the further scenarios of `auto`, so they only lead the search if no other fails.
+  // The cause index doesn't cover the extra scenarios of the `auto` suite, so the search begins
+  // with them only if no other scenario fails.
   const indexed = sorted.filter(({ part, scenario }) => !part || scenario.listed !== null);
   const leading = indexed.some(({ result }) => isFailure(result.outcome)) ? indexed : sorted;
   const first = new Set(leading.slice(0, LIMITS.evidence_cases));
   return {
     lab,
-    cases: [...first].flatMap(hashesOf),
-    further: sorted.filter((one) => !first.has(one)).flatMap(hashesOf),
+    cases: [...first].flatMap(toCaseEvidence),
+    further: sorted.filter((outcome) => !first.has(outcome)).flatMap(toCaseEvidence),
   };
 }
 
-function hashesOf({ scenario, result: { report, listing } }: ScenarioOutcome): CaseEvidence[] {
+function toCaseEvidence({
+  scenario,
+  result: { report, listing },
+}: ScenarioOutcome): CaseEvidence[] {
   if (report === null) return [];
   const digests = listing && { sha256: listing.actual_sha256, agrees: listing.verdict === "match" };
   return [caseEvidence(scenario, report.actual.sha256, report.verdict === "match", digests)];

@@ -37,7 +37,7 @@ export function causeFieldFilter(
   const isRole: FieldPredicate = (field) => field === node + lab.scope.state;
   if (name === undefined || typeof member?.expected === "boolean") return isRole;
   // A message calls `current_term` just `term`.
-  const isCopy = lab.scope.columns.some((one) => `_${one.name}`.endsWith(`_${name}`));
+  const isCopy = lab.scope.columns.some((column) => `_${column.name}`.endsWith(`_${name}`));
   if (!isCopy && !contentRuleOf(lab, first)?.isDumped) return null;
   return (field) => field.startsWith(node) && !isRole(field);
 }
@@ -47,13 +47,13 @@ export function reportOnField(report: Report, isCause: FieldPredicate): Report |
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
   if (isCause(first.field) || first.shift !== undefined) return report;
-  const found = differences?.groups
+  const causeField = differences?.groups
     .flatMap(({ node, fields }) => (node === first.node ? fields : []))
     // The list also has fields that were only shifted.
     .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
-    .find((one) => isCause(one.field));
-  if (found === undefined) return null;
-  const shown = { ...first, ...found, entry: undefined, expected_bytes: "", actual_bytes: "" };
+    .find((difference) => isCause(difference.field));
+  if (causeField === undefined) return null;
+  const shown = { ...first, ...causeField, entry: undefined, expected_bytes: "", actual_bytes: "" };
   return { ...report, first_divergence: shown, alignment: null };
 }
 
@@ -78,8 +78,9 @@ export function findStateContext(
   // Assay's own flags act through messages. In a lab without those, no event shows how they were read.
   const hasHiddenFlags =
     scenario.lab.scope.message_types.length === 0 && ownFlagsOf(scenario).length > 0;
-  const seen = { hasEvents, areInputsSeen: hasEvents && !hasHiddenFlags };
-  if (after === null) return { causes: [], timer: null, procedures: [], before: null, ...seen };
+  const visibility = { hasEvents, areInputsSeen: hasEvents && !hasHiddenFlags };
+  if (after === null)
+    return { causes: [], timer: null, procedures: [], before: null, ...visibility };
   // If the field names no node, node 0 will do: a leader's operation changes every replica.
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
@@ -90,8 +91,8 @@ export function findStateContext(
     : null;
   const procedures = scenario.lab.event_rules.silentProcedures?.(scenario.values, after) ?? [];
   const columns = tracedColumns(scenario.lab.scope, "all");
-  const own = scenario.parameters[scenario.lab.scope.row_name];
-  const row_number = typeof own === "number" ? own : of.node;
+  const chosenRow = scenario.parameters[scenario.lab.scope.row_name];
+  const row_number = typeof chosenRow === "number" ? chosenRow : of.node;
   const [state = {}, next = {}] = [after, after + 1].map((step) => {
     const row = finished(stateBefore(scenario, step))[row_number] ?? [];
     return Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string]));
@@ -103,7 +104,7 @@ export function findStateContext(
     procedures,
     before: { step: after, node: row_number, state },
     role,
-    ...seen,
+    ...visibility,
     deadline: hasEvents ? null : deadlineBehind(scenario, of, causes, timer),
     isKept: node === undefined && keepsEarlierValue(scenario, after, first),
   };

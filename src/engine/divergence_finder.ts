@@ -58,21 +58,21 @@ function isOpenTimer({ stateOnly }: DivergenceDescription): boolean {
   return stateOnly?.isOfTimer === true;
 }
 
-/** How many places a divergence leaves open, in comparison with others of its kind. */
-function placesOf(found: DivergenceDescription | undefined): number {
-  const actions = found && isOpenTimer(found) ? found.deadline?.since.length : 0;
-  return found?.layoutPlaces ?? actions ?? 0;
+/** Counts the places where the bug could be. Only comparable between divergences of one kind. */
+function countCandidatePlaces(divergence: DivergenceDescription | undefined): number {
+  const actions = divergence && isOpenTimer(divergence) ? divergence.deadline?.since.length : 0;
+  return divergence?.layoutPlaces ?? actions ?? 0;
 }
 
 /** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
 export class DivergenceFinder {
   private readonly probe: ProgramProbe;
-  /** The program isn't asked for what it lacks. */
+  /** Used to avoid requesting outputs that the program doesn't support. */
   private offers: Offers;
   private readonly found = new Map<string, DivergenceGroup>();
-  /** The timer constants that fit, once for each event log. */
+  /** The timer constants that fit the event logs, repeated for each log that they fit. */
   private readonly fits: string[] = [];
-  /** Whether the program has --events, but not in Assay's form. */
+  /** Whether the program supports --events, but prints its own format. */
   private hasOwnLog = false;
   /** The first impossible state among the dumps that were checked. */
   private broken: RunDivergence["broken"];
@@ -99,21 +99,22 @@ export class DivergenceFinder {
 
   /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
   get divergences(): readonly RunDivergence[] {
-    const found = [...this.found.values()];
+    const allGroups = [...this.found.values()];
     // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
-    const isRetimed = found.some(({ timer }) => timer?.constants);
-    const all = found.filter(
+    const isRetimed = allGroups.some(({ timer }) => timer?.constants);
+    const groups = allGroups.filter(
       ({ timer, deadline }) => !isRetimed || !(timer || deadline) || timer?.constants,
     );
-    const rules = likeliestRules(all.map(({ rule, first }) => ({ rule, scenarios: first })));
-    return all
-      .map((found, i) => ({ ...found, ...(rules[i] as (typeof rules)[number]) }))
+    const rules = likeliestRules(groups.map(({ rule, first }) => ({ rule, scenarios: first })));
+    return groups
+      .map((group, i) => ({ ...group, ...(rules[i] as (typeof rules)[number]) }))
       .toSorted(
         (a, b) =>
           Number(b.is_foundation ?? false) - Number(a.is_foundation ?? false) ||
-          // A wrong layout spoils every state.
+          // A layout bug makes every state look wrong, so it ranks above them.
           Number(b.layoutPlaces !== undefined) - Number(a.layoutPlaces !== undefined) ||
-          // A wrong state or event may be what makes a digest look wrong. A run with few changes can't show a shift.
+          // Digests rank lower, since a wrong state or event may explain them. Among digests,
+          // prefer one with a detected shift, which a run with few state changes can't reveal.
           Number(a.is_digest ?? false) - Number(b.is_digest ?? false) ||
           Number(b.digest_shift !== undefined) - Number(a.digest_shift !== undefined) ||
           Number(a.isFinal ?? false) - Number(b.isFinal ?? false) ||
@@ -127,36 +128,36 @@ export class DivergenceFinder {
           b.seen.size - a.seen.size ||
           a.scenario.steps - b.scenario.steps,
       )
-      .map((found) => ({ ...found, quoted: quoteOf(found.path) }))
-      .map(({ quoted, stateOnly, ...found }, i) => ({
-        sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${stateOnly ? "" : describeWhyQuoted(found.rule, quoted, found.support)}`,
-        section: found.section,
+      .map((group) => ({ ...group, quoted: quoteOf(group.path) }))
+      .map(({ quoted, stateOnly, ...group }, i) => ({
+        sentence: `${(group.isCertain ? group.confirmed : null) ?? group.sentence}${stateOnly ? "" : describeWhyQuoted(group.rule, quoted, group.support)}`,
+        section: group.section,
         rule: quoted,
         values:
-          found.inputs === null
+          group.inputs === null
             ? []
-            : valuesOfRule(found.scenario.lab, found.inputs, quoted?.lines ?? []),
-        lines: [...found.lines],
-        around: [...found.around],
-        command: found.command,
-        is_foundation: found.is_foundation ?? false,
-        ...(found.is_digest && { is_digest: found.is_digest }),
-        ...(found.digest_shift && { digest_shift: found.digest_shift }),
-        ...(found.isFinal && { is_final: true as const }),
-        scenarios: found.seen.size,
+            : valuesOfRule(group.scenario.lab, group.inputs, quoted?.lines ?? []),
+        lines: [...group.lines],
+        around: [...group.around],
+        command: group.command,
+        is_foundation: group.is_foundation ?? false,
+        ...(group.is_digest && { is_digest: group.is_digest }),
+        ...(group.digest_shift && { digest_shift: group.digest_shift }),
+        ...(group.isFinal && { is_final: true as const }),
+        scenarios: group.seen.size,
         ...(i === 0 && this.broken && { broken: this.broken }),
-        ...(found.name !== undefined && { case: found.name }),
-        ...(found.shorter_runs && { shorter_runs: found.shorter_runs }),
-        ...(found.deadline &&
+        ...(group.name !== undefined && { case: group.name }),
+        ...(group.shorter_runs && { shorter_runs: group.shorter_runs }),
+        ...(group.deadline &&
           !stateOnly &&
-          !(found.isCertain && found.timer?.cause) && {
-            deadline: describeDeadline(found.scenario.lab, found.deadline),
+          !(group.isCertain && group.timer?.cause) && {
+            deadline: describeDeadline(group.scenario.lab, group.deadline),
           }),
         ...(stateOnly && {
           state_only: {
-            ...describeStateOnly(found.scenario.lab, stateOnly, {
-              path: found.path,
-              others: found.rule.paths,
+            ...describeStateOnly(group.scenario.lab, stateOnly, {
+              path: group.path,
+              others: group.rule.paths,
               origin: this.probe.origin,
             }),
             ...(this.hasOwnLog && { has_own_log: true as const }),
@@ -170,7 +171,7 @@ export class DivergenceFinder {
     return this.offers["events"] === "offered";
   }
 
-  /** The hashes of the runs that the search for a wrong step has made. */
+  /** The hashes of the shorter runs made while searching for the first wrong step. */
   get shorterRuns(): readonly CaseEvidence[] {
     return [...this.compared.values()];
   }
@@ -184,34 +185,43 @@ export class DivergenceFinder {
   }
 
   /** Searches a failing run. Calls `onNew` for each new kind of divergence. */
-  async add(one: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
-    const run = one.scenario.steps > 0 ? await this.observe(one) : null;
+  async add(wrongRun: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
+    const run = wrongRun.scenario.steps > 0 ? await this.observe(wrongRun) : null;
     if (run !== null) this.group(run, await this.divergencesIn(run), onNew);
   }
 
-  /** The search of an exam and of a job. It goes stage by stage, so that a job can ask for the starts of all runs at once. */
+  /**
+   * Searches the failing runs of an exam or a job. It works in stages, so that a job can be asked
+   * for all the executions of a stage at once.
+   */
   async searchSuite(wrong: readonly WrongRun[], { without }: FlagSettings): Promise<void> {
     const { runContext, isPending = () => false, prepare } = this.probe;
     const searched = searchedRuns(wrong, runContext);
     const observed: ObservedRun[] = [];
-    for (const one of searched) {
-      const run = observed.length === 0 || prepare([]) ? await this.observe(one) : null;
+    for (const wrongRun of searched) {
+      const run = observed.length === 0 || prepare([]) ? await this.observe(wrongRun) : null;
       if (run !== null) observed.push(run);
     }
     if (searched[0] && lacks(this.offers, "events") && !without.includes("events") && prepare([]))
       this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
     for (const run of isPending() ? [] : observed) this.group(run, await this.divergencesIn(run));
     if (!isPending() && runContext?.diagnosis_work === undefined)
-      await this.addLongerTimers(wrong.filter((one) => !searched.includes(one)));
-    // A job begins its shorter runs at once, unless the outputs that it awaits will likely show the step.
+      await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
+    // Request a job's shorter runs right away, unless pending digests or events are likely to
+    // identify the step.
     if (isPending() && (!lacks(this.offers, "digests") || this.offers["events"] === "offered"))
       return;
     await this.addShorterRuns(
-      wrong.filter((one) => searched.includes(one) || one.report?.verdict !== "match"),
+      wrong.filter(
+        (wrongRun) => searched.includes(wrongRun) || wrongRun.report?.verdict !== "match",
+      ),
     );
   }
 
-  /** A late timer tells where it was set only if it still expires. Short runs often end before that. */
+  /**
+   * Searches more runs for an unexplained timer. A late timer reveals where it was set only when it
+   * expires, and short runs often end before that.
+   */
   private async addLongerTimers(others: readonly WrongRun[]): Promise<void> {
     const [first] = this.divergences;
     const isOpen = first?.state_only ? first.section !== null : first?.deadline !== undefined;
@@ -227,7 +237,9 @@ export class DivergenceFinder {
     }
   }
 
-  /** Finds the wrong step by shorter runs, unless events or states within a run have shown it. */
+  /**
+   * Finds the first wrong step using shorter runs, unless events or states already identified it.
+   */
   async addShorterRuns(
     wrong: readonly WrongRun[],
     onNew?: (sentence: string) => void,
@@ -243,48 +255,59 @@ export class DivergenceFinder {
       const run = hasHealed ? endedInStep(scenario, await firstWrongStep(), this.offers) : scenario;
       if (run !== null) failing.push(run);
     }
-    for (const [scenario, found] of await findWrongSteps(failing, this.offers, this.probe)) {
-      this.group({ scenario }, [found], onNew);
+    for (const [scenario, divergence] of await findWrongSteps(failing, this.offers, this.probe)) {
+      this.group({ scenario }, [divergence], onNew);
     }
   }
 
   private group(
     { scenario, name }: Pick<WrongRun, "scenario" | "name">,
-    found: readonly ReproducibleDivergence[],
+    divergences: readonly ReproducibleDivergence[],
     onNew?: (sentence: string) => void,
   ): void {
-    for (const [i, { divergence, command }] of found.entries()) {
+    for (const [i, { divergence, command }] of divergences.entries()) {
       this.fits.push(...(divergence.timer?.fits ?? []));
       const known = this.found.get(divergence.kind);
-      const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
-      if (i === 0) first.add(scenario.flags);
+      const { seen: seenIn, first: firstIn } = known ?? {
+        seen: new Set<string>(),
+        first: new Set<string>(),
+      };
+      if (i === 0) firstIn.add(scenario.flags);
       if (known === undefined) onNew?.(divergence.sentence);
-      seen.add(scenario.flags);
+      seenIn.add(scenario.flags);
       const isCertain = divergence.confirmed === null || known?.isCertain === true;
-      const morePlaces = placesOf(divergence) - placesOf(known);
+      const morePlaces = countCandidatePlaces(divergence) - countCandidatePlaces(known);
       const isClearer =
         known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
-      const shown = isClearer ? { ...divergence, scenario, name, command } : known;
-      this.found.set(divergence.kind, { ...shown, seen, first, isCertain });
+      const clearest = isClearer ? { ...divergence, scenario, name, command } : known;
+      this.found.set(divergence.kind, { ...clearest, seen: seenIn, first: firstIn, isCertain });
     }
   }
 
-  /** null if the program has events, but they can't be had for this run. */
+  /**
+   * Finds a run's first wrong event and step. Returns null if the program supports events, but they
+   * are unavailable for this run.
+   */
   private async observe(run: WrongRun): Promise<ObservedRun | null> {
-    const found = lacks(this.offers, "events") ? "none" : await this.probe.firstEvent(run.scenario);
+    const firstEvent = lacks(this.offers, "events")
+      ? "none"
+      : await this.probe.firstEvent(run.scenario);
     const step = await run.firstWrongStep();
-    if (found === "empty") return { ...run, event: null, step };
-    if (found !== "none" || !this.probe.isPending?.())
-      this.offers = withAnswer(this.offers, "events", found === "none");
-    if (found !== "none") return { ...run, event: found, step };
+    if (firstEvent === "empty") return { ...run, event: null, step };
+    if (firstEvent !== "none" || !this.probe.isPending?.())
+      this.offers = withAnswer(this.offers, "events", firstEvent === "none");
+    if (firstEvent !== "none") return { ...run, event: firstEvent, step };
     return this.offers["events"] === "offered" ? null : { ...run, event: null, step };
   }
 
-  /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
+  /**
+   * Finds a run's divergences. A state that goes wrong before the first wrong event is listed
+   * first, since no event explains it.
+   */
   private async divergencesIn(run: ObservedRun): Promise<ReproducibleDivergence[]> {
     const { scenario, event, step, hasDigests = false, report } = run;
     const { program } = this.probe;
-    const shown: ReproducibleDivergence[] = [];
+    const eventDivergences: ReproducibleDivergence[] = [];
     if (event !== null) {
       const areStatesRight = step === null ? hasDigests : event.tick < step;
       const divergence = eventDivergence(
@@ -293,21 +316,22 @@ export class DivergenceFinder {
         areStatesRight,
         intervalBeforeEvent(scenario, event),
       );
-      shown.push({ divergence, command: `${program} ${scenario.flags} --events` });
+      eventDivergences.push({ divergence, command: `${program} ${scenario.flags} --events` });
     }
-    if (event?.foundation) return shown;
+    if (event?.foundation) return eventDivergences;
     if (event !== null && (step === null || event.tick <= step)) {
-      const behind = event.tick === step ? await this.stateCausingEvent(scenario, event) : null;
-      return behind === null ? shown : [behind, ...shown];
+      const causingState =
+        event.tick === step ? await this.stateCausingEvent(scenario, event) : null;
+      return causingState === null ? eventDivergences : [causingState, ...eventDivergences];
     }
     const state =
       step === null && report?.first_divergence
         ? this.finalState(scenario, report)
         : await this.wrongState(run);
-    return state === null ? shown : [state, ...shown];
+    return state === null ? eventDivergences : [state, ...eventDivergences];
   }
 
-  /** The node's wrong state, if the wrong event of the same tick only follows from it. */
+  /** Returns the node's wrong state if it caused the wrong event in the same tick. */
   private async stateCausingEvent(
     scenario: Scenario,
     event: EventDifferenceDocument,
@@ -334,35 +358,37 @@ export class DivergenceFinder {
     if (lacks(this.offers, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
-    for (const one of dumpsOfDigest(scenario, step)) {
+    for (const dumpScenario of dumpsOfDigest(scenario, step)) {
       const { row_name } = scenario.lab.scope;
-      const of = one.parameters[row_name];
-      const place = typeof of === "number" ? `${row_name} ${of}` : "";
-      const found = await this.checkDump(
-        afterStep(one, String(step)),
+      const rowNumber = dumpScenario.parameters[row_name];
+      const place = typeof rowNumber === "number" ? `${row_name} ${rowNumber}` : "";
+      const divergence = await this.checkDump(
+        afterStep(dumpScenario, String(step)),
         `--dump-after ${step}`,
         place,
       );
-      if (found !== null) return found;
+      if (divergence !== null) return divergence;
     }
     const digest = await this.wrongDigest(run, step);
     return digest && run.hasWrongDump ? this.checkDump(scenario, "--dump", "") : digest;
   }
 
-  /** A wrong digest of a correct dump. */
+  /** Detects a miscomputed digest: the step's digest is wrong although its dump is correct. */
   private async wrongDigest(
     { scenario, findShift }: WrongRun,
     step: number,
   ): Promise<ReproducibleDivergence | null> {
     if (!this.correct.has(`${scenario.flags} --dump-after ${step}`)) return null;
     const shift = await findShift?.();
-    // Of several dumps in one digest, the program may not have shown all.
+    // If the digest covers several dumps, the wrong one may be one that the program never printed.
     if (shift === undefined && scenario.start().digestParts().length > 1) return null;
     const command = `${this.probe.program} ${scenario.flags} --digests`;
     return { divergence: digestDivergence(scenario.lab, step, shift), command };
   }
 
-  /** The first wrong field of a dump; or, with `field`, the first that passes this test. */
+  /**
+   * Finds the first wrong field in a dump, considering only those that match `field` if it is set.
+   */
   private async checkDump(
     scenario: Scenario,
     flag: string,
@@ -373,10 +399,11 @@ export class DivergenceFinder {
     const command = `${program} ${scenario.flags} ${flag}`;
     const printed = await this.probe.dump(scenario, flag);
     if (printed === null) return null;
-    const checked = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
-      const whole = await this.probe.check(scenario, printed, until);
-      if (whole?.verdict === "match") this.correct.add(`${scenario.flags} ${flag}`);
-      const report = field === undefined || whole === null ? whole : reportOnField(whole, field);
+    const checkUntil = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
+      const fullReport = await this.probe.check(scenario, printed, until);
+      if (fullReport?.verdict === "match") this.correct.add(`${scenario.flags} ${flag}`);
+      const report =
+        field === undefined || fullReport === null ? fullReport : reportOnField(fullReport, field);
       const divergence =
         report &&
         stateDivergence(
@@ -387,9 +414,9 @@ export class DivergenceFinder {
         );
       return divergence && { divergence, command };
     };
-    const shown = await checked("place");
+    const located = await checkUntil("place");
     // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
-    if (shown === null || this.found.has(shown.divergence.kind)) return shown;
-    return (await checked("bugs")) ?? shown;
+    if (located === null || this.found.has(located.divergence.kind)) return located;
+    return (await checkUntil("bugs")) ?? located;
   }
 }

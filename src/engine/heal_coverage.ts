@@ -29,7 +29,7 @@ export function findUntestedHeal(
 
   const isMissing = (name: string, flag: string) =>
     opening[flag] === undefined
-      ? !examined.some(({ scenario }) => scenario.query.some(([given]) => given === name))
+      ? !examined.some(({ scenario }) => scenario.query.some(([parameter]) => parameter === name))
       : opening[flag] !== "offered";
   const flag_names = (["replica", "stop"] as const)
     .filter((name) => isMissing(parameters[name], flags[name]))
@@ -38,12 +38,14 @@ export function findUntestedHeal(
   const needs_flags = flag_names.map((flag) =>
     flag === stop?.flag ? `${flag} ${stop.example}` : flag,
   );
-  const isSeenLater = followers.length > 0 || healed.some((one) => one.hasDigests);
+  const isSeenLater = followers.length > 0 || healed.some((healedCase) => healedCase.hasDigests);
   const followers_seen = isStopped ? "unknown" : isSeenLater ? "later" : "never";
   return { untested_heal: { procedure, followers_seen, flag_names, needs_flags } };
 }
 
 /** A digest covers every replica. */
 function hasDigests({ listing, cross }: Case): boolean {
-  return listing !== undefined || !!cross?.outputs?.some((one) => one.digests_command !== null);
+  return (
+    listing !== undefined || !!cross?.outputs?.some((output) => output.digests_command !== null)
+  );
 }

@@ -22,13 +22,16 @@ export async function labSettings(
   }
 }
 
-/** Like {@link labSettings}, merged with the options `given` for one command. Throws a Problem if they are invalid. */
+/**
+ * Like {@link labSettings}, merged with the options that the user passed to one command. Throws a
+ * Problem if they are invalid.
+ */
 export async function labSettingsWith(
-  { layout, options: own }: RecordedLab,
-  given: CompareOptions,
+  { layout, options: labOptions }: RecordedLab,
+  userOptions: CompareOptions,
   runContext?: RunContext,
 ): Promise<CompareSettings> {
-  const merged = mergeOptions(own, given);
+  const merged = mergeOptions(labOptions, userOptions);
   if (splitAs(merged.as).encoding !== undefined) {
     throw new OptionError(
       "as",
@@ -47,17 +50,17 @@ export async function labSettingsWith(
   return {
     ...parseCompareSettings(options, layout),
     ...(reader && { reader }),
-    ...(own.details && { listed: LIMITS.listed_details }),
+    ...(labOptions.details && { listed: LIMITS.listed_details }),
   };
 }
 
 /** `ignore` extends the lab's list. Every other option overrides the lab's value. */
-function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
-  const set = Object.entries(given).filter(([, value]) =>
+function mergeOptions(labOptions: CompareOptions, userOptions: CompareOptions): CompareOptions {
+  const set = Object.entries(userOptions).filter(([, value]) =>
     Array.isArray(value) ? value.length > 0 : value,
   );
-  const ignore = [...(own.ignore ?? []), ...(given.ignore ?? [])];
-  return { ...own, ...Object.fromEntries(set), ignore };
+  const ignore = [...(labOptions.ignore ?? []), ...(userOptions.ignore ?? [])];
+  return { ...labOptions, ...Object.fromEntries(set), ignore };
 }
 
 /** Throws a LabFileError if a lab's options can't be used. A mistyped name among several of `only` would hide differences. */
@@ -65,14 +68,16 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   const { only = [] } = await labSettings(lab);
   if (lab.layout !== null || only.length < 2) return;
   let absent = only;
-  for (const one of lab.cases.filter(({ isRejected }) => !isRejected)) {
+  for (const testCase of lab.cases.filter(({ isRejected }) => !isRejected)) {
     // A dump that is still to be recorded may have the name.
-    const golden = await readGoldenDump(lab, one).catch((error) => {
+    const golden = await readGoldenDump(lab, testCase).catch((error) => {
       if (error instanceof LabFileError) return null;
       throw error;
     });
     if (golden === null) return;
-    absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
+    absent = await absentMembers(absent, [
+      { bytes: golden.dump, name: testCase.expected?.path ?? "" },
+    ]);
     if (absent.length === 0) return;
   }
   // If no name was found, assume that the dumps have a format whose names can't be checked here.

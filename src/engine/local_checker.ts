@@ -63,11 +63,11 @@ export class LocalChecker {
   /** A suite has its hashes, so a correct one needs no simulation. */
   async onKnownHash(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
     const { assay = "assay", oracle } = this;
-    const given = { kind: "hash", sha256: listed.sha256 } as const;
+    const submission = { kind: "hash", sha256: listed.sha256 } as const;
     const subject = {
       ...subjectOfScenario(scenario),
       versions: oracle?.versions ?? (await versionsOf(scenario.lab)),
-      reproduce: reproduceCommands(scenario, given, null, oracle?.origin ?? null, assay),
+      reproduce: reproduceCommands(scenario, submission, null, oracle?.origin ?? null, assay),
     };
     return {
       ...hashReport(subject, listed, listed.sha256),
@@ -77,7 +77,7 @@ export class LocalChecker {
 
   private async report(
     scenario: Scenario,
-    given: Uint8Array | string,
+    actual: Uint8Array | string,
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
@@ -85,7 +85,7 @@ export class LocalChecker {
     const origin = oracle?.origin ?? null;
     const context = { registry: REGISTRY, until, runContext, assay, origin, onPlace };
     const { verify } = await import("./verify.ts");
-    const report = await verify(await this.expected(scenario), given, context);
+    const report = await verify(await this.expected(scenario), actual, context);
     return oracle ? { ...report, versions: oracle.versions } : report;
   }
 }

@@ -35,7 +35,7 @@ export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Pro
   const run = (flag: string) => probe.start(scenario, flag);
   const start = await run("--events");
   if (start?.kind !== "output" || sizeOfOutput(start) === 0) return false;
-  // Most programs that skip the flag print their hash, and that start is already known.
+  // Most programs that ignore the flag print their hash, and that execution is already known.
   if (isSameOutput(start, await run(""))) return false;
   return !(await answersAsWithoutFlag(run, "--events", start));
 }

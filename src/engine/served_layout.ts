@@ -27,7 +27,7 @@ export async function findServedLayout(
 ): Promise<ServedLayout | null> {
   for (const { id, layout, source } of served) {
     if (layout === null || source === null) continue;
-    const found = { path: `${id}/${layout.main.file}`, layout };
+    const candidate = { path: `${id}/${layout.main.file}`, layout };
     for (const dump of dumps) {
       // The beginning bounds the work for large files, which may be of any other kind.
       const head = dump.subarray(0, LIMITS.diagnosed_dump_bytes);
@@ -35,9 +35,9 @@ export async function findServedLayout(
       if (read.wrongConstant !== null) continue;
       const hasMagic = findLabByMagic(registryOf([source.lab]), dump) !== null;
       if (head.length < dump.length) {
-        if (hasMagic) return isReadable(source.lab.field_map, dump) ? null : found;
+        if (hasMagic) return isReadable(source.lab.field_map, dump) ? null : candidate;
       } else if (read.parseError === null && (hasMagic || read.unnamed_end === 0)) {
-        return hasMagic && hasBuiltInFields(read, source.lab) ? null : found;
+        return hasMagic && hasBuiltInFields(read, source.lab) ? null : candidate;
       }
     }
   }

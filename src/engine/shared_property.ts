@@ -16,7 +16,7 @@ export interface ExaminedScenario {
 /** A property, and its value in a case that has it. The value is null if the case lacks it, and undefined if that is unknown. */
 interface Property {
   readonly what: Pick<SharedProperty, "kind" | "flag" | "bits">;
-  valueIn(one: ExaminedScenario): string | null | undefined;
+  valueIn(testCase: ExaminedScenario): string | null | undefined;
 }
 
 /** Where integers of 32 and 64 bits, signed or not, and doubles end. */
@@ -31,14 +31,14 @@ export function findSharedProperty(
   lab: Lab,
   examined: readonly ExaminedScenario[],
 ): Pick<Exam, "shared_property"> {
-  const failing = examined.filter((one) => !hasPassed(one));
+  const failing = examined.filter((testCase) => !hasPassed(testCase));
   if (failing.length < MIN_VALUES) return {};
   const hasWrongDump = failing.some(({ result }) => showsWrongDump(result));
-  const [found] = [...largeNumbers(lab), ...(hasWrongDump ? [] : [DUMP_LENGTH])]
+  const [sharedProperty] = [...largeNumbers(lab), ...(hasWrongDump ? [] : [DUMP_LENGTH])]
     .flatMap((property) => weigh(property, examined, failing) ?? [])
     // The sort is stable, so the lowest of equal bounds stays first.
     .sort((a, b) => a.having - b.having);
-  return found === undefined ? {} : { shared_property: found };
+  return sharedProperty === undefined ? {} : { shared_property: sharedProperty };
 }
 
 function weigh(
@@ -48,8 +48,8 @@ function weigh(
 ): SharedProperty | null {
   const values = failing.map(valueIn);
   if (values.some((value) => value == null) || new Set(values).size < MIN_VALUES) return null;
-  const having = examined.filter((one) => valueIn(one) != null).length;
-  const lacking = examined.filter((one) => valueIn(one) === null).length;
+  const having = examined.filter((testCase) => valueIn(testCase) != null).length;
+  const lacking = examined.filter((testCase) => valueIn(testCase) === null).length;
   if (4 * failing.length < having || 2 * lacking <= examined.length) return null;
   return { ...what, failing: failing.length, having, lacking };
 }
@@ -59,7 +59,7 @@ function largeNumbers({ parameters }: Lab): Property[] {
     (type.minimum === undefined ? [] : BOUNDS).map((bits) => ({
       what: { kind: "large-number", flag, bits },
       valueIn({ scenario }) {
-        const text = scenario.query.find(([given]) => given === name)?.[1];
+        const text = scenario.query.find(([parameter]) => parameter === name)?.[1];
         return text !== undefined && BigInt(text) >> BigInt(bits) > 0n ? text : null;
       },
     })),
@@ -82,6 +82,7 @@ function hasPassed({ result: { outcome } }: ExaminedScenario): boolean {
 }
 
 export function showsWrongDump({ report, dump_fault, cross }: Case): boolean {
-  if (cross !== undefined) return cross.differences.some((one) => one.report !== null);
+  if (cross !== undefined)
+    return cross.differences.some((difference) => difference.report !== null);
   return report !== null && report.verdict !== "match" && dump_fault !== "unsupported";
 }

@@ -26,9 +26,12 @@ export interface VerifyContext {
   readonly registry: Registry;
   /** The last stage to run. By default, the full diagnosis. */
   readonly until?: Stage;
-  /** Finds a hash that was sent in the place of the dump, or returns null. Never set it for a program's --dump. */
+  /**
+   * Detects a hash that was sent instead of the dump; returns null otherwise. Never set this when
+   * checking a program's --dump output.
+   */
   readonly hashIn?: (bytes: Uint8Array) => string | null;
-  /** Whether the report is only printed, without details. Then it may lack what that text doesn't show. */
+  /** Whether the report is only printed in brief, so that details the text omits can be skipped. */
   readonly isBrief?: boolean;
   readonly runContext?: RunContext | undefined;
   /** The server URL for the report's commands. Without it, they use the `assay` command line. */
@@ -43,16 +46,16 @@ export interface VerifyContext {
 /** Checks a dump or a hash against the expected dump of a scenario. */
 export async function verify(
   expected: Expected,
-  given: DumpOrHash,
+  actual: DumpOrHash,
   context: VerifyContext,
 ): Promise<Report> {
-  return (await verifyWithFindings(expected, given, context)).report;
+  return (await verifyWithFindings(expected, actual, context)).report;
 }
 
-/** Like {@link verify}, for a front end that draws or caches the dumps. */
+/** Like {@link verify}, but also returns the findings, for front ends that draw or cache dumps. */
 export async function verifyWithFindings(
   expected: Expected,
-  given: DumpOrHash,
+  actual: DumpOrHash,
   {
     registry,
     until = "diagnosis",
@@ -66,8 +69,8 @@ export async function verifyWithFindings(
   }: VerifyContext,
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
   const versions = await versionsOf(expected.scenario.lab);
-  const received = await asSubmission(expected, given, runContext);
-  const submission = hashIn ? withHashRead(received, hashIn) : received;
+  const received = await toSubmission(expected, actual, runContext);
+  const submission = hashIn ? detectPostedHash(received, hashIn) : received;
   if (isBrief && until === "diagnosis") {
     const findings = await checkByIndex(expected, submission, registry, runContext);
     if (findings !== null) return { report: reportOf(findings, versions, origin, assay), findings };
@@ -86,22 +89,22 @@ export async function verifyWithFindings(
   return { report: reportOf(findings, versions, origin, assay), findings };
 }
 
-async function asSubmission(
+async function toSubmission(
   expected: Expected,
-  given: DumpOrHash,
+  actual: DumpOrHash,
   runContext: RunContext | undefined,
 ): Promise<Submission> {
-  if (typeof given === "string") return { kind: "hash", sha256: given };
-  return "feed" in given
-    ? readSubmission(expected, given, runContext)
-    : submissionOf(expected, given);
+  if (typeof actual === "string") return { kind: "hash", sha256: actual };
+  return "feed" in actual
+    ? readSubmission(expected, actual, runContext)
+    : submissionOf(expected, actual);
 }
 
-function withHashRead(
+function detectPostedHash(
   submission: Submission,
   hashIn: (bytes: Uint8Array) => string | null,
 ): Submission {
-  // A hash differs from a dump in its first field.
+  // If the body is really a hash, it already differs from the expected dump in the first field.
   if (submission.kind === "hash" || submission.comparison.first?.field_offset !== 0)
     return submission;
   const sha256 = submission.bytes && hashIn(submission.bytes);

@@ -21,10 +21,10 @@ export async function areAlreadyBinary(
     const { read } = await recognise(all, [{ row, sign: "option" }], undefined, runContext);
     return read?.files.every(({ parseError }) => parseError === null) ? read.files : null;
   };
-  const own = await readAll(files.map(({ bytes }) => bytes));
-  if (own === null) return false;
+  const parsedFiles = await readAll(files.map(({ bytes }) => bytes));
+  if (parsedFiles === null) return false;
   // Almost any text parses as a sequence of small numbers, so a successful parse proves little.
-  const areSingle = own.every(({ table }) => table.parts(TOP, 2).length === 1);
+  const areSingle = parsedFiles.every(({ table }) => table.parts(TOP, 2).length === 1);
   const areNamed = matchesExtension(
     row,
     files.map(({ name }) => name),

@@ -34,9 +34,11 @@ export type { NamedFile };
 export interface CompareContext {
   /** The labs whose dumps are recognised. */
   readonly registry: Registry;
-  /** The labs that the oracle serves. One that replaces a built-in lab may name the fields of its dumps. */
+  /**
+   * The custom labs that the oracle serves. One that replaces a built-in lab may supply a layout.
+   */
   readonly served?: readonly LabWithSource[];
-  /** The word that begins the rerun command. */
+  /** How the rerun command invokes Assay. */
   readonly assay?: string;
   readonly runContext?: RunContext | undefined;
   /** Step limit for parsing a file with a layout. Servers set it because other requests are waiting. */
@@ -51,7 +53,7 @@ export interface CompareContext {
   readonly isLenient?: boolean;
 }
 
-/** Compares two files. A difference is a verdict. Throws a Problem for an option that can't be used. */
+/** Compares two files. Differences go in the report; an unusable option throws a Problem. */
 export async function compare(
   expected: NamedFile,
   actual: NamedFile,
@@ -71,16 +73,18 @@ export class Comparer {
   /** The reader for the user's .proto file, if any. */
   private readonly reader: BinaryFormat | null;
   private readonly options: CompareOptions;
-  /** The format that the user has named. */
+  /** The format that the user specified, if any. */
   private readonly format: string | undefined;
   private readonly context: CompareContext;
   private readonly only: OnlyNameChecker;
 
   /** Parses the options. Throws a Problem for an option that is invalid regardless of the files. */
-  static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
+  static async of(rawOptions: CompareOptions, context: CompareContext): Promise<Comparer> {
     const { registry, runContext, layoutSteps } = context;
     const options = optionsFrom(({ name, kind }) =>
-      kind === "list" ? (given[name] as string[] | undefined)?.flatMap(listItems) : given[name],
+      kind === "list"
+        ? (rawOptions[name] as string[] | undefined)?.flatMap(listItems)
+        : rawOptions[name],
     );
     if (options.lab !== undefined && options.layout?.length) {
       throw new OptionError(
@@ -91,9 +95,12 @@ export class Comparer {
     }
     const { options: implied, reader } = await withProto(options, runContext);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
-    const read = await loadLayout(options.layout ?? [], runContext);
-    const layout = read && layoutSteps !== undefined ? { ...read, max_steps: layoutSteps } : read;
-    // A command only names the main layout, and finds the imports itself.
+    const parsedLayout = await loadLayout(options.layout ?? [], runContext);
+    const layout =
+      parsedLayout && layoutSteps !== undefined
+        ? { ...parsedLayout, max_steps: layoutSteps }
+        : parsedLayout;
+    // The rerun command needs only the main layout file, because it resolves the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
     return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
   }
@@ -101,20 +108,20 @@ export class Comparer {
   /** Like {@link of}, but takes the layout of a served lab that fits the files, unless the options say how to read them. */
   static async forFiles(
     files: readonly NamedFile[],
-    given: CompareOptions,
+    rawOptions: CompareOptions,
     context: CompareContext,
   ): Promise<Comparer> {
-    const comparer = await Comparer.of(given, context);
+    const comparer = await Comparer.of(rawOptions, context);
     const { layout, lab, format, options } = comparer;
     if (!context.served?.length || layout || lab || format !== undefined) return comparer;
     const { findServedLayout } = await import("../served_layout.ts");
-    // The comparison reports a file that can't be decoded.
+    // Ignore decoding errors here, because the comparison reports them later.
     const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
     const dumps = decoded.map(({ bytes }) => bytes);
-    const found = await findServedLayout(context.served, dumps, context.runContext);
-    if (found === null) return comparer;
-    const named = [{ name: found.path, text: found.layout.text }];
-    return new Comparer({ ...options, layout: named }, context, found.layout, null, null);
+    const servedLayout = await findServedLayout(context.served, dumps, context.runContext);
+    if (servedLayout === null) return comparer;
+    const named = [{ name: servedLayout.path, text: servedLayout.layout.text }];
+    return new Comparer({ ...options, layout: named }, context, servedLayout.layout, null, null);
   }
 
   private constructor(
@@ -133,17 +140,20 @@ export class Comparer {
     this.only = new OnlyNameChecker(options.only ?? [], layout !== null);
   }
 
-  /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
+  /**
+   * Finds the lab whose layout describes these files. Returns null if the user supplied a layout,
+   * or if the files aren't a lab's dumps.
+   */
   async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
     if (this.layout !== null) return null;
     const { lab } = this;
     if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
     if (this.lab !== null || this.format !== undefined) return this.lab;
-    const found = await labOfDumps(this.context.registry, dumps);
-    // Without a layout, nothing shows that the served lab has kept the format. A second dump of the old format must not become the
-    // expected side because only it parses.
-    const mayBeOutdated = found !== null && this.replacementOf(found)?.layout === null;
-    return mayBeOutdated && !isDumpOf(found, dumps[0] as Uint8Array) ? null : found;
+    const detectedLab = await labOfDumps(this.context.registry, dumps);
+    // A served lab without a layout may have changed the built-in format. Don't let a second dump
+    // in the old format become the expected side just because it is the only one that parses.
+    const mayBeOutdated = detectedLab !== null && this.replacementOf(detectedLab)?.layout === null;
+    return mayBeOutdated && !isDumpOf(detectedLab, dumps[0] as Uint8Array) ? null : detectedLab;
   }
 
   /** The served lab that replaces a built-in one. The built-in hashes then don't say which file is correct. */
@@ -169,17 +179,20 @@ export class Comparer {
   /** Adds a hint to the report if differing files look like encoded bytes, such as hex or base64. */
   private async hintAtBytes(
     compared: ComparedPair,
-    given: readonly NamedFile[],
+    inputFiles: readonly NamedFile[],
     runContext?: RunContext,
   ) {
     const { verdict, files } = compared.report;
     if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
     if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
-    const dumps = given.map(({ bytes }) => bytes);
+    const dumps = inputFiles.map(({ bytes }) => bytes);
     if (!mayBePasted(dumps, files.read_as === "text")) return;
     const { pastedHint } = await import("./pasted_hint.ts");
     const plain = new Comparer({}, this.context, null, null, null);
-    Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, runContext)));
+    Object.assign(
+      files,
+      await pastedHint(inputFiles, (a, b) => plain.compareDecoded(a, b, runContext)),
+    );
   }
 
   private async compareDecoded(
@@ -209,8 +222,13 @@ export class Comparer {
         context.assay,
       );
       const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
-      const found = await compareBytes(files, runContext).catch(rethrowAsOptionError);
-      await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
+      const byteComparison = await compareBytes(files, runContext).catch(rethrowAsOptionError);
+      await this.only.take(
+        byteComparison.report,
+        [a],
+        runContext,
+        byteComparison.findings.binary?.notes,
+      );
       // An explicit format bypasses the lab's layout, so the files may still fit it.
       const misfitLab =
         context.arePeers &&
@@ -218,11 +236,11 @@ export class Comparer {
         this.format === undefined &&
         (this.lab ?? findLabByMagic(context.registry, a.bytes));
       if (misfitLab) {
-        found.report.files?.notes.push(
+        byteComparison.report.files?.notes.push(
           `neither dump fits the built-in layout of ${misfitLab.id}; to name the fields, edit the layout that assay export writes`,
         );
       }
-      return { ...found, lab, ignored: ignore ?? [] };
+      return { ...byteComparison, lab, ignored: ignore ?? [] };
     }
     const { spans } = parseCompareSettings(options, lab);
     const commandFor = (isSwapped: boolean) =>
@@ -234,7 +252,7 @@ export class Comparer {
     const isOrdered =
       (!context.isUnordered && !context.arePeers) || this.replacementOf(lab) !== null;
     const { compareInLab } = await import("./compare_in_lab.ts");
-    const found = await compareInLab(
+    const labComparison = await compareInLab(
       lab,
       { names, dumps, spans, isOrdered, commandFor },
       runContext,
@@ -242,9 +260,9 @@ export class Comparer {
     const apart = this.lab === null ? differingLabs(context.registry, dumps) : null;
     if (apart !== null) {
       const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
-      found.report.notes = [note, ...(found.report.notes ?? [])];
+      labComparison.report.notes = [note, ...(labComparison.report.notes ?? [])];
     }
-    return { ...found, lab, apart, ignored: ignore ?? [] };
+    return { ...labComparison, lab, apart, ignored: ignore ?? [] };
   }
 
   /** Whether `name` can be ignored in these files. `lab` is the result of {@link labOf}. */

@@ -54,12 +54,12 @@ export async function compareLong(
     const comparer = new BlockComparer(files, settings, command);
     // Blocks overlap by one entry, so that the line before a wrong line is available as context.
     for (let shared: Block = [[], []]; ; ) {
-      const one = takeEntries(expected, BLOCK_ENTRIES, BLOCK_BYTES);
-      const other = takeEntries(actual, one.length || 1);
-      if (one.length + other.length === 0) break;
+      const expectedEntries = takeEntries(expected, BLOCK_ENTRIES, BLOCK_BYTES);
+      const actualEntries = takeEntries(actual, expectedEntries.length || 1);
+      if (expectedEntries.length + actualEntries.length === 0) break;
       const block = [
-        [...shared[0], ...one],
-        [...shared[1], ...other],
+        [...shared[0], ...expectedEntries],
+        [...shared[1], ...actualEntries],
       ] as const;
       if (!(await comparer.agrees(block))) {
         return await comparer.reportOnFirst(block, [
@@ -67,7 +67,7 @@ export async function compareLong(
           [...block[1], ...takeEntries(actual, ENTRIES_AFTER)],
         ]);
       }
-      shared = [one.slice(-1), other.slice(-1)];
+      shared = [expectedEntries.slice(-1), actualEntries.slice(-1)];
     }
     const { only = [] } = settings;
     if (
@@ -117,9 +117,9 @@ class BlockComparer {
 
   /** Bisects a block for its first wrong entry, and reports on the entries around it. `longer` is the block plus lookahead. */
   async reportOnFirst(block: Block, longer: Block): Promise<Report> {
-    const cut = ([one, other]: Block, from: number, until: number): Block => [
-      one.slice(from, until),
-      other.slice(from, until),
+    const cut = ([expectedEntries, actualEntries]: Block, from: number, until: number): Block => [
+      expectedEntries.slice(from, until),
+      actualEntries.slice(from, until),
     ];
     let [matching, wrong] = [0, Math.max(block[0].length, block[1].length)];
     while (wrong - matching > 1) {
@@ -128,17 +128,17 @@ class BlockComparer {
       else wrong = middle;
     }
     await this.confirmDifference(cut(block, 0, wrong));
-    const [one, other] = block.map((entries) => entries[matching - 1]?.lines.at(-1));
+    const [expectedLine, actualLine] = block.map((entries) => entries[matching - 1]?.lines.at(-1));
     const after = cut(longer, matching, wrong + ENTRIES_AFTER);
     const shared = block[1].slice(Math.max(0, matching - 1), matching);
     const number = endOf(shared).line;
     const before =
-      one && other && areEqual(one, other)
+      expectedLine && actualLine && areEqual(expectedLine, actualLine)
         ? `both have line ${number}`
         : `line ${number} still agrees`;
     const last = Math.max(...after.map((entries) => endOf(entries).line));
     return this.reportOn(cut(longer, Math.max(0, matching - 1), wrong + ENTRIES_AFTER), [
-      other === undefined ? "the first lines differ" : `${before}: ${shownLine(other)}`,
+      actualLine === undefined ? "the first lines differ" : `${before}: ${shownLine(actualLine)}`,
       `nothing was compared after line ${last}; the hashes cover only the bytes read`,
     ]);
   }
@@ -196,12 +196,12 @@ class BlockComparer {
     };
   }
 
-  private check([one, other]: Block) {
-    const { line = 0, offset = 0 } = other[0] ?? {};
+  private check([expectedEntries, actualEntries]: Block) {
+    const { line = 0, offset = 0 } = actualEntries[0] ?? {};
     // Ignored byte ranges only apply while the offsets agree. Ignored members of different lengths shift them.
-    const spans = (one[0]?.offset ?? 0) === offset ? this.settings.spans : [];
+    const spans = (expectedEntries[0]?.offset ?? 0) === offset ? this.settings.spans : [];
     const settings = { ...this.settings, start: { line, offset }, spans };
-    return compareFiles([bytesOf(one), bytesOf(other)], null, settings);
+    return compareFiles([bytesOf(expectedEntries), bytesOf(actualEntries)], null, settings);
   }
 }
 

@@ -21,9 +21,9 @@ export async function comparePeers(
   b: NamedFile,
 ): Promise<ComparedPeers> {
   const isSwapped = fitsOnlySecond(comparer.layout, a.bytes, b.bytes);
-  const found = await (isSwapped ? comparer.compare(b, a) : comparer.compare(a, b));
-  const isSwappedByLab = found.lab !== null && found.findings.swapped !== null;
-  return { report: found.report, is_swapped: isSwapped || isSwappedByLab };
+  const compared = await (isSwapped ? comparer.compare(b, a) : comparer.compare(a, b));
+  const isSwappedByLab = compared.lab !== null && compared.findings.swapped !== null;
+  return { report: compared.report, is_swapped: isSwapped || isSwappedByLab };
 }
 
 /** Neither program is known to be correct, but a dump that breaks an invariant is wrong by any rules. */
@@ -36,8 +36,8 @@ export function findBrokenInOne(
       .filter(({ invariant }) => !courseMarkOfInvariant(lab, invariant).course_may_break)
       .map(({ invariant, details: [detail = ""] }) => ({ name, invariant, detail })),
   );
-  const broken = all.find((one) =>
-    all.every((other) => other === one || other.invariant !== one.invariant),
+  const broken = all.find((violation) =>
+    all.every((other) => other === violation || other.invariant !== violation.invariant),
   );
   return broken ? { broken } : {};
 }
@@ -54,9 +54,9 @@ export async function baselineOfPeers(
   const lab = await comparer.labOf(files.map(({ bytes }) => bytes));
   if (lab === null || comparer.replacementOf(lab) !== null) return {};
   const hashes = await Promise.all(files.map(({ bytes }) => sha256Hex(bytes)));
-  const found = listedScenarios(lab).filter(({ sha256 }) => hashes.includes(sha256));
-  const [first] = found;
-  if (first === undefined || found.some(({ sha256 }) => sha256 !== first.sha256)) return {};
+  const matching = listedScenarios(lab).filter(({ sha256 }) => hashes.includes(sha256));
+  const [first] = matching;
+  if (first === undefined || matching.some(({ sha256 }) => sha256 !== first.sha256)) return {};
   const { id: scenario, sha256 } = first;
   const provenance = lab.scenarios.some(({ id }) => id === scenario) ? "published" : "computed";
   const agreeing = files.filter((_, i) => hashes[i] === sha256).map(({ name }) => name);

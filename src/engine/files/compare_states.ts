@@ -28,10 +28,10 @@ export async function stateDifference(
   const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, settings);
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
-  const found = classifyTextDiff(text);
+  const difference = classifyTextDiff(text);
   // A difference in the root value has no path that `only` could select.
-  const absent = await absentMembers(found.only, [{ bytes: expected }, { bytes: actual }]);
-  return absent.length === 0 ? found : { ...found, only: [] };
+  const absent = await absentMembers(difference.only, [{ bytes: expected }, { bytes: actual }]);
+  return absent.length === 0 ? difference : { ...difference, only: [] };
 }
 
 function classifyTextDiff({ diff, places, contents }: FormatDiff): StateDifference {

@@ -93,9 +93,11 @@ async function decode(
       continue;
     }
     const { line, column, message } = bytes;
-    const own = reader.detectNotation(text);
-    const other = own !== null && own !== form && reader.readPasted(text, own, maxBytes);
-    const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
+    const detected = reader.detectNotation(text);
+    const other =
+      detected !== null && detected !== form && reader.readPasted(text, detected, maxBytes);
+    const advice =
+      other instanceof Uint8Array ? `. It reads with --as ${detected?.encodings[0]}` : "";
     refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
   }
   const row = BINARY_FORMATS.find(({ name }) => name === as);

@@ -189,7 +189,7 @@ export class OnlyNameChecker {
       notes === undefined
         ? await absentMembers(this.absent, parts, runContext)
         : this.absent.filter((name) =>
-            notes.some((one) => one.why === "not-found" && one.name === name),
+            notes.some((note) => note.why === "not-found" && note.name === name),
           );
   }
 

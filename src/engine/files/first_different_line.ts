@@ -21,14 +21,14 @@ export interface DifferentLine {
 export function firstDifferentLine(a: TextLines, b: TextLines): DifferentLine | null {
   const before: Uint8Array[] = [];
   for (let line = 1; ; line++) {
-    const [one, other] = [contentOf(a.next()), contentOf(b.next())];
-    if (one === null && other === null) return null;
-    if (one === null || other === null || !areEqual(one, other)) {
-      const at = one && other ? firstDifference(one, other) : 0;
-      const sides: DifferentLine["sides"] = [one && shown(one, at), other && shown(other, at)];
+    const [lineA, lineB] = [contentOf(a.next()), contentOf(b.next())];
+    if (lineA === null && lineB === null) return null;
+    if (lineA === null || lineB === null || !areEqual(lineA, lineB)) {
+      const at = lineA && lineB ? firstDifference(lineA, lineB) : 0;
+      const sides: DifferentLine["sides"] = [lineA && shown(lineA, at), lineB && shown(lineB, at)];
       return { line, before: before.map((equal) => shown(equal, 0)), sides };
     }
-    if (before.push(one) > CONTEXT_LINES) before.shift();
+    if (before.push(lineA) > CONTEXT_LINES) before.shift();
   }
 }
 

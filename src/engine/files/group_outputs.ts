@@ -20,8 +20,9 @@ export async function groupOutputs<Output extends { readonly name: string }>(
   const groups: Output[][] = [];
   for (const [i, output] of outputs.entries()) {
     for (const earlier of outputs.slice(0, i)) {
-      const found = await compare(earlier, output);
-      if (found !== null) differing.push({ name: output.name, from: earlier.name, ...found });
+      const difference = await compare(earlier, output);
+      if (difference !== null)
+        differing.push({ name: output.name, from: earlier.name, ...difference });
     }
     const group = groups.find((members) => members.every((member) => agree([member, output])));
     if (group === undefined) groups.push([output]);
@@ -36,9 +37,9 @@ export async function groupOutputs<Output extends { readonly name: string }>(
   for (const group of rest) {
     const [a, b] = pairsOf(largest, group).find((pair) => !agree(pair)) as [Output, Output];
     // Reports are directional, and this one must describe how the smaller group differs.
-    const found =
+    const difference =
       between(a, b) ?? (await compare(a, b)) ?? reversed(between(b, a) as PairDifference);
-    differences.push({ ...found, name: b.name, from: a.name });
+    differences.push({ ...difference, name: b.name, from: a.name });
   }
   const namesOf = (some: readonly Output[]) => some.map(({ name }) => name);
   const across = groups.flatMap((group, i) => pairsOf(group, groups.slice(i + 1).flat()));
@@ -50,6 +51,6 @@ export async function groupOutputs<Output extends { readonly name: string }>(
 }
 
 /** Flips a difference. Used for a pair that differs in only one direction, which still counts as different. */
-function reversed(found: PairDifference): PairDifference {
-  return { ...found, is_swapped: !found.is_swapped };
+function reversed(difference: PairDifference): PairDifference {
+  return { ...difference, is_swapped: !difference.is_swapped };
 }

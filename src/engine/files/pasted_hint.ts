@@ -62,8 +62,8 @@ function summariseComparison(compared: ComparedPair): DecodedComparison {
   if (format !== undefined && (sign !== undefined || format !== "text")) {
     return { kind: "format", format, report };
   }
-  const possible = compared.findings.doubts?.flatMap((one) =>
-    one.why === "possible" ? one.names : [],
+  const possible = compared.findings.doubts?.flatMap((note) =>
+    note.why === "possible" ? note.names : [],
   );
   return { kind: "nothing", possible: possible ?? [] };
 }

@@ -40,9 +40,9 @@ export function* parseProtoOption(
     const definitions = yield* parseWithImports(main, (path, from) => {
       if (main.open === undefined) return resolveImport(path, from, files);
       // Imports begin at a root, which is the main file's folder or one above it.
-      const found = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
-      if (found !== null) checkSize(found, maxFields);
-      return found;
+      const imported = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
+      if (imported !== null) checkSize(imported, maxFields);
+      return imported;
     });
     const message = findMessageType(messagesIn(definitions), main, name);
     return { reader: protobufFormat(declaredSchema(message, definitions)), main };
@@ -87,17 +87,17 @@ function resolveImport(
 
 /** Finds a message type by name. The package and outer messages may be omitted if the rest is unambiguous. */
 function findMessageType(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
-  const own = all.filter(({ filename }) => filename === main.name);
+  const mainTypes = all.filter(({ filename }) => filename === main.name);
   const messages = new Set<unknown>(all);
   const ending = `.${name?.replace(/^\./, "")}`;
   const fitting =
     name === undefined
-      ? own.filter(({ parent }) => !messages.has(parent))
+      ? mainTypes.filter(({ parent }) => !messages.has(parent))
       : all.filter(({ fullName }) => fullName.endsWith(ending));
-  const found =
+  const messageType =
     fitting.length === 1 ? fitting[0] : fitting.find(({ fullName }) => fullName === ending);
-  if (found !== undefined) return found;
-  const listed = [fitting, own, all].find(({ length }) => length > 0);
+  if (messageType !== undefined) return messageType;
+  const listed = [fitting, mainTypes, all].find(({ length }) => length > 0);
   if (listed === undefined) throw new ProtoError(`${main.name} declares no message`);
   const more =
     listed.length > MAX_LISTED_MESSAGES ? ` and ${listed.length - MAX_LISTED_MESSAGES} more` : "";

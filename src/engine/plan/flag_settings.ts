@@ -45,7 +45,7 @@ function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[
 }
 
 function namesInOwnLab({ cases }: OwnLab): Record<Option, readonly string[]> {
-  const takesHashes = cases.every((one) => one.printsHash || one.mayPrintHash);
+  const takesHashes = cases.every((testCase) => testCase.printsHash || testCase.mayPrintHash);
   return {
     require: OUTPUT_NAMES,
     without: [...(takesHashes ? ["dump"] : []), "dump-after", "digests", "events"],

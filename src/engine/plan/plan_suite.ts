@@ -12,92 +12,105 @@ import type { LabCase } from "./suite_case.ts";
 
 /** Chooses the cases of an exam and their outputs, for every command and for the job. start_plan.ts then plans each case. */
 
-/** What a user asks for. suite_request.ts builds it. */
+/** The suite that the user asked for, as built by suite_request.ts. */
 export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSettings {
-  /** Whether the suite leaves out the cases that a program can't take. */
+  /** Whether to skip the cases that a program doesn't support. */
   readonly adapts: boolean;
   readonly selected: readonly One[];
-  /** The cases that check the requirements, whether they are selected or not. */
+  /** The cases that test the required flags and outputs, even if they weren't selected. */
   readonly checks: readonly One[];
-  /** The cases that run first, to show what a program offers. They only count if the plan has them too. */
+  /**
+   * The probes: cases that run first, to detect a program's capabilities. They count towards the
+   * verdict only if the plan includes them too.
+   */
   readonly opening: readonly One[];
 }
 
 export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong">;
 
-/** The cases in the order of the report. */
-export type SuitePlan<One> = ReadonlyMap<One, CasePlan>;
+/** The plan for each case, in report order. */
+export type SuitePlan<TCase> = ReadonlyMap<TCase, CasePlan>;
 
 export const EVERY_OUTPUT: CasePlan = { outputs: OUTPUT_NAMES };
 
-export function planOpening<One extends LabCase>({
+export function planOpening<TCase extends LabCase>({
   opening,
   without,
-}: Pick<SuiteRequest<One>, "opening" | "without">): SuitePlan<One> {
-  return withOutputs(
-    opening.filter((one) => !usesAny(without, one)),
+}: Pick<SuiteRequest<TCase>, "opening" | "without">): SuitePlan<TCase> {
+  return planOutputs(
+    opening.filter((testCase) => !usesAny(without, testCase)),
     {},
   );
 }
 
-/** `offers` is what the opening showed. For programs that are compared with each other, give their `commonOffers`. */
-export function planSuite<One extends LabCase>(
-  request: SuiteRequest<One>,
+/**
+ * Chooses the cases and outputs for the capabilities that the probes detected. When comparing
+ * programs with each other, pass their `commonOffers`.
+ */
+export function planSuite<TCase extends LabCase>(
+  request: SuiteRequest<TCase>,
   offers: Offers,
-): SuitePlan<One> {
+): SuitePlan<TCase> {
   const { adapts, selected, checks, required, without } = request;
-  const allowed = selected.filter((one) => !usesAny(without, one));
-  const suited = adapts ? allowed.filter((one) => suits(one, offers)) : allowed;
-  // If no selected case suits the program, their errors say why.
+  const allowed = selected.filter((testCase) => !usesAny(without, testCase));
+  const suited = adapts ? allowed.filter((testCase) => suitsProgram(testCase, offers)) : allowed;
+  // If the program supports none of the selected cases, run them anyway so the errors show why.
   const chosen = new Set(suited.length > 0 ? suited : allowed);
   const isUsable = (flag: string) => required.includes(flag) || offers[flag] === "offered";
   const isUnmet = (flag: string) => required.includes(flag) && lacks(offers, flag);
-  for (const one of checks) {
-    const flags = ownFlagsOf(one.scenario);
-    // A program that ignores a required flag may fail only the probe that has the other flags too.
-    if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(one);
+  for (const testCase of checks) {
+    const flags = ownFlagsOf(testCase.scenario);
+    // An ignored required flag may show only in a probe that has other flags too, so keep that one.
+    if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
   }
-  return withOutputs(
-    candidatesOf(request).filter((one) => chosen.has(one)),
+  return planOutputs(
+    candidatesOf(request).filter((testCase) => chosen.has(testCase)),
     offers,
   );
 }
 
-/** Every case that some program gets. */
-export function candidatesOf<One extends LabCase>({ selected, checks }: SuiteRequest<One>): One[] {
+/** Every case that a plan for this request could include. */
+export function candidatesOf<TCase extends LabCase>({
+  selected,
+  checks,
+}: SuiteRequest<TCase>): TCase[] {
   return [...new Set([...selected, ...checks])];
 }
 
-/** Whether a program can take a random scenario with these parameters. */
+/** Whether a program supports a random scenario with these parameters. */
 export function takesParameters(
   lab: Lab,
-  given: ReadonlyMap<string, string>,
+  parameters: ReadonlyMap<string, string>,
   offers: Offers,
 ): boolean {
   const isMissing = (flag: string) => lacks(offers, flag);
-  if (ownFlagsIn(lab, [...given.keys()]).some(isMissing)) return false;
+  if (ownFlagsIn(lab, [...parameters.keys()]).some(isMissing)) return false;
   if (hasOwnFlag(lab, offers)) return true;
   return Object.entries(lab.published_max ?? {}).every(
-    ([name, max]) => Number(given.get(name)) <= max,
+    ([name, max]) => Number(parameters.get(name)) <= max,
   );
 }
 
-export function usesAny(flags: readonly string[], one: LabCase): boolean {
-  return flags.length > 0 && leftOutFlagOf(one.scenario, flags) !== undefined;
+export function usesAny(flags: readonly string[], testCase: LabCase): boolean {
+  return flags.length > 0 && leftOutFlagOf(testCase.scenario, flags) !== undefined;
 }
 
-/** A case that `auto` shares with a fixed suite gets all outputs, as it does there. The others mostly need one start. */
+/**
+ * Cases that `auto` shares with a fixed suite compare every output, as they do in that suite. Most
+ * of the others need only one execution.
+ */
 export function comparesEveryOutput({ part }: LabCase): boolean {
   return part !== "probes" && part !== "short" && part !== "recovery" && part !== "heal";
 }
 
-function suits({ part, scenario }: LabCase, offers: Offers): boolean {
+function suitsProgram({ part, scenario }: LabCase, offers: Offers): boolean {
   const has = (name: string): boolean => offers[name] === "offered";
-  // A program that gave no state has errors already, and would only repeat them.
+  // A program that produced no final state would only repeat its errors in the extra cases.
   if (!has("hash") && !has("dump")) return part === "published";
   if (part === "thorough" && !hasOwnFlag(scenario.lab, offers)) return false;
   if (part === "recovery" && has("digests")) return false;
-  // After a heal all replicas are equal, so no probe need show the flag that chooses one. A program without it passes anyway.
+  // All replicas are equal after a heal, so the replica flag may look ignored even if it works.
+  // Running the case is safe, because a program that does ignore the flag still passes.
   const mayHave = (name: string): boolean =>
     part === "heal" && name === catchUpFlagsOf(scenario.lab)?.replica && offers[name] === "ignored";
   return ownFlagsOf(scenario).every((name) => has(name) || mayHave(name));
@@ -108,15 +121,18 @@ function hasOwnFlag(lab: Lab, offers: Offers): boolean {
   return ownFlagsIn(lab, Object.keys(lab.parameters)).some((flag) => offers[flag] === "offered");
 }
 
-function withOutputs<One extends LabCase>(cases: readonly One[], offers: Offers): SuitePlan<One> {
+function planOutputs<TCase extends LabCase>(
+  cases: readonly TCase[],
+  offers: Offers,
+): SuitePlan<TCase> {
   const probe: CasePlan = { outputs: ["hash", "dump"], isProbe: true };
   const finalState: CasePlan = {
     outputs: [lacks(offers, "hash") ? "dump" : "hash"],
     dumpsIfWrong: !lacks(offers, "dump"),
   };
-  const planOf = (one: One): CasePlan => {
-    if (comparesEveryOutput(one)) return EVERY_OUTPUT;
-    return one.part === "probes" ? probe : finalState;
+  const choosePlan = (testCase: TCase): CasePlan => {
+    if (comparesEveryOutput(testCase)) return EVERY_OUTPUT;
+    return testCase.part === "probes" ? probe : finalState;
   };
-  return new Map(cases.map((one) => [one, planOf(one)]));
+  return new Map(cases.map((testCase) => [testCase, choosePlan(testCase)]));
 }

@@ -28,8 +28,12 @@ export function casesOf(lab: Lab, { scenarios }: Pick<Suite, "scenarios">): List
   return scenarios.map((listed) => {
     const known = parsed.get(listed);
     if (known?.scenario.lab === lab) return known;
-    const one = { name: `${lab.id}/${listed.id}`, scenario: scenarioOfSuite(lab, listed), listed };
-    parsed.set(listed, one);
-    return one;
+    const testCase = {
+      name: `${lab.id}/${listed.id}`,
+      scenario: scenarioOfSuite(lab, listed),
+      listed,
+    };
+    parsed.set(listed, testCase);
+    return testCase;
   });
 }

@@ -9,12 +9,12 @@ import { comparesEveryOutput, type SuiteRequest, usesAny } from "./plan_suite.ts
 import { casesOf, type LabCase, type ListedCase } from "./suite_case.ts";
 
 /** Adds to a selection the cases that its plan may need. `auto` is null for a fixed suite. */
-export async function requestSuite<One extends LabCase>(
+export async function requestSuite<TCase extends LabCase>(
   lab: Lab,
   auto: AutoSuite | null,
-  selected: readonly One[],
+  selected: readonly TCase[],
   settings: FlagSettings,
-): Promise<SuiteRequest<One | ListedCase>> {
+): Promise<SuiteRequest<TCase | ListedCase>> {
   const { required, without } = settings;
   const opening = auto?.cases.filter(({ part }) => part === "published" || part === "probes");
   const request = {
@@ -28,27 +28,28 @@ export async function requestSuite<One extends LabCase>(
 
   // Whether `auto` runs its other cases depends on the program.
   const certain = selected.filter(
-    (one) =>
-      !one.is_large &&
-      !usesAny(without, one) &&
-      (!auto || one.part === "published" || one.part === "basic"),
+    (testCase) =>
+      !testCase.is_large &&
+      !usesAny(without, testCase) &&
+      (!auto || testCase.part === "published" || testCase.part === "basic"),
   );
   const spare = (opening ?? casesOf(lab, { scenarios: listedScenarios(lab) })).filter(
     ({ scenario }) => optionalFlagsOf(scenario).every((flag) => required.includes(flag)),
   );
-  const checks: (One | ListedCase)[] = [];
+  const checks: (TCase | ListedCase)[] = [];
   for (const [parameter, { flag }] of Object.entries(lab.parameters)) {
     if (!required.includes(flag.slice(2))) continue;
     const hasFlag = ({ scenario }: LabCase) => scenario.query.some(([name]) => name === parameter);
     const taken = [...certain, ...checks.filter(comparesEveryOutput)];
     const candidates = [taken, spare].flatMap((some) => some.filter(hasFlag).sort(bySimplicity));
-    const found = await firstDependingOn(parameter, candidates);
+    const dependentCase = await firstDependingOn(parameter, candidates);
     // Some flags change a hash only together with others. Then the probes show whether the program takes them.
-    checks.push(...(found ? [found] : (await loadProbes(lab)).filter(hasFlag)));
+    checks.push(...(dependentCase ? [dependentCase] : (await loadProbes(lab)).filter(hasFlag)));
   }
   if (required.includes("dump") || required.includes("digests")) {
-    const hasOutputs = (one: LabCase) =>
-      comparesEveryOutput(one) && (one.scenario.steps > 0 || !required.includes("digests"));
+    const hasOutputs = (testCase: LabCase) =>
+      comparesEveryOutput(testCase) &&
+      (testCase.scenario.steps > 0 || !required.includes("digests"));
     checks.push(...[...certain, ...checks, ...spare].filter(hasOutputs).slice(0, 1));
   }
   // A probe with several flags doesn't show which of them a program lacks, so all probes run.
@@ -61,13 +62,13 @@ function bySimplicity({ scenario: a }: LabCase, { scenario: b }: LabCase): numbe
 }
 
 /** A program that ignores the parameter fails that case. */
-async function firstDependingOn<One extends LabCase>(
+async function firstDependingOn<TCase extends LabCase>(
   parameter: string,
-  cases: readonly One[],
-): Promise<One | null> {
-  for (const one of cases) {
-    const expected = one.listed?.sha256 ?? (await expectedHash(one.scenario));
-    if ((await hashWithout([parameter], one.scenario)) !== expected) return one;
+  cases: readonly TCase[],
+): Promise<TCase | null> {
+  for (const testCase of cases) {
+    const expected = testCase.listed?.sha256 ?? (await expectedHash(testCase.scenario));
+    if ((await hashWithout([parameter], testCase.scenario)) !== expected) return testCase;
   }
   return null;
 }

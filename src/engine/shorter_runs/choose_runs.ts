@@ -40,8 +40,8 @@ export function sizeOf({ steps, parameters }: Scenario): number {
 }
 
 function canShorten(scenario: Scenario, offers: Offers): boolean {
-  const own = ownFlagsOf(scenario);
-  const isUsable = (flag: string) => own.includes(flag) || offers[flag] === "offered";
+  const assayFlags = ownFlagsOf(scenario);
+  const isUsable = (flag: string) => assayFlags.includes(flag) || offers[flag] === "offered";
   // One length may keep the commands' ticks by chance.
   return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
     const shorter = scenario.shortened(Math.max(0, steps));
@@ -67,14 +67,14 @@ async function findOtherRun(
       original ? [scenario, original] : scenario,
     );
     if (!probe.prepare(needed)) return null;
-    for (const [index, one] of candidates.entries()) {
+    for (const [index, candidate] of candidates.entries()) {
       if (!probe.prepare([])) return null;
-      if ((await fails(one, probe)) && canShorten(one.scenario, offers)) return index;
+      if ((await fails(candidate, probe)) && canShorten(candidate.scenario, offers)) return index;
     }
     return candidates.length;
   };
-  const found = candidates[(await (probe.remember?.("other run", find) ?? find())) ?? -1];
-  return found === undefined ? [] : [found.scenario];
+  const chosen = candidates[(await (probe.remember?.("other run", find) ?? find())) ?? -1];
+  return chosen === undefined ? [] : [chosen.scenario];
 }
 
 async function fails(
@@ -103,7 +103,7 @@ async function candidatesFor(failing: readonly Scenario[], offers: Offers): Prom
   });
   const similar = failing
     .filter(({ steps }) => steps <= MAX_VARIED_STEPS)
-    .flatMap((one) => one.steadyVariants().map((scenario) => ({ scenario })));
+    .flatMap((base) => base.steadyVariants().map((scenario) => ({ scenario })));
   const auto = failing[0] && (await loadAutoSuite(failing[0].lab));
   const short = (auto?.cases ?? [])
     .filter(({ part }) => part === "short" || part === "recovery")

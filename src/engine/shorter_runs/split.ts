@@ -24,10 +24,10 @@ export async function findSplit(
 ): Promise<Split | null> {
   const probe = { ...peers[1], peerHash: peers[0].hash };
   for (const scenario of await chooseRuns(differing, offers, probe)) {
-    const found = await findWrongLength(scenario, probe);
-    const difference = found && (await compare(found.wrong));
-    if (!found || !difference) continue;
-    const { wrong, right, isFirst } = found;
+    const wrongLength = await findWrongLength(scenario, probe);
+    const difference = wrongLength && (await compare(wrongLength.wrong));
+    if (!wrongLength || !difference) continue;
+    const { wrong, right, isFirst } = wrongLength;
     const isRightInBoth = right !== null && (await probe.peerHash(right)) !== null;
     const node = difference.report?.first_divergence?.node ?? null;
     return {

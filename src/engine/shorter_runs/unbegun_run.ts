@@ -8,14 +8,16 @@ import type { HashedScenario } from "../verdict/ignored_flags.ts";
  */
 export async function findUnbegunRun(
   program: string,
-  seen: readonly HashedScenario[],
+  hashedRuns: readonly HashedScenario[],
 ): Promise<RunDivergence | null> {
-  const wrong = seen.filter(({ final }) => final?.agrees === false).map(({ scenario }) => scenario);
+  const wrong = hashedRuns
+    .filter(({ final }) => final?.agrees === false)
+    .map(({ scenario }) => scenario);
   const [shortest] = wrong.sort((a, b) => a.steps - b.steps);
-  if (shortest === undefined || seen.length < 2) return null;
+  if (shortest === undefined || hashedRuns.length < 2) return null;
   // The diagnosis will name that bug, which says the same and has a fix.
   if (shortest.lab.bugs.some(({ skips_run }) => skips_run)) return null;
-  for (const { scenario, final } of seen) {
+  for (const { scenario, final } of hashedRuns) {
     const run = scenario.start();
     const initial = await sha256Hex(run.dump());
     run.release?.();

@@ -43,10 +43,10 @@ export async function findWrongLength(
   let [from, until] = [0, scenario.steps];
   for (let max = 2 * MIN_WINDOW; until - from > max; max = MAX_SAMPLES + MIN_WINDOW) {
     const stride = Math.max(MIN_WINDOW / 2, Math.ceil((until - from) / MAX_SAMPLES));
-    const found = await firstWrongOf(scenario, { from, until, stride }, probe);
-    if (found === null) return null;
-    from += Math.max(0, Math.floor((found - from - MIN_WINDOW) / stride)) * stride;
-    until = found;
+    const wrongSample = await firstWrongOf(scenario, { from, until, stride }, probe);
+    if (wrongSample === null) return null;
+    from += Math.max(0, Math.floor((wrongSample - from - MIN_WINDOW) / stride)) * stride;
+    until = wrongSample;
   }
   const length = await firstWrongOf(scenario, { from, until, stride: 1 }, probe);
   if (length === null || (length === from && from > 0)) return null;
@@ -72,9 +72,13 @@ async function firstWrongOf(
   probe: HashProbe,
 ): Promise<number | null> {
   const find = () => compareLengths(scenario, lengths, probe);
-  const found = await (probe.remember?.(`${scenario.flags} ${Object.values(lengths)}`, find) ??
-    find());
-  return found !== null && found >= lengths.from && found <= lengths.until ? found : null;
+  const wrongLength = await (probe.remember?.(
+    `${scenario.flags} ${Object.values(lengths)}`,
+    find,
+  ) ?? find());
+  return wrongLength !== null && wrongLength >= lengths.from && wrongLength <= lengths.until
+    ? wrongLength
+    : null;
 }
 
 /** One simulation gives the expected hashes of all lengths. */
@@ -86,21 +90,21 @@ async function compareLengths(
   const shorter = Array.from({ length: Math.ceil((until - from) / stride) + 1 }, (_, i) =>
     scenario.shortened(Math.min(from + i * stride, until)),
   );
-  if (!shorter.every((one) => one !== null) || !probe.prepare(shorter)) return null;
+  if (!shorter.every((shorterRun) => shorterRun !== null) || !probe.prepare(shorter)) return null;
   const run = scenario.start();
   const simulatedHash = async ({ steps }: Scenario): Promise<string> => {
     await runInSlices(advance(run, steps), probe.runContext);
     return sha256Hex(run.dump());
   };
   try {
-    for (const one of shorter) {
-      const actual = await probe.hash(one);
-      const expected = actual && (await (probe.peerHash ?? simulatedHash)(one));
+    for (const shorterRun of shorter) {
+      const actual = await probe.hash(shorterRun);
+      const expected = actual && (await (probe.peerHash ?? simulatedHash)(shorterRun));
       // A program may refuse a run without steps.
-      if (expected === null && one.steps > 0) return null;
+      if (expected === null && shorterRun.steps > 0) return null;
       if (actual === null || expected === null) continue;
-      probe.onRun?.(one, actual, actual === expected);
-      if (actual !== expected) return one.steps;
+      probe.onRun?.(shorterRun, actual, actual === expected);
+      if (actual !== expected) return shorterRun.steps;
     }
     return null;
   } finally {

@@ -29,10 +29,10 @@ export async function findWrongSteps(
 ): Promise<Map<Scenario, ReproducibleDivergence>> {
   const runs: WrongRun[] = [];
   for (const scenario of await chooseRuns(failing, offers, probe)) {
-    const found = await findWrongLength(scenario, probe);
-    if (found === null) continue;
-    const printed = lacks(offers, "dump") ? null : await probe.dump(found.wrong, "--dump");
-    runs.push({ ...found, scenario, printed });
+    const wrongLength = await findWrongLength(scenario, probe);
+    if (wrongLength === null) continue;
+    const printed = lacks(offers, "dump") ? null : await probe.dump(wrongLength.wrong, "--dump");
+    runs.push({ ...wrongLength, scenario, printed });
   }
   const steps = new Map<Scenario, ReproducibleDivergence>();
   for (const run of probe.isPending?.() ? [] : runs)
@@ -113,5 +113,5 @@ function diagnoseOrder(
     left_out: [],
   });
   const evidence = describeReorderedHash(lab, steps);
-  return { findings: findings.map((one) => ({ ...one, evidence })), ...others };
+  return { findings: findings.map((finding) => ({ ...finding, evidence })), ...others };
 }

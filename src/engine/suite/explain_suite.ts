@@ -32,10 +32,10 @@ import type { SimulatedContext } from "./suite_exam.ts";
 
 type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
 
-/** A job's note that no known bug fits, so that the search isn't repeated while the job collects more. */
+/** The note that records that no known bug fits, so that later requests skip that search. */
 const UNEXPLAINED = "unexplained";
 
-/** `exam` has the verdicts of `results`, and no conclusion yet. */
+/** Diagnoses a suite that didn't pass. `exam` has the verdicts for `results`, but no conclusion. */
 export async function explainSuite(
   lab: Lab,
   exam: Exam,
@@ -45,35 +45,36 @@ export async function explainSuite(
 ): Promise<Explanation> {
   const { posted, diagnoses } = context;
   const sorted = results.toSorted(byLength);
-  // Digests show more than a short run does, users know the published scenarios, and a cause's effect needs a listed one.
+  // Prefer cases with digests (more informative than a short run), listed scenarios (needed to show
+  // a cause's effect) and published scenarios (familiar to users).
   const rank = ({ result, scenario }: ScenarioResult) =>
     Number(!result.listing) + Number(!scenario.listed) + Number(!scenario.published);
   const failed = sorted
     .filter(({ result }) => result.outcome === "failed")
     .sort((a, b) => rank(a) - rank(b));
   const first = failed.find(({ result }) => !isDigestsFailure(result)) ?? failed[0];
-  if (first === undefined) return diagnoses ? repeatSuspect(sorted, context) : {};
-  const others = results.filter((one) => one !== first);
-  const found: Cause = diagnoses
-    ? await chooseCause(lab, [first, ...others], inquiryOf(sorted, offers, context))
+  if (first === undefined) return diagnoses ? checkDeterminism(sorted, context) : {};
+  const others = results.filter((caseResult) => caseResult !== first);
+  const chosenCause: Cause = diagnoses
+    ? await chooseCause(lab, [first, ...others], createProgramDriver(sorted, offers, context))
     : {};
-  const { diagnosis, divergence } = found;
-  // The further observations that it suggests are those of a proof, which only `assay exam` makes.
-  const unproven = { ...found, diagnosis: diagnosis && { ...diagnosis, next: null } };
-  const explanation = () =>
+  const { diagnosis, divergence } = chosenCause;
+  // Drop the suggested follow-up runs. They serve a proof, which only `assay exam` attempts.
+  const unproven = { ...chosenCause, diagnosis: diagnosis && { ...diagnosis, next: null } };
+  const buildExplanation = () =>
     membersOfCause(lab, exam.cases, unproven, exam.untested_heal === undefined);
 
-  const draft = { ...exam, ...explanation() };
+  const draft = { ...exam, ...buildExplanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
-  const shown = shownFailure(draft, failed);
-  const wrong = [shown, ...failed.filter((one) => one !== shown)]
+  const leadingFailure = pickLeadingFailure(draft, failed);
+  const wrong = [leadingFailure, ...failed.filter((caseResult) => caseResult !== leadingFailure)]
     .filter(({ result }) => !isDigestsFailure(result))
     .slice(0, context.located);
-  for (const one of wrong) dumpOf(one, context);
+  for (const caseResult of wrong) requestDump(caseResult, context);
   const broken = mayBeExcused ? findBrokenDump(lab, failed, context) : undefined;
-  if (diagnoses && isDigestsFailure(shown.result)) {
+  if (diagnoses && isDigestsFailure(leadingFailure.result)) {
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
-    await addFirstWrongStep(shown, shown.result, context);
+    await addFirstWrongStep(leadingFailure, leadingFailure.result, context);
   }
   if (mayBeExcused && lab.catch_up !== undefined) {
     const { compareHealedDigests } = await import("./posted_divergence.ts");
@@ -84,23 +85,31 @@ export async function explainSuite(
 
   const cause = diagnosis?.findings.find(isReproducing);
   const stage = cause?.bugs[0]?.kind === "protocol" || !diagnoses ? "place" : "alignment";
-  const hasWrongStep = !!divergence?.shorter_runs?.step && !found.isPublishedExam;
-  for (const one of new Set([...wrong, ...(broken ? [broken] : [])])) {
-    // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
-    const needsOwnCause = diagnoses && cause === undefined && one === shown && !hasWrongStep;
-    await locate(one, needsOwnCause ? "bugs" : stage, results, context);
+  const hasWrongStep = !!divergence?.shorter_runs?.step && !chosenCause.isPublishedExam;
+  for (const caseResult of new Set([...wrong, ...(broken ? [broken] : [])])) {
+    // Transport corruption and byte patterns are only detected by diagnosing the dump itself.
+    const needsOwnCause =
+      diagnoses && cause === undefined && caseResult === leadingFailure && !hasWrongStep;
+    await locateWrongField(caseResult, needsOwnCause ? "bugs" : stage, results, context);
   }
-  return explanation();
+  return buildExplanation();
 }
 
-/** The failure that the answer will show once its dump is there. */
-function shownFailure(exam: Exam, failed: readonly ScenarioResult[]) {
-  const byCase = new Map(failed.map((one) => [one.result, one]));
-  const [shown] = rankFailures(exam.cases, exam, (one) => byCase.get(one)?.shownBy === "dump");
+/** Picks the failure that the answer will lead with once its dump has been uploaded. */
+function pickLeadingFailure(exam: Exam, failed: readonly ScenarioResult[]) {
+  const byCase = new Map(failed.map((caseResult) => [caseResult.result, caseResult]));
+  const [shown] = rankFailures(
+    exam.cases,
+    exam,
+    (testCase) => byCase.get(testCase)?.shownBy === "dump",
+  );
   return byCase.get(shown as Case) as ScenarioResult;
 }
 
-/** A failure whose dump breaks an invariant that the course keeps too. Fetches the dumps in the order given, up to a limit. */
+/**
+ * Finds a failure whose dump breaks an invariant that also holds under the course's rules. Requests
+ * the dumps in order, up to a size limit.
+ */
 function findBrokenDump(
   lab: Lab,
   failed: readonly ScenarioResult[],
@@ -108,21 +117,22 @@ function findBrokenDump(
 ): ScenarioResult | undefined {
   let total = 0;
   const dumps = failed
-    .filter((one) => {
-      const size = one.shownBy === "dump" ? decidingDumpSize(context.posted, one) : null;
+    .filter((caseResult) => {
+      const size =
+        caseResult.shownBy === "dump" ? decidingDumpSize(context.posted, caseResult) : null;
       if (size === null || total + size > LIMITS.invariant_dump_bytes) return false;
       total += size;
       return true;
     })
-    .map((one) => ({ one, dump: dumpOf(one, context) }));
+    .map((caseResult) => ({ one: caseResult, dump: requestDump(caseResult, context) }));
   if (context.posted.isPending) return undefined;
   const isUnexcused = ({ invariant }: Violation) =>
     !courseMarkOfInvariant(lab, invariant).course_may_break;
   return dumps.find(({ dump }) => violationsOf(lab, dump).some(isUnexcused))?.one;
 }
 
-/** A job repeats only one start to see whether runs differ, and makes no proof. */
-function inquiryOf(
+/** The driver for a job. It checks determinism on just one execution, and can't prove a cause. */
+function createProgramDriver(
   sorted: readonly ScenarioResult[],
   offers: Offers,
   context: SimulatedContext,
@@ -136,7 +146,7 @@ function inquiryOf(
       (await import("./posted_divergence.ts")).probeOf(sorted, offers, context),
     isUnexplained: posted.note(UNEXPLAINED) !== undefined,
     isOver: () => posted.isPending,
-    findDifferingRuns: async () => repeatSuspect(sorted, context).differing_runs,
+    findDifferingRuns: async () => checkDeterminism(sorted, context).differing_runs,
     async findDivergences() {
       posted.keepNote(UNEXPLAINED, "1");
       const { findDivergence } = await import("./posted_divergence.ts");
@@ -145,53 +155,60 @@ function inquiryOf(
   };
 }
 
-function dumpOf(one: ScenarioResult, { posted }: SimulatedContext): Uint8Array | null {
-  return one.shownBy === "dump" ? decidingDump(posted, one) : null;
+function requestDump(caseResult: ScenarioResult, { posted }: SimulatedContext): Uint8Array | null {
+  return caseResult.shownBy === "dump" ? decidingDump(posted, caseResult) : null;
 }
 
-/** Replaces the report on a hash with one that has the first wrong field. */
-async function locate(
-  one: ScenarioResult,
+/** Replaces a case's hash-only report with one that identifies the first wrong field. */
+async function locateWrongField(
+  caseResult: ScenarioResult,
   until: Stage,
   results: readonly ScenarioResult[],
   context: SimulatedContext,
 ): Promise<void> {
-  const { scenario, result } = one;
-  const given =
-    dumpOf(one, context) ?? (until === "bugs" ? result.report?.actual.sha256 : undefined);
-  if (given === undefined) return;
+  const { scenario, result } = caseResult;
+  const actual =
+    requestDump(caseResult, context) ??
+    (until === "bugs" ? result.report?.actual.sha256 : undefined);
+  if (actual === undefined) return;
   const expected = await context.expectedOf(scenario);
-  const { report, findings } = await verifyWithFindings(expected, given, { ...context, until });
+  const { report, findings } = await verifyWithFindings(expected, actual, { ...context, until });
   result.report = {
     ...report,
-    diagnosis: narrowedDiagnosis(findings, results),
+    diagnosis: narrowDiagnosis(findings, results),
     reproduce: { ...report.reproduce, ...programLines(result.command, null) },
   };
 }
 
-/** Repeats the shortest bad case in which no two starts are known to agree. */
-function repeatSuspect(
+/** Reruns the shortest failing case in which no two executions are known to agree. */
+function checkDeterminism(
   sorted: readonly ScenarioResult[],
   { posted }: SimulatedContext,
 ): Explanation {
-  for (const one of sorted) {
-    const [hash, dump] = [givenOutput(one.outputs, "hash"), givenOutput(one.outputs, "dump")];
+  for (const caseResult of sorted) {
+    const [hash, dump] = [
+      givenOutput(caseResult.outputs, "hash"),
+      givenOutput(caseResult.outputs, "dump"),
+    ];
     const isConfirmed = hash !== undefined && hash.sha256 === dump?.sha256;
-    if (one.shownBy === null) continue;
-    if (isConfirmed && one.shownBy !== "digests") continue;
+    if (caseResult.shownBy === null) continue;
+    if (isConfirmed && caseResult.shownBy !== "digests") continue;
     const requests = {
-      hash: hashRequest(one),
-      dump: dumpRequest(posted, one),
-      digests: requestFor(one, "digests"),
+      hash: hashRequest(caseResult),
+      dump: dumpRequest(posted, caseResult),
+      digests: requestFor(caseResult, "digests"),
     };
-    const request = requests[one.shownBy];
-    if (mayBeUninitialised(one.result)) return findDifferingRuns(posted, request);
+    const request = requests[caseResult.shownBy];
+    if (mayBeUninitialised(caseResult.result)) return findDifferingRuns(posted, request);
   }
   return {};
 }
 
-/** One dump's diagnosis without what the suite rules out. If that is everything, the pattern of its differences is left. */
-function narrowedDiagnosis(
+/**
+ * Removes the findings that the rest of the suite rules out from one dump's diagnosis. If none
+ * remain, falls back to the pattern of the dump's differences.
+ */
+function narrowDiagnosis(
   { expected, diagnosis, shape }: Findings,
   results: readonly ScenarioResult[],
 ): DiagnosisDocument | null {
@@ -212,7 +229,7 @@ function fitsSuite(lab: Lab, finding: Finding, passed: ReadonlySet<string>): boo
   const { certainty, bugs } = finding;
   if (certainty === "likely") return true;
   if (!isReproducing(finding) || (bugs.length < 2 && bugs[0]?.kind !== "transport")) return false;
-  // One dump may be that of another run or tick by chance.
+  // A single dump may match another run or tick by chance, so trust that only if no case passed.
   if ([WRONG_LAB, WRONG_SCENARIO, WRONG_STEP].some((bug) => bugs.includes(bug)))
     return passed.size === 0;
   return bugs.every((bug) => !lab.suites.some((suite) => isRuledOut(suite, bug, passed)));

@@ -51,8 +51,8 @@ export function parseNote(word: string): Output | undefined {
 }
 
 /** A finding is any JSON. The Worker has no schemas to check it by, so a checksum shows damage. */
-export function formatFinding(found: unknown): string {
-  const text = toBase64Url(utf8Bytes(JSON.stringify(found)));
+export function formatFinding(finding: unknown): string {
+  const text = toBase64Url(utf8Bytes(JSON.stringify(finding)));
   return `${keyOf(text)},${text}`;
 }
 
@@ -63,7 +63,7 @@ export function parseFinding(word: string): unknown {
   return JSON.parse(new TextDecoder().decode(bytes));
 }
 
-/** A word that stands for a text in the name of a start or a note. */
+/** A short hash of a string, for use in the name of an execution or a note. */
 export function keyOf(text: string): string {
   const bytes = utf8Bytes(text);
   return [0, 1].map((seed) => (mixHash(seed, bytes) >>> 0).toString(36)).join("-");

@@ -29,15 +29,17 @@ export async function findDivergence(
   const { posted, runContext } = context;
   const failed = results.filter(({ result }) => result.outcome === "failed");
   // A client that isn't a job can't be asked for more, and may post the events of some cases only.
-  const logged = posted.isJob ? [] : failed.filter((one) => posted.has(requestFor(one, "events")));
-  const wrong = (logged.length > 0 ? logged : failed).map((one) => ({
-    ...wrongRunOfCase(one.scenario, one.result),
-    one,
+  const logged = posted.isJob
+    ? []
+    : failed.filter((caseResult) => posted.has(requestFor(caseResult, "events")));
+  const wrong = (logged.length > 0 ? logged : failed).map((caseResult) => ({
+    ...wrongRunOfCase(caseResult.scenario, caseResult.result),
+    one: caseResult,
   }));
-  for (const { one } of searchedRuns(wrong, runContext)) {
-    await addFirstWrongStep(one, one.result, context);
+  for (const { one: caseResult } of searchedRuns(wrong, runContext)) {
+    await addFirstWrongStep(caseResult, caseResult.result, context);
     // The log shows the final dump of whichever case has the clearest divergence.
-    if (one.shownBy === "dump") decidingDump(posted, one);
+    if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
   }
   const finder = new DivergenceFinder(probeOf(results, offers, context), offers);
   await finder.searchSuite(wrong, context);
@@ -71,8 +73,9 @@ export function probeOf(
   const numbered = ({ flags }: Scenario) => ({ flags, index: indexes.get(flags) ?? 0 });
   /** A case of the suite isn't run again. */
   const requestOf = (scenario: Scenario, output: "hash" | "dump"): StartRequest => {
-    const [one, { flags }] = [numbered(scenario), scenario];
-    const request = output === "dump" ? dumpRequest(posted, one) : requestFor(one, output, "");
+    const [testCase, { flags }] = [numbered(scenario), scenario];
+    const request =
+      output === "dump" ? dumpRequest(posted, testCase) : requestFor(testCase, output, "");
     return indexes.has(flags) ? request : { ...request, name: `${keyOf(flags)}.${output}` };
   };
   const state = lacks(offers, "hash") ? "dump" : "hash";
@@ -84,14 +87,14 @@ export function probeOf(
     prepare: (scenarios) =>
       !posted.hasHungOften &&
       (posted.isJob || scenarios.length === 0) &&
-      !scenarios.map((one) => posted.start(requestOf(one, state))).includes(undefined),
+      !scenarios.map((scenario) => posted.start(requestOf(scenario, state))).includes(undefined),
     async hash(scenario) {
-      const given = posted.start(requestOf(scenario, state));
+      const postedExecution = posted.start(requestOf(scenario, state));
       const output =
-        given &&
+        postedExecution &&
         (await (state === "hash"
-          ? readHash(asStart(given), scenario)
-          : readOptionalDump(asStart(given))));
+          ? readHash(asStart(postedExecution), scenario)
+          : readOptionalDump(asStart(postedExecution))));
       return output?.kind === "given" ? output.sha256 : null;
     },
     async remember(key, find) {
@@ -99,39 +102,40 @@ export function probeOf(
       if (runContext.diagnosis_work === undefined) return find();
       const name = `${keyOf(key)}.found`;
       const note = posted.note(name) ?? "";
-      const found = /^\d{1,4}$/.test(note) ? Number(note) : await find();
-      if (found !== null) posted.keepNote(name, String(found));
-      return found;
+      const remembered = /^\d{1,4}$/.test(note) ? Number(note) : await find();
+      if (remembered !== null) posted.keepNote(name, String(remembered));
+      return remembered;
     },
     async start(scenario, flag) {
       const output = flag.replaceAll("-", "");
       const request =
         flag === "" ? requestOf(scenario, "hash") : requestFor(numbered(scenario), output, flag);
-      const given = posted.start(request);
-      return given && asStart(given);
+      const postedExecution = posted.start(request);
+      return postedExecution && asStart(postedExecution);
     },
     async firstEvent(scenario) {
       const request = requestFor(numbered(scenario), "events");
       // Event logs are large, so a job sends one only once its size is known.
       const start = posted.start(request);
       if (start === undefined || asStart(start).kind === "trouble") return "none";
-      const found = await posted.finding(request, async (events) => {
+      const firstEvent = await posted.finding(request, async (events) => {
         const whole = { from: 0, until: scenario.steps, stride: 1 };
         const report = await unlessUnreadable(
           verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
         );
         return report === null ? "none" : firstEventOf(report);
       });
-      return found === undefined ? "none" : found;
+      return firstEvent === undefined ? "none" : firstEvent;
     },
     async dump(scenario, flag) {
       if (flag === "--dump") return outputOf(posted, requestOf(scenario, "dump"));
-      const one = numbered(scenario);
-      const request = requestFor(one, `state${keyOf(`${one.flags} ${flag}`)}`, flag);
-      const given = posted.start(request);
+      const testCase = numbered(scenario);
+      const request = requestFor(testCase, `state${keyOf(`${testCase.flags} ${flag}`)}`, flag);
+      const postedExecution = posted.start(request);
       // A program that doesn't know the flag prints a message, or the same as without it.
-      const plain = posted.find(startName(one.index, "hash"))?.output?.sha256;
-      return given && (!isBinary(asStart(given)) || given.output?.sha256 === plain)
+      const plain = posted.find(startName(testCase.index, "hash"))?.output?.sha256;
+      return postedExecution &&
+        (!isBinary(asStart(postedExecution)) || postedExecution.output?.sha256 === plain)
         ? null
         : outputOf(posted, request);
     },
@@ -142,22 +146,25 @@ export function probeOf(
 
 /** The verdict only needed the hash of the digests. This compares their lines. */
 export async function addFirstWrongStep(
-  one: ScenarioCase,
+  testCase: ScenarioCase,
   result: Case,
   { posted, runContext }: SimulatedContext,
 ): Promise<void> {
   const { listing } = result;
   if (listing?.verdict !== "mismatch" || listing.first_step !== null) return;
-  const found = await posted.finding(requestFor(one, "digests"), async (digests) => {
-    const whole = { from: 0, until: one.scenario.steps, stride: 1 };
+  const digestsCheck = await posted.finding(requestFor(testCase, "digests"), async (digests) => {
+    const whole = { from: 0, until: testCase.scenario.steps, stride: 1 };
     const checked = await unlessUnreadable(
-      verifyDigests(one.scenario, whole, (push) => push(digests), { runContext, diagnoses: false }),
+      verifyDigests(testCase.scenario, whole, (push) => push(digests), {
+        runContext,
+        diagnoses: false,
+      }),
     );
     if (checked === null) return null;
     const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
     return { ...locateWrongDigests(checked), extra_lines };
   });
-  if (found && !posted.isPending) result.listing = { ...listing, ...found };
+  if (digestsCheck && !posted.isPending) result.listing = { ...listing, ...digestsCheck };
 }
 
 /** Output that can't be read or is too long explains nothing, but the verdicts still hold. */

@@ -21,7 +21,7 @@ import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
 import type { PlannedStart } from "../verdict/start_plan.ts";
 import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
 
-/** The starts that exams in all kinds of lab ask for, and how to read them. */
+/** Requests and reads the executions that an exam needs, in any kind of lab. */
 
 /** A case by its position in the suite. */
 export interface NumberedCase extends Pick<StartRequest, "flags" | "input">, OutputTraits {
@@ -32,8 +32,12 @@ export function startName(index: number, output: string): string {
   return `${index}.${output}`;
 }
 
-export function requestFor(one: NumberedCase, output: string, flag = `--${output}`): StartRequest {
-  const { index, flags, input, hasFormerRules } = one;
+export function requestFor(
+  testCase: NumberedCase,
+  output: string,
+  flag = `--${output}`,
+): StartRequest {
+  const { index, flags, input, hasFormerRules } = testCase;
   return {
     name: startName(index, output),
     flags: `${flags} ${flag}`.trim(),
@@ -42,12 +46,12 @@ export function requestFor(one: NumberedCase, output: string, flag = `--${output
   };
 }
 
-export function dumpRequest({ program }: PostedSuite, one: NumberedCase): StartRequest {
-  const flag = needsDumpFlag(program, one) ? "--dump" : "";
-  return { ...requestFor(one, "dump", flag), readsFile: writesFile(program, one) };
+export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): StartRequest {
+  const flag = needsDumpFlag(program, testCase) ? "--dump" : "";
+  return { ...requestFor(testCase, "dump", flag), readsFile: writesFile(program, testCase) };
 }
 
-/** A command that the user can paste to repeat a start. */
+/** A command that the user can paste to repeat an execution. */
 export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, "name">): string {
   const command =
     `${program.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE)} ${withDumpPath(request)}`.trim();
@@ -55,19 +59,22 @@ export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, 
 }
 
 /** `stdout` may be only the beginning of the output. */
-export function asStart({ code, stderr, output }: PostedStart, one: CaseKind = {}): Start {
+export function asStart({ code, stderr, output }: PostedStart, caseKind: CaseKind = {}): Start {
   const ending = { code, signal: null };
-  const trouble = failureOf(ending, stderr, one);
+  const trouble = failureOf(ending, stderr, caseKind);
   const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
   if (trouble !== null) return { kind: "trouble", trouble, ending, ...printed };
-  if (output === null && !one.isRejected) {
+  if (output === null && !caseKind.isRejected) {
     const message = `the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there. Only assay exam reads a folder`;
     return { kind: "trouble", trouble: badOutput(message, stderr) };
   }
   return { kind: "output", stderr, sha256: output?.sha256, ...printed };
 }
 
-/** The hash of a case whose start quietly printed just the expected one; else null. Most cases need only this look-up. */
+/**
+ * A fast path that settles most cases. Returns the hash if the execution printed exactly the
+ * expected one and nothing on stderr, and null otherwise.
+ */
 export function expectedHashIn(
   posted: PostedSuite,
   index: number,
@@ -80,18 +87,18 @@ export function expectedHashIn(
   return { kind: "given", sha256, isExpected: true, text: sha256 };
 }
 
-/** The instruction for a start of the plan. */
+/** Builds the job instruction for a planned execution. */
 export function plannedRequest(
   posted: PostedSuite,
   numbered: NumberedCase,
   { name, flags, output, isPerturbed }: PlannedStart,
 ): StartRequest {
-  const one = { ...numbered, flags };
+  const testCase = { ...numbered, flags };
   const request =
     output === "dump"
-      ? dumpRequest(posted, one)
-      : requestFor(one, name, output === "digests" ? "--digests" : "");
-  return { ...request, name: startName(one.index, name), isPerturbed };
+      ? dumpRequest(posted, testCase)
+      : requestFor(testCase, name, output === "digests" ? "--digests" : "");
+  return { ...request, name: startName(testCase.index, name), isPerturbed };
 }
 
 /** A client that isn't a job chooses its parts itself, so it offers each that it posts. */
@@ -104,7 +111,10 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
   return { ...outputs, hash, dump, digests };
 }
 
-/** Has a job repeat a start with and without perturbed memory. The result is a part of a report, and empty if all runs agree, including the one that failed. */
+/**
+ * Has a job repeat an execution with and without perturbed memory. Returns report fields, or none
+ * if all runs agree, including the one that failed.
+ */
 export function findDifferingRuns(
   posted: PostedSuite,
   request: StartRequest,

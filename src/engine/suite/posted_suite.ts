@@ -6,14 +6,14 @@ import { SHELL } from "../verdict/ending.ts";
 import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
 import { formatFinding, formatNote, parseFinding, parseNote } from "./output_note.ts";
 
-/** A start of the program that the exam needs. */
+/** An execution of the program that the exam needs. */
 export interface StartRequest {
   /** Unique in the suite, and usable as a file name: `3.dump`. */
   readonly name: string;
   readonly flags: string;
   readonly input?: CaseInput | undefined;
   readonly isPerturbed?: boolean;
-  /** Whether `{dump}` in the flags is plain text. */
+  /** Whether `{dump}` in the flags is literal text instead of a placeholder. */
   readonly hasFormerRules?: boolean | undefined;
   /** Whether the output is the file at `{dump}`, not standard output. */
   readonly readsFile?: boolean;
@@ -35,36 +35,40 @@ export interface PostedOutput {
 }
 
 export interface PostedResults {
-  /** The command of a job that follows instructions; null if the client sends all that it has at once. */
+  /**
+   * The program's command if the client is a job, which follows instructions. Null if the client
+   * sends everything in one request.
+   */
   readonly program: string | null;
   readonly starts: ReadonlyMap<string, PostedStart>;
-  /** The whole outputs that the job sent on request. */
+  /** The full outputs that the job was asked to upload. */
   readonly files: ReadonlyMap<string, Uint8Array>;
-  /** State from earlier answers, which the job sends back. */
+  /** State from earlier responses, which the job sends back. */
   readonly notes: ReadonlyMap<string, string>;
-  /** Whether the job can post some outputs alone, without all its other results. */
+  /** Whether the job supports partial posts: a batch of outputs without its other results. */
   readonly postsParts?: boolean;
-  /** Whether this is such a post. Its answer is a note on each output, and never a verdict. */
+  /** Whether this is a partial post. The response has a note on each output, and no verdict. */
   readonly isPart?: boolean;
   /** Whether the job replaces `{dump}` in arguments too, not only in its command. */
   readonly replacesInArguments?: boolean;
 }
 
-/** The steps that a job must take before it asks again. */
+/** What a job must do before its next request. */
 export interface Instructions {
   readonly runs: Map<string, StartRequest>;
   readonly sends: Set<string>;
   readonly notes: Map<string, string>;
-  /** The names of the outputs in each post of a part. */
+  /** The names of the outputs to send in each partial post. */
   readonly parts: string[][];
 }
 
-/** Stands in for an output until a later request brings it. It can't pass. */
+/** A placeholder for an output that a later request will bring. It never counts as a pass. */
 const PENDING = uncheckedOutput("the output hasn't been compared");
 
 /**
- * A program's results in one request. The oracle remembers nothing, so it conducts the whole exam in every request. Whatever the exam
- * misses becomes an instruction, and comparisons that are done travel with the job as notes.
+ * The results that a client posted in one request. The oracle is stateless, so it reruns the whole
+ * exam on every request. Missing results become instructions for the job. Finished comparisons are
+ * saved as notes, which the job sends back.
  */
 export class PostedSuite {
   readonly instructions: Instructions = {
@@ -82,10 +86,10 @@ export class PostedSuite {
   private readonly maxComparisons: number;
   private hungStarts: number | undefined;
   private comparisons = 0;
-  /** The outputs that the exam uses, whole or by their findings, and their total size. */
+  /** The outputs that the exam uses, directly or through a saved finding, and their total size. */
   private readonly used = new Set<string>();
   private usedBytes = 0;
-  /** The size of the posted outputs whose findings this request has noted. */
+  /** The total size of the uploaded outputs that this request has replaced with notes. */
   private notedBytes = 0;
   private partBytes = 0;
 
@@ -102,7 +106,7 @@ export class PostedSuite {
     return this.results.starts.has(name);
   }
 
-  /** Whether so many starts hung that a search for the cause should ask for no more. */
+  /** Whether so many executions timed out that the diagnosis should stop requesting more. */
   get hasHungOften(): boolean {
     this.hungStarts ??= [...this.results.starts.values()].filter(
       ({ code }) => code === SHELL.timedOut,
@@ -110,12 +114,12 @@ export class PostedSuite {
     return this.hungStarts >= LIMITS.timed_out_cases;
   }
 
-  /** The result of a start, without asking for it. */
+  /** Looks up an execution's result, without requesting it if it is missing. */
   find(name: string): PostedStart | undefined {
     return this.results.starts.get(name);
   }
 
-  /** The result of a start. If it is missing, a job is asked for it. */
+  /** Returns an execution's result. If it is missing, instructs the job to run the program. */
   start(request: StartRequest): PostedStart | undefined {
     const start = this.results.starts.get(request.name);
     if (start === undefined && this.isJob && !this.isPart) {
@@ -125,7 +129,10 @@ export class PostedSuite {
     return start;
   }
 
-  /** A whole output. If it is missing, a job is asked for it, unless the exam would use too much. */
+  /**
+   * Returns a full output. If it is missing, instructs the job to upload it, unless that would
+   * exceed the request size limit.
+   */
   bytes(request: StartRequest): Uint8Array | null {
     const output = this.start(request)?.output;
     if (output && output.head.length === output.size) return output.head;
@@ -137,16 +144,19 @@ export class PostedSuite {
     return file;
   }
 
-  /** What `read` finds in a whole output; undefined without that output. A job posts it once, and then a note on the finding. */
+  /**
+   * Applies `read` to a full output; returns undefined if the output isn't available. Where
+   * possible, the result is saved as a note, so that the job uploads the output only once.
+   */
   async finding<Finding>(
     request: StartRequest,
     read: (bytes: Uint8Array) => Promise<Finding>,
   ): Promise<Finding | undefined> {
-    // After a deployment, findings may have another form.
+    // Include the engine version, because a deployment may change the format of findings.
     const name = `${request.name}.${ENGINE_VERSION}`;
     const note = this.note(name);
     if (note !== undefined) {
-      // It still counts, or each round would ask for further outputs.
+      // Keep counting the output towards the size limit, or each round would request more outputs.
       this.use(request.name);
       return parseFinding(note) as Finding;
     }
@@ -154,17 +164,21 @@ export class PostedSuite {
     const isNeededWhole = sends.has(request.name);
     const bytes = this.bytes(request);
     if (bytes === null) return undefined;
-    const found = await read(bytes);
-    const word = isNeededWhole || !sends.has(request.name) ? null : formatFinding(found);
-    if (word !== null && word.length < bytes.length) {
-      this.keepNote(name, word);
+    const finding = await read(bytes);
+    const encoded = isNeededWhole || !sends.has(request.name) ? null : formatFinding(finding);
+    if (encoded !== null && encoded.length < bytes.length) {
+      this.keepNote(name, encoded);
       sends.delete(request.name);
       this.notedBytes += bytes.length;
     }
-    return found;
+    return finding;
   }
 
-  /** A report brings no notes, and a job repeats its last post for each further report. So that post shouldn't have large outputs. */
+  /**
+   * Forces one more round if large outputs were just replaced with notes. A report carries no
+   * notes, and the job repeats its last post for each additional report, so it would otherwise
+   * upload those outputs every time.
+   */
   deliverFindings(): void {
     this.isPending ||= this.notedBytes > LIMITS.reposted_bytes;
   }
@@ -173,12 +187,15 @@ export class PostedSuite {
     return this.results.notes.get(name) ?? this.instructions.notes.get(name);
   }
 
-  keepNote(name: string, word: string): void {
+  keepNote(name: string, value: string): void {
     if (this.isPart && !this.results.files.has(name)) return;
-    if (this.note(name) === undefined) this.instructions.notes.set(name, word);
+    if (this.note(name) === undefined) this.instructions.notes.set(name, value);
   }
 
-  /** Makes a costly comparison only once in a job. Those beyond the limit of one request wait for the next. */
+  /**
+   * Runs an expensive comparison once per job, and saves the result as a note. Comparisons beyond
+   * the per-request limit are postponed to the next request.
+   */
   async once(
     request: StartRequest,
     compare: () => Promise<Output | undefined>,
@@ -192,13 +209,13 @@ export class PostedSuite {
     return output;
   }
 
-  /** For a comparison in {@link once} that needs a start that may be missing. */
+  /** For use inside {@link once}: calls `read` if the execution's result has been posted. */
   async withStart(request: StartRequest, read: (start: PostedStart) => Promise<Output>) {
     const start = this.start(request);
     return start === undefined ? PENDING : read(start);
   }
 
-  /** For a comparison in {@link once} that needs the whole output. */
+  /** For use inside {@link once}: calls `compare` if the full output has been posted. */
   async withBytes(request: StartRequest, compare: (bytes: Uint8Array) => Promise<Output>) {
     const size = this.start(request)?.output?.size ?? null;
     const max = LIMITS.recorded_body_bytes;

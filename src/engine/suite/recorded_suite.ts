@@ -66,21 +66,23 @@ export async function verifyRecordedSuite(
   const { posted, located, diagnoses, runContext } = context;
   requireSameSuite(posted, lab.sha256);
   const reader = new CaseReader(lab, known, await labSettings(lab, runContext), context);
-  const all = lab.cases.map((one, index) => ({ ...one, index }));
+  const all = lab.cases.map((testCase, index) => ({ ...testCase, index }));
   const outputs = await reader.readAll(all);
   if (posted.isPending) return null;
 
   const { verdicts, tally } = decideSuite(outputs, startTally(context));
-  const results = all.map((one) => ({
-    one,
-    result: reader.caseOf(one, verdicts[one.index] as CaseVerdict),
+  const results = all.map((testCase) => ({
+    one: testCase,
+    result: reader.caseOf(testCase, verdicts[testCase.index] as CaseVerdict),
   }));
   const wrong = results.filter(({ result }) => result.report?.verdict === "mismatch");
   const stateOf = ({ index }: SuiteCase) => verdicts[index]?.shownBy;
-  const locatable = wrong.filter(({ one }) => stateOf(one) === "dump" && reader.hasDump(one));
-  for (const { one, result } of locatable.slice(0, located)) {
-    const dump = posted.bytes(reader.stateRequest(one, "dump"));
-    if (dump !== null) result.report = await reader.compare(one, dump);
+  const locatable = wrong.filter(
+    ({ one: testCase }) => stateOf(testCase) === "dump" && reader.hasDump(testCase),
+  );
+  for (const { one: testCase, result } of locatable.slice(0, located)) {
+    const dump = posted.bytes(reader.stateRequest(testCase, "dump"));
+    if (dump !== null) result.report = await reader.compare(testCase, dump);
   }
   const suspect = results.find(({ result }) => mayBeUninitialised(result));
   // Runs may differ in ignored fields.
@@ -125,19 +127,19 @@ class CaseReader {
     const { posted } = this.context;
     const collector = new OutputCollector({ isAtOnce: true, without: this.context.without });
     const read: CaseOutputs[] = [];
-    for (const one of all) {
-      const wantsDigests = this.wantsDigests(one);
-      const hash = wantsDigests ? null : this.lookUpHash(one);
+    for (const testCase of all) {
+      const wantsDigests = this.wantsDigests(testCase);
+      const hash = wantsDigests ? null : this.lookUpHash(testCase);
       if (hash !== null) {
         read.push({ required: "hash", hash });
         continue;
       }
       const { outputs } = await collector.collect(
-        plannedCaseOf(this.asPosted(one), wantsDigests, posted.program),
-        (planned, before) => this.read(one, planned, before),
+        plannedCaseOf(this.asPosted(testCase), wantsDigests, posted.program),
+        (planned, before) => this.read(testCase, planned, before),
       );
-      const doubted = await withDoubtOnRules(this.lab.manifest, one, outputs, async () => {
-        const start = posted.start(requestFor(one, "former", "--dump"));
+      const doubted = await withDoubtOnRules(this.lab.manifest, testCase, outputs, async () => {
+        const start = posted.start(requestFor(testCase, "former", "--dump"));
         return start && asStart(start);
       });
       read.push(withPostedParts(posted, doubted));
@@ -145,10 +147,10 @@ class CaseReader {
     return read;
   }
 
-  private wantsDigests(one: SuiteCase): boolean {
+  private wantsDigests(testCase: SuiteCase): boolean {
     const { lab, settings } = this;
     if (lab.hasInputs || !ignoresNothing(settings)) return false;
-    return expectationOf(lab, one)?.digests_sha256 !== null;
+    return expectationOf(lab, testCase)?.digests_sha256 !== null;
   }
 
   /** The hash of a case that needs nothing else, if it is the expected one. */
@@ -159,112 +161,114 @@ class CaseReader {
   }
 
   private async read(
-    one: SuiteCase,
+    testCase: SuiteCase,
     planned: PlannedStart,
     before: CaseStarts,
   ): Promise<StartResult | null> {
     const { posted } = this.context;
-    const request = plannedRequest(posted, one, planned);
+    const request = plannedRequest(posted, testCase, planned);
     let output: Output | undefined;
     if (planned.output === "digests") {
-      output = await this.readDigests(one, stateIn(before)?.output);
+      output = await this.readDigests(testCase, stateIn(before)?.output);
       if (output === undefined || !posted.has(request)) return null;
-    } else if (planned.output !== null) output = await this.readState(one, planned.output);
-    const given = posted.start(request);
-    return given === undefined ? null : { start: asStart(given, one), output };
+    } else if (planned.output !== null) output = await this.readState(testCase, planned.output);
+    const postedExecution = posted.start(request);
+    return postedExecution === undefined
+      ? null
+      : { start: asStart(postedExecution, testCase), output };
   }
 
-  /** The start that gives the final state: as `output`, or else in the case's usual form. */
-  stateRequest(one: SuiteCase, output?: OutputName | null): StartRequest {
+  /** The execution that gives the final state: as `output`, or else in the case's usual form. */
+  stateRequest(testCase: SuiteCase, output?: OutputName | null): StartRequest {
     const request =
-      output === "hash" || this.asPosted(one).printsHash
-        ? requestFor(one, "hash", "")
-        : dumpRequest(this.context.posted, askingFor("dump", one));
+      output === "hash" || this.asPosted(testCase).printsHash
+        ? requestFor(testCase, "hash", "")
+        : dumpRequest(this.context.posted, askingFor("dump", testCase));
     return { ...request, isPerturbed: true };
   }
 
   /** Whether the lab has the expected bytes, and not just their hash. */
-  hasDump(one: SuiteCase): boolean {
-    return !one.printsHash && this.known.get(one.name)?.size_bytes !== null;
+  hasDump(testCase: SuiteCase): boolean {
+    return !testCase.printsHash && this.known.get(testCase.name)?.size_bytes !== null;
   }
 
   /** A lab that has only hashes also takes a dump that is posted by hand. */
-  private asPosted(one: SuiteCase): SuiteCase {
-    const isDump = one.printsHash && this.context.posted.has(requestFor(one, "dump"));
-    return isDump ? askingFor("dump", one) : one;
+  private asPosted(testCase: SuiteCase): SuiteCase {
+    const isDump = testCase.printsHash && this.context.posted.has(requestFor(testCase, "dump"));
+    return isDump ? askingFor("dump", testCase) : testCase;
   }
 
-  caseOf(one: SuiteCase, verdict: CaseVerdict): Case {
+  caseOf(testCase: SuiteCase, verdict: CaseVerdict): Case {
     const request =
       verdict.shownBy === "digests"
-        ? requestFor(one, "digests")
-        : this.stateRequest(one, verdict.shownBy);
-    return caseOf(`${this.lab.id}/${one.name}`, this.commandOf(request), verdict);
+        ? requestFor(testCase, "digests")
+        : this.stateRequest(testCase, verdict.shownBy);
+    return caseOf(`${this.lab.id}/${testCase.name}`, this.commandOf(request), verdict);
   }
 
-  async compare(one: SuiteCase, dump: Uint8Array): Promise<Report> {
+  async compare(testCase: SuiteCase, dump: Uint8Array): Promise<Report> {
     const { lab, settings } = this;
     const { runContext } = this.context;
     await runContext.queue?.();
-    const expected = await readGoldenDump(lab, one);
+    const expected = await readGoldenDump(lab, testCase);
     return checkRecorded(
       lab,
-      askingFor("dump", one),
+      askingFor("dump", testCase),
       expected,
       dump,
       { name: "dump.bin" },
-      this.reproduce(one, "dump"),
+      this.reproduce(testCase, "dump"),
       runContext,
       settings,
     );
   }
 
-  private async readState(one: SuiteCase, output: StateName): Promise<Output | undefined> {
+  private async readState(testCase: SuiteCase, output: StateName): Promise<Output | undefined> {
     const { posted } = this.context;
-    const request = this.stateRequest(one, output);
+    const request = this.stateRequest(testCase, output);
     const start = posted.start(request);
     if (start === undefined) return undefined;
-    const mayChoose = requiredOutput(posted.program, one) === "either";
-    const flag = needsDumpFlag(posted.program, one) ? "--dump" : null;
-    const ended = asStart(start, one);
+    const mayChoose = requiredOutput(posted.program, testCase) === "either";
+    const flag = needsDumpFlag(posted.program, testCase) ? "--dump" : null;
+    const ended = asStart(start, testCase);
     const mayBeEmpty = mayChoose || output === "hash";
     const dump = await readState(
-      mayBeEmpty ? ended : requireDump(ended, one, flag),
+      mayBeEmpty ? ended : requireDump(ended, testCase, flag),
       output,
       mayChoose,
     );
-    const expected = this.known.get(one.name);
+    const expected = this.known.get(testCase.name);
     if (dump?.kind !== "given" || expected === undefined) return dump;
     let isExpected = dump.sha256 === expected.sha256;
-    if (!isExpected && this.lab.ignored.length > 0 && !one.printsHash) {
+    if (!isExpected && this.lab.ignored.length > 0 && !testCase.printsHash) {
       const compare = async (bytes: Uint8Array) => ({
         ...dump,
-        isExpected: (await this.compare(one, bytes)).verdict === "match",
+        isExpected: (await this.compare(testCase, bytes)).verdict === "match",
       });
       const compared = await posted.once(request, () => posted.withBytes(request, compare));
       if (compared?.kind !== "given") return compared;
       isExpected = compared.isExpected === true;
     }
     // A case with wrong digests fails with the report on its correct dump.
-    if (isExpected && this.context.isBrief && !this.wantsDigests(one))
+    if (isExpected && this.context.isBrief && !this.wantsDigests(testCase))
       return { ...dump, isExpected };
     const { lab } = this;
     const subject = {
       lab: lab.id,
-      scenario: one.name,
+      scenario: testCase.name,
       parameters: {},
       provenance: "recorded",
       versions: recordedVersions(lab),
-      reproduce: this.reproduce(one, output),
+      reproduce: this.reproduce(testCase, output),
     } as const;
     const files = {
-      expected: one.name,
+      expected: testCase.name,
       actual: "the hash",
       read_as: "bytes" as const,
       doc: null,
       other_order: null,
       ignored: [],
-      notes: !this.hasDump(one) && !isExpected ? [BYTE_UNKNOWN] : [],
+      notes: !this.hasDump(testCase) && !isExpected ? [BYTE_UNKNOWN] : [],
     };
     return {
       ...dump,
@@ -273,19 +277,23 @@ class CaseReader {
     };
   }
 
-  private async readDigests(one: SuiteCase, dump: Output | undefined): Promise<Output | undefined> {
+  private async readDigests(
+    testCase: SuiteCase,
+    dump: Output | undefined,
+  ): Promise<Output | undefined> {
     const { posted } = this.context;
-    const request = requestFor(one, "digests");
+    const request = requestFor(testCase, "digests");
     // An older manifest doesn't say whether a case has digests.
-    const listed = this.lab.manifest?.cases.get(one.name)?.digests_sha256;
-    const given = listed || posted.has(request) ? posted.start(request) : undefined;
-    if (listed && given === undefined) return undefined;
-    if (dump?.kind === "failed" || (given === undefined && !posted.isJob)) return undefined;
-    const start = given && asStart(given);
+    const listed = this.lab.manifest?.cases.get(testCase.name)?.digests_sha256;
+    const postedExecution = listed || posted.has(request) ? posted.start(request) : undefined;
+    if (listed && postedExecution === undefined) return undefined;
+    if (dump?.kind === "failed" || (postedExecution === undefined && !posted.isJob))
+      return undefined;
+    const start = postedExecution && asStart(postedExecution);
     if (start?.kind === "trouble") return readFailedStart(start, "--digests");
     if (listed && start?.sha256 === listed) return digestsByHash(listed, listed);
     const compared = await posted.once(request, async () => {
-      const expected = await readGoldenDigests(this.lab, one);
+      const expected = await readGoldenDigests(this.lab, testCase);
       if (expected === null) return undefined;
       return posted.withStart(request, async ({ output, stderr }) => {
         const sha256 = await textSha256(digestText(expected));
@@ -312,14 +320,14 @@ class CaseReader {
     return `${download ?? ""}${commandOf(posted, request)}`;
   }
 
-  private reproduce(one: SuiteCase, output: StateName): Report["reproduce"] {
-    const request = this.stateRequest(one, output);
+  private reproduce(testCase: SuiteCase, output: StateName): Report["reproduce"] {
+    const request = this.stateRequest(testCase, output);
     const urlOf = (path: string): string =>
-      `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(one.name)}`;
+      `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(testCase.name)}`;
     return {
       program: `${this.commandOf(request)}${request.readsFile ? "" : " > dump.bin"}`,
       curl: postCommand("dump.bin", urlOf("verify")),
-      expected_dump: !this.hasDump(one)
+      expected_dump: !this.hasDump(testCase)
         ? null
         : `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
       page: null,

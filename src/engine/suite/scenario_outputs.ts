@@ -58,27 +58,30 @@ export function byLength(
   );
 }
 
-export function hashRequest(one: ScenarioCase): StartRequest {
-  return requestFor(one, "hash", "");
+export function hashRequest(testCase: ScenarioCase): StartRequest {
+  return requestFor(testCase, "hash", "");
 }
 
-/** The start whose dump decided a case. */
-function decidingRequest(posted: PostedSuite, one: ScenarioCase): StartRequest {
-  const request = dumpRequest(posted, one);
-  const perturbed = { ...request, name: startName(one.index, "perturbed") };
+/** The execution whose dump decided a case. */
+function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): StartRequest {
+  const request = dumpRequest(posted, testCase);
+  const perturbed = { ...request, name: startName(testCase.index, "perturbed") };
   return posted.has(perturbed) ? perturbed : request;
 }
 
-export function decidingDump(posted: PostedSuite, one: ScenarioCase): Uint8Array | null {
-  return posted.bytes(decidingRequest(posted, one));
+export function decidingDump(posted: PostedSuite, testCase: ScenarioCase): Uint8Array | null {
+  return posted.bytes(decidingRequest(posted, testCase));
 }
 
 /** The size of that dump, without asking for its bytes; null if it is unknown. */
-export function decidingDumpSize(posted: PostedSuite, one: ScenarioCase): number | null {
-  return posted.find(decidingRequest(posted, one).name)?.output?.size ?? null;
+export function decidingDumpSize(posted: PostedSuite, testCase: ScenarioCase): number | null {
+  return posted.find(decidingRequest(posted, testCase).name)?.output?.size ?? null;
 }
 
-/** Gives posted starts to the shared readers. It asks for a whole output only if its hash and its first bytes don't decide. */
+/**
+ * Passes posted executions to the shared readers. It requests a full output only if the hash and
+ * the first bytes aren't enough.
+ */
 export class ScenarioReader {
   readonly timeouts = new TimeoutLimit();
   private readonly collector: OutputCollector;
@@ -91,10 +94,10 @@ export class ScenarioReader {
    */
   private form: "unknown" | "awaited" | "exact" | "other" = "unknown";
 
-  /** Starts are named by the position of their case in `all`. */
+  /** Executions are named by the position of their case in `all`. */
   constructor(posted: PostedSuite, all: readonly ListedCase[], without: readonly string[] = []) {
     this.posted = posted;
-    this.indexes = new Map(all.map((one, index) => [one, index]));
+    this.indexes = new Map(all.map((testCase, index) => [testCase, index]));
     this.collector = new OutputCollector({ isAtOnce: true, without });
   }
 
@@ -106,16 +109,16 @@ export class ScenarioReader {
     );
     for (const [listed, casePlan] of sorted) {
       if (this.done.has(listed) || this.timeouts.isReached) continue;
-      const one = {
+      const testCase = {
         ...listed,
         index: this.indexes.get(listed) as number,
         flags: listed.scenario.flags,
       };
-      const outputs = this.lookUp(one, casePlan) ?? (await this.collect(one, casePlan));
-      this.done.set(listed, { ...one, outputs });
+      const outputs = this.lookUp(testCase, casePlan) ?? (await this.collect(testCase, casePlan));
+      this.done.set(listed, { ...testCase, outputs });
       if (this.posted.isJob) this.timeouts.add(outputs);
     }
-    return [...plan.keys()].flatMap((one) => this.done.get(one) ?? []);
+    return [...plan.keys()].flatMap((testCase) => this.done.get(testCase) ?? []);
   }
 
   /** The outputs of a case that needs only its hash, if that is the expected one. */
@@ -127,8 +130,8 @@ export class ScenarioReader {
     );
   }
 
-  private async collect(one: ScenarioCase, plan: CasePlan): Promise<CaseOutputs> {
-    const { flags, scenario } = one;
+  private async collect(testCase: ScenarioCase, plan: CasePlan): Promise<CaseOutputs> {
+    const { flags, scenario } = testCase;
     const { outputs } = await this.collector.collect(
       {
         ...plan,
@@ -136,45 +139,46 @@ export class ScenarioReader {
         scenario,
         required: "either",
         outputs: plan.outputs.filter((name) => name !== "digests" || scenario.steps > 0),
-        writesFile: writesFile(this.posted.program, one),
+        writesFile: writesFile(this.posted.program, testCase),
       },
-      (planned) => this.read(one, planned),
+      (planned) => this.read(testCase, planned),
     );
     return withPostedParts(this.posted, outputs);
   }
 
-  private async read(one: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
-    const request = plannedRequest(this.posted, one, planned);
-    const given = this.posted.start(request);
-    if (given === undefined) return null;
-    const start = asStart(given);
+  private async read(testCase: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
+    const request = plannedRequest(this.posted, testCase, planned);
+    const postedExecution = this.posted.start(request);
+    if (postedExecution === undefined) return null;
+    const start = asStart(postedExecution);
     if (planned.output === null) return { start };
     if (planned.output === "digests")
-      return { start, output: await this.readDigests(one, request, start) };
+      return { start, output: await this.readDigests(testCase, request, start) };
     const output = await (planned.output === "hash"
-      ? this.readHash(one, request, start)
+      ? this.readHash(testCase, request, start)
       : readOptionalDump(start));
     if (output?.kind !== "given") return { start, output };
-    return { start, output: { ...output, isExpected: output.sha256 === one.listed.sha256 } };
+    return { start, output: { ...output, isExpected: output.sha256 === testCase.listed.sha256 } };
   }
 
-  private async readHash(one: ScenarioCase, request: StartRequest, start: Start) {
+  private async readHash(testCase: ScenarioCase, request: StartRequest, start: Start) {
     const { posted } = this;
-    const isCorrect = async (sha256: string) => sha256 === one.listed.sha256;
-    if (start.kind === "trouble" || !isCut(start)) return readHash(start, one.scenario, isCorrect);
-    if (start.sha256 === one.listed.sha256)
+    const isCorrect = async (sha256: string) => sha256 === testCase.listed.sha256;
+    if (start.kind === "trouble" || !isCut(start))
+      return readHash(start, testCase.scenario, isCorrect);
+    if (start.sha256 === testCase.listed.sha256)
       return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
     return posted.once(request, () =>
       posted.withBytes(request, (stdout) =>
-        readHash({ ...start, stdout }, one.scenario, isCorrect),
+        readHash({ ...start, stdout }, testCase.scenario, isCorrect),
       ),
     );
   }
 
-  private async readDigests(one: ScenarioCase, request: StartRequest, start: Start) {
+  private async readDigests(testCase: ScenarioCase, request: StartRequest, start: Start) {
     const { posted } = this;
     if (start.kind === "trouble") return readFailedStart(start, "--digests");
-    const [expected, { sha256 = "" }] = [one.listed.digests_sha256, start];
+    const [expected, { sha256 = "" }] = [testCase.listed.digests_sha256, start];
     if (sha256 === expected) this.form = "exact";
     if (sha256 === expected || start.size === null) return digestsByHash(expected, sha256);
 

@@ -59,15 +59,15 @@ export async function checkHashes(
   // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
   const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
   for (const scenario of suite.scenarios) {
-    const given = hashes.get(scenario.id) ?? null;
-    const actual = given?.sha256 ?? null;
-    const verdict = verdictOf(scenario, given);
+    const submitted = hashes.get(scenario.id) ?? null;
+    const actual = submitted?.sha256 ?? null;
+    const verdict = verdictOf(scenario, submitted);
     const isWrong = actual !== null && actual !== scenario.sha256;
     const shouldDiagnose = isWrong && diagnosed++ < max;
     const findings = shouldDiagnose
       ? await findingsOfHash(lab, scenario, actual, registry, runContext)
       : null;
-    const actual_digests = given?.digests_sha256 ?? null;
+    const actual_digests = submitted?.digests_sha256 ?? null;
     scenarios.push({ scenario, verdict, actual, actual_digests, findings });
   }
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
@@ -103,16 +103,16 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
 /** If the hash of the digests is known, a program also fails if its run is wrong for a while but ends in the correct state. */
 function verdictOf(
   { sha256, digests_sha256 }: SuiteScenario,
-  given: SubmittedHashes | null,
+  submitted: SubmittedHashes | null,
 ): ScoredScenario["verdict"] {
-  if (given === null) return "missing";
+  if (submitted === null) return "missing";
   const { outcome } = decideCase({
     required: "hash",
-    hash: { kind: "given", sha256: given.sha256, isExpected: given.sha256 === sha256 },
+    hash: { kind: "given", sha256: submitted.sha256, isExpected: submitted.sha256 === sha256 },
     digests:
-      given.digests_sha256 === null
+      submitted.digests_sha256 === null
         ? undefined
-        : digestsByHash(digests_sha256, given.digests_sha256),
+        : digestsByHash(digests_sha256, submitted.digests_sha256),
   });
   return outcome === "passed" ? "passed" : "failed";
 }

@@ -37,7 +37,10 @@ import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
 import { requireSameSuite, type SimulatedContext } from "./suite_exam.ts";
 
-/** The exam of a posted suite in a built-in lab; null if it needs another request. `auto` takes one request more than a fixed suite. */
+/**
+ * Runs the exam on the results posted for a built-in lab. Returns null if another request is
+ * needed. The `auto` suite takes one more request than a fixed suite.
+ */
 export async function verifySimulatedSuite(
   lab: Lab,
   suite: Suite | AutoSuite,
@@ -52,54 +55,64 @@ export async function verifySimulatedSuite(
     posted,
     isAuto ? `${ENGINE_VERSION}-${suite.version}` : await suiteSha256(suite),
   );
-  const all = [...new Set([...candidatesOf(request), ...request.opening])];
-  const reader = new ScenarioReader(posted, all, request.without);
+  const allCases = [...new Set([...candidatesOf(request), ...request.opening])];
+  const reader = new ScenarioReader(posted, allCases, request.without);
   if (posted.isPart) {
-    // A part has only some outputs, which show nothing about the program.
-    await reader.readAll(new Map(all.map((one) => [one, EVERY_OUTPUT])));
+    // A partial post has too few outputs to show the program's capabilities, so only compare them.
+    await reader.readAll(new Map(allCases.map((testCase) => [testCase, EVERY_OUTPUT])));
     return null;
   }
-  const opened = await reader.readAll(planOpening(request));
-  const before = startTally(
+  const probeCases = await reader.readAll(planOpening(request));
+  const initialTally = startTally(
     request,
-    opened.map(({ outputs }) => outputs),
+    probeCases.map(({ outputs }) => outputs),
   );
-  const plan = planSuite(request, before.opening);
-  const read = await reader.readAll(plan);
+  const plan = planSuite(request, initialTally.opening);
+  const readCases = await reader.readAll(plan);
   if (posted.isPending) return null;
 
-  const scored = isAuto ? suiteOfChoice(suite, [...plan.keys()], before.opening) : suite;
+  const scored = isAuto ? suiteOfChoice(suite, [...plan.keys()], initialTally.opening) : suite;
   const isStopped = reader.timeouts.isReached;
-  const exam = await decideScenarios(lab, scored, read, { ...before, isStopped }, context);
-  const auto = isAuto && { auto: describeChoice(suite, read, before.opening, request.without) };
-  return exam && { ...exam, not_run: plan.size - read.length, ...auto };
+  const exam = await decideScenarios(
+    lab,
+    scored,
+    readCases,
+    { ...initialTally, isStopped },
+    context,
+  );
+  const auto = isAuto && {
+    auto: describeChoice(suite, readCases, initialTally.opening, request.without),
+  };
+  return exam && { ...exam, not_run: plan.size - readCases.length, ...auto };
 }
 
 async function decideScenarios(
   lab: Lab,
   suite: Suite,
-  all: readonly ReadCase[],
-  before: SuiteTally,
+  readCases: readonly ReadCase[],
+  initialTally: SuiteTally,
   context: SimulatedContext,
 ): Promise<Exam | null> {
   const { posted } = context;
   const sha256 = await suiteSha256(suite);
   const versions = await versionsOf(lab);
-  const outputs = all.map((one) => withReports(one.outputs, one, versions, context));
-  const { verdicts, tally } = decideSuite(outputs, before);
-  const results = all.map((one, i): ScenarioResult => {
+  const outputs = readCases.map((testCase) =>
+    attachReports(testCase.outputs, testCase, versions, context),
+  );
+  const { verdicts, tally } = decideSuite(outputs, initialTally);
+  const results = readCases.map((testCase, i): ScenarioResult => {
     const verdict = verdicts[i] as CaseVerdict;
     const { shownBy } = verdict;
-    const command = commandForVerdict(commandOf(posted, one), verdict);
-    const result = caseOf(one.name, command, verdict);
-    return { ...one, outputs: outputs[i] as CaseOutputs, shownBy, result };
+    const command = commandForVerdict(commandOf(posted, testCase), verdict);
+    const result = caseOf(testCase.name, command, verdict);
+    return { ...testCase, outputs: outputs[i] as CaseOutputs, shownBy, result };
   });
   const cases = results.map(({ result }) => result);
   const exam = examOf({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
     ...findingsOf(tally, lab.large !== undefined),
     ...findingsOfCases(
       lab,
-      results.map((one) => [one, one.result]),
+      results.map((caseResult) => [caseResult, caseResult.result]),
       tally.opening,
     ),
     score: scoreDocument(scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
@@ -107,30 +120,30 @@ async function decideScenarios(
   if (suiteOutcome(exam.totals) === "passed") return exam;
 
   const { explainSuite } = await import("./explain_suite.ts");
-  const found = await explainSuite(lab, exam, results, knownOffers(tally), context);
+  const explanation = await explainSuite(lab, exam, results, knownOffers(tally), context);
   if (posted.isPending) return null;
-  return { ...exam, ...found, cases: concludedCases(cases, found.conclusion ?? null) };
+  return { ...exam, ...explanation, cases: concludedCases(cases, explanation.conclusion ?? null) };
 }
 
-function withReports(
+function attachReports(
   outputs: CaseOutputs,
-  one: ScenarioCase,
+  testCase: ScenarioCase,
   versions: Versions,
   { posted, origin }: SimulatedContext,
 ): CaseOutputs {
-  const { listed, scenario } = one;
+  const { listed, scenario } = testCase;
   const subject = {
     ...subjectOfScenario(scenario),
     versions,
     reproduce: {
       ...buildDumpCommands(scenario, origin),
-      ...programLines(commandOf(posted, one), null),
+      ...programLines(commandOf(posted, testCase), null),
       expected_dump: null,
     },
   } as const;
-  const reported = (output: Output | undefined) =>
+  const attachReport = (output: Output | undefined) =>
     output?.kind === "given"
       ? withReport(output, hashReport(subject, listed, output.sha256))
       : output;
-  return { ...outputs, hash: reported(outputs.hash), dump: reported(outputs.dump) };
+  return { ...outputs, hash: attachReport(outputs.hash), dump: attachReport(outputs.dump) };
 }

@@ -25,7 +25,10 @@ export interface SimulatedContext extends SuiteContext {
   expectedOf(scenario: Scenario): Promise<Expected>;
 }
 
-/** Starts are named by position, so those of another version of the suite would be taken for other cases. */
+/**
+ * Executions are named by position, so results from another version of the suite would be
+ * attributed to the wrong cases.
+ */
 export function requireSameSuite(posted: PostedSuite, version: string): void {
   posted.keepNote("suite", version);
   if ((posted.note("suite") ?? version) === version) return;

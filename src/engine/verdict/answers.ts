@@ -49,14 +49,17 @@ export function headOf({ stdout }: Start): string {
   return stdout ? (latin1Text(stdout.subarray(0, HEAD_BYTES)).split("\0", 1)[0] as string) : "";
 }
 
-/** Whether two starts ended well, and printed the same as far as both are known. */
+/** Whether two executions succeeded and printed the same output, as far as it is known. */
 export function isSameOutput(a: Start, b: Start | undefined): boolean {
   if (a.kind !== "output" || b?.kind !== "output") return false;
   if (a.sha256 !== undefined && b.sha256 !== undefined) return a.sha256 === b.sha256;
   return sizeOfOutput(a) === sizeOfOutput(b) && headOf(a) === headOf(b);
 }
 
-/** Whether a start with `flag` has the exit code, output and panic line of the start with {@link UNKNOWN_FLAG}, apart from the names. */
+/**
+ * Whether an execution with `flag` has the same exit code, output and panic line as the one with
+ * {@link UNKNOWN_FLAG}, apart from the flag names.
+ */
 export function isSameAnswer(start: Start, flag: string, unknown: Start): boolean {
   // Go's `flag` names a flag with one dash.
   const mask = (text: string) =>
@@ -66,9 +69,9 @@ export function isSameAnswer(start: Start, flag: string, unknown: Start): boolea
   const [size, unknownSize] = [sizeOfOutput(start) ?? 0, sizeOfOutput(unknown) ?? 0];
   const mentions = (unknownSize - size) / (UNKNOWN_FLAG.length - flag.length);
   if (mentions < 0 || !Number.isInteger(mentions)) return false;
-  // The two starts may be of different cases, and so have other hashes.
-  const [head = "", unknownHead = ""] = [start, unknown].map((one) =>
-    mask(headOf(one)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
+  // The two executions may come from different cases, so mask their hashes.
+  const [head = "", unknownHead = ""] = [start, unknown].map((compared) =>
+    mask(headOf(compared)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
   );
   if (unknownSize <= HEAD_BYTES) return head === unknownHead;
   // The head may end within a name or a hash, which then isn't masked.
@@ -78,8 +81,9 @@ export function isSameAnswer(start: Start, flag: string, unknown: Start): boolea
 }
 
 /**
- * Whether a start with `flag`, which gave nothing usable, shows that the program doesn't have it. `run` starts the same case with more
- * flags, or none; it gives undefined if a job must first do that.
+ * Whether an execution with `flag` that gave no usable output shows that the flag is unsupported.
+ * `run` reruns the same case with the given extra flags, if any. It returns undefined if a job has
+ * yet to do that.
  */
 export async function answersAsWithoutFlag(
   run: (more: string) => Promise<Start | undefined>,

@@ -17,7 +17,7 @@ import {
   sizeOfOutput,
 } from "./outputs.ts";
 
-/** The starts of one case, and which outputs they amount to. start_plan.ts chooses them. */
+/** Derives a case's outputs from its executions, which start_plan.ts chooses. */
 
 export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "assumesDumpFlag"> {
   readonly flags: string;
@@ -39,26 +39,26 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
 
 /** A case of a user's own lab. A program gets no flags for an input file, so it has no digests there. */
 export function plannedCaseOf(
-  one: RecordedCase,
+  testCase: RecordedCase,
   wantsDigests: boolean,
   command: string,
 ): PlannedCase {
-  const required = requiredOutput(command, one);
-  const input = one.input && (one.isRejected ? "invalid" : "valid");
+  const required = requiredOutput(command, testCase);
+  const input = testCase.input && (testCase.isRejected ? "invalid" : "valid");
   const outputs: OutputName[] = required === "either" ? ["hash", "dump"] : [required];
   if (wantsDigests && !input) outputs.push("digests");
   return {
-    flags: one.flags,
+    flags: testCase.flags,
     required,
     input,
     outputs,
-    writesFile: writesFile(command, one),
-    mayNeedDump: required === "either" && (one.mayNeedDump || one.mayHaveFormerRules),
-    assumesDumpFlag: needsDumpFlag(command, one),
+    writesFile: writesFile(command, testCase),
+    mayNeedDump: required === "either" && (testCase.mayNeedDump || testCase.mayHaveFormerRules),
+    assumesDumpFlag: needsDumpFlag(command, testCase),
   };
 }
 
-/** Repeats of the start for the hash. Two runs of a nondeterministic program may agree by chance. */
+/** Repeats of the hash execution. Two runs of a nondeterministic program may agree by chance. */
 export const REPEATS = ["again", "again2", "again3", "again4"] as const;
 
 export type StartName =
@@ -73,28 +73,35 @@ export type StartName =
   | "bare-dump"
   | "bare-unknown";
 
-/** A start, and its output as it reads alone. */
+/** An execution and its output, interpreted without regard to the case's other executions. */
 export interface StartResult {
   readonly start: Start;
   readonly output?: Output | undefined;
 }
 
-/** null for a start that the runner can't give, or not yet. */
+/** An entry is null if the runner can't provide that execution, or can't yet. */
 export type CaseStarts = Readonly<Partial<Record<StartName, StartResult | null>>>;
 
-/** The start that shows most of the final state. */
+/** The execution that reveals the most about the final state. */
 export function stateIn({ dump, hash }: CaseStarts): StartResult | null | undefined {
-  return [dump, hash].find((one) => one?.output?.kind === "given") ?? dump ?? hash;
+  return [dump, hash].find((result) => result?.output?.kind === "given") ?? dump ?? hash;
 }
 
-/** The outputs of a case so far. `probed` is another case of the program, with a start for an unknown flag. */
-export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseStarts): CaseOutputs {
+/**
+ * Derives a case's outputs from its executions so far. `probed` is another case of the same program
+ * that has an execution with an unknown flag.
+ */
+export function outputsOf(
+  testCase: PlannedCase,
+  starts: CaseStarts,
+  probed?: CaseStarts,
+): CaseOutputs {
   const optional = (name: OutputName): Output | undefined => {
     const result = starts[name];
     const isUnknown =
-      isDoubtful(one, starts, name) &&
-      [starts, probed].some((other) => answersAsToUnknownFlag(one, starts, name, other));
-    const isRedirected = one.writesFile && name === "digests" && isEmpty(result?.start);
+      isDoubtful(testCase, starts, name) &&
+      [starts, probed].some((other) => answersAsToUnknownFlag(testCase, starts, name, other));
+    const isRedirected = testCase.writesFile && name === "digests" && isEmpty(result?.start);
     // The program may have a flag of that name for another purpose, such as saving a file.
     const changesNothing =
       result &&
@@ -102,15 +109,17 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
       isSameOutput(result.start, starts.hash.start);
     const output =
       isUnknown || isRedirected || changesNothing ? declined(name, result?.output) : result?.output;
-    return one.isLarge ? withRefusedSize(result, output) : output;
+    return testCase.isLarge ? withRefusedSize(result, output) : output;
   };
-  const hash = hashOf(one, starts);
-  const dump = isDumpDue(one, hash) ? (starts.perturbed?.output ?? optional("dump")) : undefined;
-  const flags = one.scenario ? optionalFlagsOf(one.scenario) : [];
+  const hash = hashOf(testCase, starts);
+  const dump = isDumpDue(testCase, hash)
+    ? (starts.perturbed?.output ?? optional("dump"))
+    : undefined;
+  const flags = testCase.scenario ? optionalFlagsOf(testCase.scenario) : [];
   const outputs = {
-    required: one.required,
-    input: one.input,
-    isProbe: one.isProbe,
+    required: testCase.required,
+    input: testCase.input,
+    isProbe: testCase.isProbe,
     flags,
     hash,
     dump,
@@ -124,7 +133,7 @@ export function outputsOf(one: PlannedCase, starts: CaseStarts, probed?: CaseSta
     : {
         ...outputs,
         refusesFlags: refusesFlags(starts, flags),
-        assumesDumpFlag: one.assumesDumpFlag,
+        assumesDumpFlag: testCase.assumesDumpFlag,
       };
 }
 
@@ -135,19 +144,19 @@ export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): 
 }
 
 /** Whether an answer to an optional flag may be what the program does for any unknown flag, such as a panic or its usage. */
-export function isDoubtful(one: PlannedCase, starts: CaseStarts, name: OutputName): boolean {
+export function isDoubtful(testCase: PlannedCase, starts: CaseStarts, name: OutputName): boolean {
   const { start, output } = starts[name] ?? {};
-  if (name === one.required || start === undefined) return false;
+  if (name === testCase.required || start === undefined) return false;
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
   const hash = starts.hash?.output;
   // In a user's own lab, a dump may be text, from a program that ignores --dump.
-  if (one.scenario === undefined && hash?.kind !== "given") return false;
+  if (testCase.scenario === undefined && hash?.kind !== "given") return false;
   return !isBinary(start) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
 }
 
 function answersAsToUnknownFlag(
-  one: PlannedCase,
+  testCase: PlannedCase,
   starts: CaseStarts,
   name: OutputName,
   probed: CaseStarts | undefined,
@@ -155,7 +164,7 @@ function answersAsToUnknownFlag(
   const [result, unknown] = [starts[name], probed?.unknown?.start];
   if (!result || !probed || !unknown) return false;
   if (isSameAnswer(result.start, `--${name}`, unknown)) return true;
-  if (one.scenario !== undefined)
+  if (testCase.scenario !== undefined)
     return (
       isSameOutput(result.start, starts.hash?.start) && isSameOutput(unknown, probed.hash?.start)
     );
@@ -183,7 +192,7 @@ function withIgnoredDigests(starts: CaseStarts, output: Output | undefined): Out
   return { ...output, failure: { ...output.failure, message }, isIgnored: true };
 }
 
-function hashOf(one: PlannedCase, starts: CaseStarts): Output | undefined {
+function hashOf(testCase: PlannedCase, starts: CaseStarts): Output | undefined {
   if (!starts.hash) return undefined;
   const { start, output } = starts.hash;
   if (output?.kind === "given") {
@@ -192,10 +201,10 @@ function hashOf(one: PlannedCase, starts: CaseStarts): Output | undefined {
     );
     return other?.kind === "given" ? { ...output, varies: true } : (other ?? output);
   }
-  if (one.mayNeedDump && mayBeMissingFlag(start)) return declined("hash", output);
+  if (testCase.mayNeedDump && mayBeMissingFlag(start)) return declined("hash", output);
   // A program that always writes its dump has no hash, however wrong that dump is.
   if (isSameOutput(start, starts.dump?.start) && isBinary(start)) return declined("hash", output);
-  return one.isLarge ? withRefusedSize(starts.hash, output) : output;
+  return testCase.isLarge ? withRefusedSize(starts.hash, output) : output;
 }
 
 function withRefusedSize(result: StartResult | null | undefined, output: Output | undefined) {

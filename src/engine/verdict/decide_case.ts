@@ -13,7 +13,7 @@ import {
   type Output,
 } from "./outputs.ts";
 
-/** The rule that decides whether a program passes a case, whoever ran it. */
+/** Decides whether a program passes a case. All runners share this rule. */
 
 export interface CaseVerdict
   extends Pick<
@@ -26,15 +26,21 @@ export interface CaseVerdict
 
 /** Facts about the program from the other cases of a suite. */
 export interface ProgramTraits extends FlagSettings {
-  /** It must give these outputs in all cases, or some would silently go unchecked. */
+  /** An output that is supported in one case is required in all, or some would go unchecked. */
   readonly offers: Offers;
-  /** Whether it answered --dump only where its hash is wrong. It fails those cases anyway, and trouble in the rest would hide that. */
+  /**
+   * Whether --dump worked only in cases with a wrong hash. Those cases fail anyway, and reporting a
+   * missing dump for all the others would bury them.
+   */
   readonly dumpsOnlyFailures?: boolean;
-  /** Required flags of scenarios that change none of its hashes. Only needed where no expected hash shows that. */
+  /**
+   * Required scenario flags that change none of the program's hashes. Only needed when there is no
+   * expected hash to reveal that.
+   */
   readonly ignored?: readonly string[];
-  /** What the opening cases of the plan showed. */
+  /** The capabilities that the probes detected. */
   readonly opening: Offers;
-  /** Whether it accepted a valid input; null if it got none. */
+  /** Whether the program accepted a valid input; null if it was given none. */
   readonly acceptsInput: boolean | null;
 }
 
@@ -53,7 +59,7 @@ const PASSED: CaseVerdict = {
   shownBy: null,
 };
 
-/** A program passes if it gives its final state, and every output that it offers is correct. */
+/** A program passes if it outputs its final state, and every output that it supports is correct. */
 export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseVerdict {
   if (outputs.input === "invalid") return decideRejection(outputs.dump, traits);
   const [hash, dump, digests] = OUTPUT_NAMES.map((name) => givenOutput(outputs, name));
@@ -67,15 +73,16 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
       isDeclined(outputs.dump) &&
       traits.dumpsOnlyFailures &&
       !traits.required.includes(name));
-  const broken = OUTPUT_NAMES.find(
+  const failedOutputName = OUTPUT_NAMES.find(
     (name) => failureIn(outputs, name) !== null && (name === outputs.required || !mayDecline(name)),
   );
-  // An exam wouldn't have asked for the dump.
-  if (broken === "hash" && isDeclined(outputs.hash)) return decideBroken(outputs, broken);
+  // Report a declined hash first, because an exam wouldn't have gone on to request the dump.
+  if (failedOutputName === "hash" && isDeclined(outputs.hash))
+    return decideFailedOutput(outputs, failedOutputName);
   const listing = digests?.check && { listing: digests.check };
   const wrongState = decideState(outputs, offers, hash, dump);
   if (wrongState !== null) return { ...wrongState, ...listing };
-  if (broken !== undefined) return decideBroken(outputs, broken);
+  if (failedOutputName !== undefined) return decideFailedOutput(outputs, failedOutputName);
   if (digests?.isExpected === false) return { ...mismatch("digests", state, null), ...listing };
 
   const unmet = OUTPUT_NAMES.find(
@@ -83,21 +90,24 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
       traits.required.includes(name) &&
       (offers[name] !== "offered" || outputs[name]?.kind === "skipped"),
   );
-  if (unmet !== undefined) return decideUnmet(outputs, unmet);
+  if (unmet !== undefined) return decideUnmetRequirement(outputs, unmet);
   const ignored = outputs.flags?.find((flag) => traits.ignored?.includes(flag));
   if (ignored !== undefined)
     return mismatch("hash", state, `--${ignored} is required, but the program ignores it`);
   return { ...PASSED, report: state.report ?? null, note: noteOnPass(outputs), ...listing };
 }
 
-/** A verdict as reports have it. */
+/** Converts a verdict to a case in the report. */
 export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
   const { shownBy, outcome, ...findings } = verdict;
   const output = findings.trouble && shownBy && { trouble_in: shownBy };
   return { name, outcome, command, ...findings, ...output, seconds: null };
 }
 
-/** The command that shows a verdict in a built-in lab. A mismatch keeps the plain one, to which reports add the flag. */
+/**
+ * The command that reproduces a verdict in a built-in lab. For a mismatch this is the plain
+ * command, because reports add the output flag themselves.
+ */
 export function commandForVerdict(command: string, { trouble, shownBy }: CaseVerdict): string {
   return trouble === null || shownBy === "hash" ? command : `${command} --${shownBy}`;
 }
@@ -108,13 +118,13 @@ function failureIn(outputs: CaseOutputs, name: OutputName): RunFailure | null {
   return output?.kind === "failed" ? output.failure : null;
 }
 
-function decideBroken(outputs: CaseOutputs, name: OutputName): CaseVerdict {
+function decideFailedOutput(outputs: CaseOutputs, name: OutputName): CaseVerdict {
   const verdict = runFailure(name, failureIn(outputs, name) as RunFailure);
   if (name === outputs.required || !isDeclined(outputs[name])) return verdict;
   return { ...verdict, note: `the program offers its ${name} in other cases, so it must in all` };
 }
 
-function decideUnmet(outputs: CaseOutputs, name: OutputName): CaseVerdict {
+function decideUnmetRequirement(outputs: CaseOutputs, name: OutputName): CaseVerdict {
   const output = outputs[name];
   const why = output?.kind === "skipped" ? output.why : "no case of this exam compares that output";
   const { message, stderr } = failureIn(outputs, name) ?? badOutput(why);
@@ -128,10 +138,13 @@ function decideUnmet(outputs: CaseOutputs, name: OutputName): CaseVerdict {
 
 const NO_ANSWER = badOutput("neither a hash nor a dump was given");
 
-/** Prefers a crash to a refusal, because it says more. */
+/**
+ * Decides a case with neither a hash nor a dump. Reports a crash in preference to a refusal,
+ * because it is more informative.
+ */
 function decideWithoutState(outputs: CaseOutputs, offers: Offers): CaseVerdict {
   const failed = OUTPUT_NAMES.filter((name) => failureIn(outputs, name) !== null);
-  const name = failed.find((one) => !isDeclined(outputs[one])) ?? failed[0] ?? "dump";
+  const name = failed.find((outputName) => !isDeclined(outputs[outputName])) ?? failed[0] ?? "dump";
   const failure = failureIn(outputs, name) ?? NO_ANSWER;
   const lacksFlag = outputs.refusesFlags && outputs.flags?.some((flag) => lacks(offers, flag));
   if (!lacksFlag || failure.kind === "refused") return runFailure(name, failure);
@@ -173,14 +186,14 @@ function decideState(
     hash,
     failure && `the wrong field is unknown: ${failure.message}`,
   );
-  // The next step asks for --dump if that matters.
+  // The note is only a detail, because the report's next step asks for --dump where it would help.
   const detail_notes = verdict.note === null ? [] : [verdict.note];
   if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
   const reason = errorSummary(failure?.stderr ?? "");
   return reason === "" ? verdict : { ...verdict, note: `${verdict.note} (${reason})` };
 }
 
-/** The printed hash isn't that of the dump, so at least one of them is wrong. */
+/** Decides a case whose printed hash doesn't match its dump, so that at least one is wrong. */
 function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict {
   const why =
     hash.sha256 === EMPTY_SHA256
@@ -198,7 +211,7 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
       "the wrong field is unknown: with --dump, the program was correct, but its hash changes between runs";
     return { ...mismatch("hash", hash, note), dump_fault: "other-hash" };
   }
-  // The state is correct. As with a newline after the hash, only the way of printing it is wrong.
+  // The state is correct, so treat this as malformed output, like a newline after the hash.
   const message = `the program printed the hash ${hash.sha256}, but its --dump has ${dump.sha256}, which is correct`;
   const failure = badOutput(hash.sha256 === EMPTY_SHA256 ? `${message}: ${why}` : message);
   return { ...runFailure("hash", failure), dump_fault: "other-hash" };
@@ -225,7 +238,7 @@ function noteOnPass(outputs: CaseOutputs): string | null {
     if (output?.kind === "failed" && output.isIgnored) return [];
     const failure = failureIn(outputs, name);
     if (failure === null || failure.kind === "refused") return [];
-    // Only a built-in lab prescribes a form for digests, so only there is other output worth a remark.
+    // Only built-in labs prescribe a digest format, so only they get a note on malformed output.
     const isPrescribed = name === "digests" && outputs.required !== "dump";
     if (failure.kind === "bad-output" && !isPrescribed) return [];
     return `the ${name} ${name === "digests" ? "were" : "was"} not compared: ${failure.message}`;

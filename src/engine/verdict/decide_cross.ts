@@ -149,7 +149,7 @@ export function afterSecondRun(first: Case, second: Case | null): Case {
  * pass alone, and agree.
  */
 export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
-  const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
+  const find = (outcome: Case["outcome"]) => row.find((testCase) => testCase?.outcome === outcome);
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
   const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];

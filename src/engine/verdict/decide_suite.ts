@@ -21,20 +21,22 @@ import {
 } from "./outputs.ts";
 import { STOPPED_NOTE } from "./timeouts.ts";
 
-/** The rules that need all cases of a suite. */
+/** Verdict rules that depend on all the cases of a suite. */
 
-/** The totals of a program's cases. They stay small, so that a long suite can be decided in parts. */
+/**
+ * Running totals for a program's cases. They stay small, so a long suite can be decided in batches.
+ */
 export interface SuiteTally extends ProgramTraits {
   readonly compared: Compared;
   readonly firstRejection: RunFailure | null;
-  /** The number of cases with a final state, and that state if all have the same. */
+  /** How many cases produced a final state, and that state if it was always the same. */
   readonly states: number;
   readonly onlyState: GivenOutput | null;
-  /** Whether it refused a start in a user's own lab that had --dump. */
+  /** Whether the program refused an execution with --dump in a custom lab. */
   readonly refusedDumpFlag?: boolean;
-  /** Flags that may mean something else to it. */
+  /** Flags that the program may use for another purpose. */
   readonly unusableFlags?: readonly string[];
-  /** Whether too many of its cases timed out. */
+  /** Whether the suite stopped early because too many cases timed out. */
   readonly isStopped?: boolean;
 }
 
@@ -46,20 +48,20 @@ export const EMPTY_TALLY: SuiteTally = {
   onlyState: null,
 };
 
-/** The tally before the first case that counts. `opened` has the outputs of the plan's opening cases. */
+/** Builds the initial tally from the outputs of the probes, before any case has been counted. */
 export function startTally(
   { required, without }: FlagSettings,
-  opened: readonly CaseOutputs[] = [],
+  probeOutputs: readonly CaseOutputs[] = [],
 ): SuiteTally {
-  const opening = opened.reduce(offersAfter, untriedOffers({ without }));
-  // A scenario's flag is only reported as refused if a case that counts has it.
+  const opening = probeOutputs.reduce(offersAfter, untriedOffers({ without }));
+  // Keep only the outputs. A scenario flag is reported as refused only if a counted case uses it.
   const outputs = Object.entries(opening).filter(([name]) =>
-    OUTPUT_NAMES.some((one) => one === name),
+    OUTPUT_NAMES.some((outputName) => outputName === name),
   );
   return { ...EMPTY_TALLY, required, without, opening, offers: Object.fromEntries(outputs) };
 }
 
-/** Everything that is known about the program's flags, for further starts. */
+/** The capabilities learned from both the probes and the cases, for planning more executions. */
 export function knownOffers({ opening, offers }: SuiteTally): Offers {
   return { ...opening, ...offers };
 }
@@ -70,22 +72,26 @@ export interface SuiteVerdict {
   readonly tally: SuiteTally;
 }
 
-/** Decides each case in the light of all others. `before` is the tally of the suite's earlier parts. */
+/**
+ * Decides each case, taking all the others into account. `before` is the tally of earlier batches.
+ */
 export function decideSuite(cases: readonly CaseOutputs[], before = EMPTY_TALLY): SuiteVerdict {
-  const tally = cases.reduce(withCase, before);
-  const verdicts = cases.map((one) => decideCase(one, tally));
+  const tally = cases.reduce(addCaseToTally, before);
+  const verdicts = cases.map((caseOutputs) => decideCase(caseOutputs, tally));
   return {
     verdicts,
     tally: { ...tally, unusableFlags: findUnusableFlags(cases, verdicts, tally) },
   };
 }
 
-/** Whether the program's rejections can only pass if it accepts one of the lab's other valid inputs. */
+/**
+ * Whether the program has yet to accept a valid input, without which its rejections prove nothing.
+ */
 export function needsValidInput({ firstRejection, acceptsInput }: SuiteTally): boolean {
   return firstRejection !== null && acceptsInput !== true;
 }
 
-function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
+function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   const compared = { ...tally.compared };
   if (outputs.input === "invalid") {
     const failure = outputs.dump?.kind === "failed" ? outputs.dump.failure : null;
@@ -113,7 +119,7 @@ function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   };
 }
 
-/** The members of an exam that say how much its verdict is worth. */
+/** Builds the exam fields that say what was and wasn't compared, with any caveats. */
 export function findingsOf(
   tally: SuiteTally,
   hasLargeRun = false,
@@ -131,7 +137,10 @@ export function findingsOf(
   };
 }
 
-/** Programs that only print their usage agree with each other in every case. */
+/**
+ * Warns if every case gave the same output. Programs that only print their usage would otherwise
+ * appear to agree with each other.
+ */
 function noteOnSameOutput({ states, onlyState, compared: { cases } }: SuiteTally): string | null {
   if (states < 2 || onlyState === null) return null;
   const { text, sha256 } = onlyState;
@@ -143,19 +152,24 @@ function noteOnSameOutput({ states, onlyState, compared: { cases } }: SuiteTally
 
 function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string | null {
   if (firstRejection === null || acceptsInput !== null) return null;
-  const said = errorSummary(firstRejection.stderr);
-  const first = said === "" ? "has no error output" : `says: ${said}`;
+  const summary = errorSummary(firstRejection.stderr);
+  const first = summary === "" ? "has no error output" : `says: ${summary}`;
   return `no valid input shows that the program accepts anything. Its first rejection ${first}`;
 }
 
-/** The large run is an extra, which a program may be too slow for, or refuse for its size. Any other failure in it counts. */
+/**
+ * Classifies the result of the large run. That run is optional, so a program may time out or refuse
+ * it for its size. Any other failure counts.
+ */
 export function largeRunOf(
   result: Pick<Case, "trouble" | "cross"> | null,
 ): NonNullable<Compared["large_run"]> {
   if (result === null) return "not-run";
   const { trouble, cross } = result;
-  const failures = [trouble, ...(cross?.failures ?? []).map((one) => one.trouble)];
-  const isSkipped = failures.every((one) => one?.kind === "timed-out" || one?.kind === "refused");
+  const failures = [trouble, ...(cross?.failures ?? []).map((failure) => failure.trouble)];
+  const isSkipped = failures.every(
+    (failure) => failure?.kind === "timed-out" || failure?.kind === "refused",
+  );
   if (!isSkipped || cross?.differences.length) return "compared";
   return trouble?.kind === "refused" ? "refused" : "timed-out";
 }
@@ -172,11 +186,12 @@ export function suiteOutcome(
   return (passed || known_failing) && !isUnfinished ? "passed" : "trouble";
 }
 
-const BY_WEIGHT: readonly SuiteOutcome[] = ["trouble", "failed"];
+const BY_SEVERITY: readonly SuiteOutcome[] = ["trouble", "failed"];
 
-/** The outcome of the programs of one exam. It is `passed` exactly if that is the status of each. */
+/** The combined outcome for all programs in an exam: `passed` if and only if each one passed. */
 export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
-  // With --fail-fast, one program's failure leaves the others unfinished, and is still the verdict.
+  // With --fail-fast, one program's failure leaves the others unfinished. Report that failure, not
+  // the unfinished suites.
   const hasFailure = exams.some((exam) => countBadCases(exam) > 0);
   const outcomes = exams.map((exam) =>
     suiteOutcome(
@@ -184,5 +199,5 @@ export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
       hasFailure ? exam.interrupted !== undefined : statusOf(exam) !== "passed",
     ),
   );
-  return BY_WEIGHT.find((outcome) => outcomes.includes(outcome)) ?? "passed";
+  return BY_SEVERITY.find((outcome) => outcomes.includes(outcome)) ?? "passed";
 }

@@ -38,7 +38,11 @@ const SIGNALS: Readonly<Record<string, number>> = {
 export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
 
 /** Why a process gave no output to compare; null if it ended well. */
-export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): RunFailure | null {
+export function failureOf(
+  end: ProcessEnd,
+  stderr: string,
+  caseKind: CaseKind = {},
+): RunFailure | null {
   const failure = (kind: RunFailure["kind"], message: string) => ({ kind, message, stderr });
   const { code } = end;
   // Some sanitizers let the program go on, and end with 0.
@@ -49,20 +53,20 @@ export function failureOf(end: ProcessEnd, stderr: string, one: CaseKind = {}): 
   if (code === SHELL.notFound || code === SHELL.notExecutable) {
     return failure("not-started", `the shell could not run the program (exit code ${code})`);
   }
-  if (one.input === undefined) {
+  if (caseKind.input === undefined) {
     const isUsageError = code === USAGE_EXIT_CODE || (code === 1 && GO_RUN_REFUSAL.test(stderr));
     if (isUsageError && crashIn(stderr) === null) {
       return failure("refused", `the program refused its flags (exit code ${USAGE_EXIT_CODE})`);
     }
-  } else if (one.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
-    const what = one.isRejected ? "the input" : "a valid input";
+  } else if (caseKind.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
+    const what = caseKind.isRejected ? "the input" : "a valid input";
     return failure("rejected", `the program rejected ${what} (exit code ${shellCodeOf(end)})`);
   }
   if (code === SHELL.timedOut)
     return failure("timed-out", "the program was stopped by a time limit; expected it to end");
   if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
     return failure("bad-output", "the program was stopped because it wrote too much");
-  const expected = one.isRejected ? describeRejection(one, stderr) : "exit code 0";
+  const expected = caseKind.isRejected ? describeRejection(caseKind, stderr) : "exit code 0";
   return failure("crashed", `the program ${describeEnd(end)}; expected ${expected}`);
 }
 
@@ -79,7 +83,10 @@ export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
 export function describeEnd({ code, signal }: ProcessEnd): string {
   if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
   const name =
-    signal ?? Object.keys(SIGNALS).find((one) => shellCodeOf({ code: null, signal: one }) === code);
+    signal ??
+    Object.keys(SIGNALS).find(
+      (candidate) => shellCodeOf({ code: null, signal: candidate }) === code,
+    );
   return name === undefined ? `ended with exit code ${code}` : `was killed by ${name}`;
 }
 

@@ -17,15 +17,15 @@ export function mayBeMissingFlag(start: Start): boolean {
 /** Turns a mismatch into an error if the program gives what 0.8.0 would expect. It never makes a pass. */
 export async function withDoubtOnRules(
   manifest: Manifest | null,
-  one: RecordedCase,
+  testCase: RecordedCase,
   outputs: CaseOutputs,
   startWithDumpFlag: () => Promise<Start | undefined>,
 ): Promise<CaseOutputs> {
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
-  const former = formerHashOf(manifest, one);
+  const former = formerHashOf(manifest, testCase);
   if (former === null || state?.isExpected !== false) return outputs;
   const start = state.sha256 === former ? undefined : await startWithDumpFlag();
-  const given = start ? await readDump(start) : state;
-  if (given.kind !== "given" || given.sha256 !== former) return outputs;
+  const dumpOutput = start ? await readDump(start) : state;
+  if (dumpOutput.kind !== "given" || dumpOutput.sha256 !== former) return outputs;
   return { required: "dump", dump: uncheckedOutput(UNDECIDED) };
 }

@@ -13,9 +13,9 @@ export type HashedScenario = Pick<CaseEvidence, "scenario" | "final">;
  */
 export async function findIgnoredFlags(
   lab: Lab,
-  seen: readonly HashedScenario[],
+  hashedRuns: readonly HashedScenario[],
 ): Promise<{ ignored_flags?: string[] }> {
-  const wrong = seen
+  const wrong = hashedRuns
     .filter(({ final }) => final?.agrees === false)
     .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (wrong.length === 0) return {};
@@ -26,7 +26,7 @@ export async function findIgnoredFlags(
       scenario.query.some(([name]) => names.includes(name));
     if (!wrong.every(usesOne)) continue;
     // The short failures come first, so that another bug costs few simulations.
-    const passed = seen.filter((one) => one.final?.agrees && usesOne(one));
+    const passed = hashedRuns.filter((run) => run.final?.agrees && usesOne(run));
     if (await areHashesWithout(names, [...wrong, ...passed]))
       return { ignored_flags: some.map(([, { flag }]) => flag) };
   }
@@ -35,9 +35,9 @@ export async function findIgnoredFlags(
 
 async function areHashesWithout(
   names: readonly string[],
-  seen: readonly HashedScenario[],
+  hashedRuns: readonly HashedScenario[],
 ): Promise<boolean> {
-  for (const { scenario, final } of seen) {
+  for (const { scenario, final } of hashedRuns) {
     if ((await hashWithout(names, scenario)) !== final?.sha256) return false;
   }
   return true;
@@ -61,31 +61,32 @@ const MAX_TRIED_SCENARIOS = 8;
 
 /**
  * The required flags of scenarios that a program ignores, whatever its rules: it gives the same hash without the flag, in scenarios
- * where Assay doesn't. `seen` are the hashes of the exam, and `program` is run for more.
+ * where Assay doesn't. `knownHashes` are the hashes of the exam, and `program` is run for more.
  */
 export async function findIgnoredRequirements(
   lab: Lab,
   required: readonly string[],
-  seen: ReadonlyMap<Scenario, string>,
+  knownHashes: ReadonlyMap<Scenario, string>,
   probes: readonly Scenario[],
   program: Pick<HashProbe, "hash" | "prepare">,
 ): Promise<string[]> {
   const ignored: string[] = [];
   for (const [name, { flag }] of Object.entries(lab.parameters)) {
     if (!required.includes(flag.slice(2))) continue;
-    const candidates = [...seen.keys(), ...probes].filter(({ query }) =>
-      query.some(([given]) => given === name),
+    const candidates = [...knownHashes.keys(), ...probes].filter(({ query }) =>
+      query.some(([parameter]) => parameter === name),
     );
     const telling = await findTellingRuns(name, candidates);
     // Assay's own hash shows the flag's effect without another run.
     let hasEffect =
-      telling.length === 0 || telling.some(({ scenario, sha256 }) => seen.get(scenario) === sha256);
+      telling.length === 0 ||
+      telling.some(({ scenario, sha256 }) => knownHashes.get(scenario) === sha256);
     if (!hasEffect && !program.prepare(telling.flatMap(({ scenario, plain }) => [scenario, plain])))
       continue;
     for (const { scenario, plain } of telling) {
       if (hasEffect) break;
-      const given = seen.get(scenario) ?? (await program.hash(scenario));
-      hasEffect = given === null || given !== (await program.hash(plain));
+      const actualHash = knownHashes.get(scenario) ?? (await program.hash(scenario));
+      hasEffect = actualHash === null || actualHash !== (await program.hash(plain));
     }
     if (!hasEffect) ignored.push(flag.slice(2));
   }
@@ -94,14 +95,15 @@ export async function findIgnoredRequirements(
 
 /** The first scenarios whose expected hash depends on a parameter, each with the scenario that lacks it. */
 async function findTellingRuns(name: string, scenarios: readonly Scenario[]) {
-  const found: { scenario: Scenario; plain: Scenario; sha256: string | null }[] = [];
+  const tellingRuns: { scenario: Scenario; plain: Scenario; sha256: string | null }[] = [];
   for (const scenario of scenarios) {
-    if (found.length === MAX_TRIED_SCENARIOS) break;
+    if (tellingRuns.length === MAX_TRIED_SCENARIOS) break;
     const plain = scenarioWithout([name], scenario);
     const sha256 = scenario.listed?.sha256 ?? (await expectedHash(scenario));
-    if (plain && (await expectedHash(plain)) !== sha256) found.push({ scenario, plain, sha256 });
+    if (plain && (await expectedHash(plain)) !== sha256)
+      tellingRuns.push({ scenario, plain, sha256 });
   }
-  return found;
+  return tellingRuns;
 }
 
 /** All subsets, the smallest first. */

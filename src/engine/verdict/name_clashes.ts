@@ -11,24 +11,33 @@ export function findUnusableFlags(
   { opening, required }: ProgramTraits,
 ): string[] {
   const passes = (i: number) => verdicts[i]?.outcome === "passed";
-  const hashOf = (one: CaseOutputs) => givenOutput(one, "hash");
+  const hashOf = (caseOutputs: CaseOutputs) => givenOutput(caseOutputs, "hash");
   const works = {
-    dump: (one: CaseOutputs) =>
-      one.dump?.kind === "given" && one.dump.sha256 === hashOf(one)?.sha256,
-    digests: (one: CaseOutputs) => one.digests?.kind === "given",
+    dump: (caseOutputs: CaseOutputs) =>
+      caseOutputs.dump?.kind === "given" && caseOutputs.dump.sha256 === hashOf(caseOutputs)?.sha256,
+    digests: (caseOutputs: CaseOutputs) => caseOutputs.digests?.kind === "given",
   };
   const outputs = (["dump", "digests"] as const).filter(
     (name) =>
       !cases.some(works[name]) &&
-      cases.some((one, i) => verdicts[i]?.shownBy === name && (name === "digests" || hashOf(one))),
+      cases.some(
+        (caseOutputs, i) =>
+          verdicts[i]?.shownBy === name && (name === "digests" || hashOf(caseOutputs)),
+      ),
   );
-  const flags = [...new Set(cases.flatMap((one) => (one.isProbe && one.flags) || []))].filter(
+  const flags = [
+    ...new Set(cases.flatMap((caseOutputs) => (caseOutputs.isProbe && caseOutputs.flags) || [])),
+  ].filter(
     (name) =>
       opening[name] === "offered" &&
       cases.some((_, i) => passes(i)) &&
-      cases.some((one, i) => one.isProbe && !passes(i) && !isWrongByCourse(verdicts[i])) &&
-      !cases.some((one, i) => one.isProbe && one.flags?.includes(name) && passes(i)) &&
-      cases.every((one, i) => one.flags?.includes(name) || passes(i)),
+      cases.some(
+        (caseOutputs, i) => caseOutputs.isProbe && !passes(i) && !isWrongByCourse(verdicts[i]),
+      ) &&
+      !cases.some(
+        (caseOutputs, i) => caseOutputs.isProbe && caseOutputs.flags?.includes(name) && passes(i),
+      ) &&
+      cases.every((caseOutputs, i) => caseOutputs.flags?.includes(name) || passes(i)),
   );
   return [...outputs, ...flags].filter((name) => !required.includes(name));
 }

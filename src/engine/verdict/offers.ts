@@ -1,27 +1,31 @@
 import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.ts";
 
 /**
- * Says which outputs and optional flags a program has. The keys are their names without dashes, such as `dump` and `outage`.
- * One is missing only if the program declined it wherever it was tried. One that wasn't tried has no entry.
+ * The outputs and optional flags that a program supports, keyed by name without dashes, such as
+ * `dump` and `outage`. A capability is `missing` only if the program declined it every time it was
+ * tried. Untried capabilities have no entry.
  */
 export type Offers = Readonly<Record<string, Offer>>;
 
-/** `ignored`: a scenario's flag had no effect, like an unknown one. The program may still have it, if the flag needn't have had any. */
+/**
+ * `ignored` means that a scenario flag had no effect, just like an unknown flag. The program may
+ * still support it, if the flag wasn't bound to change the output.
+ */
 type Offer = (typeof BY_STRENGTH)[number];
 
 const BY_STRENGTH = ["missing", "ignored", "offered"] as const;
 
-/** What the user says about a program's outputs and optional flags, by the same names. */
+/** The user's settings for a program's outputs and optional flags, by name without dashes. */
 export interface FlagSettings {
-  /** The program must have these, so that losing one fails the exam. */
+  /** The program must support these, or it fails the exam. */
   readonly required: readonly string[];
-  /** The program never gets these, because they mean something else to it. */
+  /** These are never passed to the program, because it uses them for another purpose. */
   readonly without: readonly string[];
 }
 
 export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 
-/** The members of a report that repeat the settings. */
+/** Builds the report fields that echo the settings. */
 export function settingsMembers({
   required = [],
   without,
@@ -29,24 +33,26 @@ export function settingsMembers({
   required?: string[];
   without?: string[];
 } {
-  const flagsOf = (names: readonly string[]) => names.map((name) => `--${name}`);
+  const toFlags = (names: readonly string[]) => names.map((name) => `--${name}`);
   return {
-    ...(required.length > 0 && { required: flagsOf(required) }),
-    ...(without.length > 0 && { without: flagsOf(without) }),
+    ...(required.length > 0 && { required: toFlags(required) }),
+    ...(without.length > 0 && { without: toFlags(without) }),
   };
 }
 
-/** The offers of a program that has only its hash and what is required, for commands that start no program. */
+/**
+ * For commands that don't run a program: assumes that it has only a hash and the required flags.
+ */
 export function assumedOffers({ required }: FlagSettings): Offers {
   return Object.fromEntries(["hash", ...required].map((name) => [name, "offered"]));
 }
 
-/** The offers of a program before its first start. */
+/** What is known about a program's capabilities before its first execution. */
 export function untriedOffers({ without }: Pick<FlagSettings, "without">): Offers {
   return Object.fromEntries(without.map((name) => [name, "missing"]));
 }
 
-/** What several programs all offer. A flag is missing if one of them lacks it. */
+/** The capabilities that several programs share. A flag is missing if any of them lacks it. */
 export function commonOffers(all: readonly Offers[]): Offers {
   const names = new Set(all.flatMap((offers) => Object.keys(offers)));
   const common = [...names].flatMap((name) => {
@@ -57,14 +63,14 @@ export function commonOffers(all: readonly Offers[]): Offers {
   return Object.fromEntries(common);
 }
 
-/** Adds what one more case shows. */
+/** Updates the capabilities with the evidence from one more case. */
 export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
   let offers = before;
   const { flags = [], refusesFlags } = outputs;
   const declined = hasState(outputs) ? "ignored" : "missing";
   for (const name of refusesFlags === undefined ? [] : flags)
     offers = withOffer(offers, name, refusesFlags ? declined : "offered");
-  // Without a final state, the program may never have come to its output.
+  // Without a final state, the program may have failed before it reached its output code.
   if (!hasState(outputs) || refusesFlags) return offers;
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
@@ -74,34 +80,37 @@ export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
   return offers;
 }
 
-/** Adds the program's answer to one flag. */
+/** Records whether the program supported a flag in one execution. */
 export function withAnswer(offers: Offers, name: string, isMissing: boolean): Offers {
   return withOffer(offers, name, isMissing ? "missing" : "offered");
 }
 
 function withOffer(offers: Offers, name: string, offer: Offer): Offers {
   const known = offers[name];
-  const isNews = known === undefined || BY_STRENGTH.indexOf(offer) > BY_STRENGTH.indexOf(known);
-  return isNews ? { ...offers, [name]: offer } : offers;
+  const isStronger = known === undefined || BY_STRENGTH.indexOf(offer) > BY_STRENGTH.indexOf(known);
+  return isStronger ? { ...offers, [name]: offer } : offers;
 }
 
 export function lacks(offers: Offers, name: string): boolean {
   return offers[name] === "missing" || offers[name] === "ignored";
 }
 
-/** The flags that choose an output, in the order in which a program should get them. */
+/** The flags that select an output, in the order in which a user should implement them. */
 export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 
-/** The members of a report that name missing flags: those that choose an output, and those of scenarios. Those of `without` weren't tried. */
+/**
+ * Builds the report fields that list unsupported output flags (`lacks`) and scenario flags
+ * (`refused_flags`). Flags in `without` are omitted, because they were never tried.
+ */
 export function missingFlags(
   offers: Offers,
   without: readonly string[] = [],
 ): { lacks: string[]; refused_flags?: string[] } {
-  const flagsOf = (names: readonly string[]) =>
+  const toFlags = (names: readonly string[]) =>
     names
       .filter((name) => lacks(offers, name) && !without.includes(name))
       .map((name) => `--${name}`);
   const others = Object.keys(offers).filter((name) => ![...OUTPUT_FLAGS, "hash"].includes(name));
-  const refused_flags = flagsOf(others.sort());
-  return { lacks: flagsOf(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
+  const refused_flags = toFlags(others.sort());
+  return { lacks: toFlags(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
 }

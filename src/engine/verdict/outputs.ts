@@ -4,7 +4,7 @@ import type { ProcessEnd } from "./ending.ts";
 
 /** The outputs that a runner collects. read_outputs.ts makes them, and decide_case.ts says what they mean. */
 
-/** The result of one start of a program. `ending` is missing if the runner stopped the program. */
+/** The result of one execution of a program. `ending` is missing if the runner stopped it. */
 export type Start<Bytes = Uint8Array> = GoodStart<Bytes> | FailedStart;
 
 interface GoodStart<Bytes> {
@@ -51,7 +51,7 @@ export interface GivenOutput {
   readonly isExpected: boolean | null;
   /** Its first characters, if it is text. */
   readonly text?: string;
-  /** Whether another start with the same flags gave something else. */
+  /** Whether another execution with the same flags gave different output. */
   readonly varies?: boolean;
   /** The comparison in detail, if the runner asked for one: `report` for a hash or dump, `check` for digests. */
   readonly report?: Report;

@@ -3,7 +3,10 @@ import type { Case, Exam } from "../../report/exam/exam.ts";
 /** With this variable, glibc fills allocated and freed memory, which is otherwise often zero by chance. */
 export const PERTURBATION = { name: "MALLOC_PERTURB_", value: "165" };
 
-/** The settings of the confirming starts. They are irregular, so that a program that counts its starts doesn't follow them. */
+/**
+ * Whether each confirming execution has perturbed memory. The pattern is irregular, so that a
+ * program that counts its executions won't match it by accident.
+ */
 export const SWITCHES = [false, true, true, true, false, true, false, false];
 
 /** The finding for a command whose output follows the switches. */
@@ -16,7 +19,10 @@ export function uninitialisedMemory(command: string): NonNullable<Exam["differin
   };
 }
 
-/** Whether a result is worth the starts that look for uninitialised memory. Timeouts would take too long. */
+/**
+ * Whether a result justifies extra executions to look for uninitialised memory. Repeating a timeout
+ * would take too long.
+ */
 export function mayBeUninitialised({
   outcome,
   trouble,

@@ -28,7 +28,7 @@ import {
 } from "./outputs.ts";
 import { readPrintedHash } from "./printed_hash.ts";
 
-/** Reads what a start of a program gave as a hash, a dump or digests. */
+/** Parses the output of an execution as a hash, a dump or digests. */
 
 /** `flag` is the optional flag that the program was started with. */
 export function readFailedStart(start: FailedStart, flag?: string): FailedOutput {
@@ -78,10 +78,10 @@ export async function readDump(start: Start): Promise<GivenOutput | FailedOutput
 /** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if none did. */
 export function requireDump<Bytes extends Uint8Array>(
   start: Start<Bytes>,
-  one: CaseKind,
+  caseKind: CaseKind,
   flag: string | null,
 ): Start<Bytes> {
-  if (start.kind === "trouble" || start.stdout.length > 0 || isCut(start) || one.input)
+  if (start.kind === "trouble" || start.stdout.length > 0 || isCut(start) || caseKind.input)
     return start;
   const message =
     flag === null
@@ -103,7 +103,10 @@ export async function readOptionalDump(start: Start): Promise<GivenOutput | Fail
   return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDump(start);
 }
 
-/** Reads the final state in a user's own lab. If the program `mayChoose` its output, a start without --dump may print anything. */
+/**
+ * Reads the final state in a custom lab. If the program `mayChoose` its output, an execution
+ * without --dump may print anything.
+ */
 export async function readState(
   start: Start,
   output: "hash" | "dump",

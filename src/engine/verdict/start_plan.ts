@@ -13,11 +13,14 @@ import {
 } from "./case_starts.ts";
 import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
 
-/** Says which starts a case needs. The command line runs them, and the Worker turns them into a job's instructions. */
+/**
+ * Plans the executions that a case needs. The CLI runs them, and the Worker turns them into
+ * instructions for a job.
+ */
 
 export interface PlannedStart {
   readonly name: StartName;
-  /** Without the flag for `output`, which depends on the program's command. */
+  /** Excludes the flag that selects `output`, because that depends on the program's command. */
   readonly flags: string;
   /** The output to ask for and read; null if only the program's reaction matters. */
   readonly output: OutputName | null;
@@ -25,11 +28,17 @@ export interface PlannedStart {
 }
 
 interface PlanOptions {
-  /** Whether to ask at once for all that a pass needs, because each round is a request. */
+  /** Whether to batch all the executions that a pass needs, because each round costs a request. */
   readonly isAtOnce?: boolean;
-  /** An earlier case with a start for an unknown flag. One such start settles most doubts in all cases. */
+  /**
+   * An earlier case that was also run with an unknown flag. That one execution is usually enough to
+   * recognise unsupported flags in every case.
+   */
   readonly probed?: CaseStarts | undefined;
-  /** Whether it didn't, because the program's answer names all its arguments, for example. */
+  /**
+   * Whether each case needs its own execution with an unknown flag, for example because the
+   * program's error message echoes all its arguments.
+   */
   readonly probesEveryCase?: boolean;
 }
 
@@ -39,50 +48,58 @@ function bareStartsOf({ outputs }: PlannedCase): StartName[] {
     : ["bare", "bare-unknown"];
 }
 
-/** The starts that a case needs next, or its outputs if it needs no more. */
+/** Returns the executions that a case needs next, or its outputs if it needs no more. */
 export function planCase(
-  one: PlannedCase,
+  testCase: PlannedCase,
   starts: CaseStarts,
   { isAtOnce = false, probed, probesEveryCase }: PlanOptions,
 ): PlannedStart[] | CaseOutputs {
-  const unstarted = (names: readonly StartName[]) =>
-    names.filter((name) => !(name in starts)).map((name) => plannedStart(one, name));
-  const [leading] = unstarted(one.outputs.slice(0, 1));
+  const planMissing = (names: readonly StartName[]) =>
+    names.filter((name) => !(name in starts)).map((name) => plannedStart(testCase, name));
+  const [leading] = planMissing(testCase.outputs.slice(0, 1));
   if (leading !== undefined) return [leading];
-  if (hasHung(starts[one.outputs[0] as OutputName])) return outputsOf(one, starts, probed);
-  const atOnce: StartName[] = [...one.outputs, ...(one.isProbe ? bareStartsOf(one) : [])];
-  if ((probed === undefined || probesEveryCase) && one.outputs.length > 1) atOnce.push("unknown");
-  const together = isAtOnce ? unstarted(atOnce) : [];
+  if (hasHung(starts[testCase.outputs[0] as OutputName]))
+    return outputsOf(testCase, starts, probed);
+  const atOnce: StartName[] = [
+    ...testCase.outputs,
+    ...(testCase.isProbe ? bareStartsOf(testCase) : []),
+  ];
+  if ((probed === undefined || probesEveryCase) && testCase.outputs.length > 1)
+    atOnce.push("unknown");
+  const together = isAtOnce ? planMissing(atOnce) : [];
   if (together.length > 0) return together;
-  const outputs = outputsOf(one, starts, probed);
-  const next = unstarted([...followingStarts(one, starts, outputs)]);
+  const outputs = outputsOf(testCase, starts, probed);
+  const next = planMissing([...followingStarts(testCase, starts, outputs)]);
   if (next.length === 0) return outputs;
   return isAtOnce ? next : next.slice(0, 1);
 }
 
 function* followingStarts(
-  one: PlannedCase,
+  testCase: PlannedCase,
   starts: CaseStarts,
   outputs: CaseOutputs,
 ): Generator<StartName> {
   const { hash, dump, flags = [] } = outputs;
-  if (one.outputs.some((name) => wasKilled(starts[name]) && !isDeclined(outputs[name]))) return;
-  if (one.isProbe) yield* bareStartsOf(one);
-  if (one.dumpsIfWrong && hash?.kind === "given" && hash.isExpected === false) yield "dump";
-  const isDue = { dump: isDumpDue(one, hash), digests: hasState(outputs) };
+  if (testCase.outputs.some((name) => wasKilled(starts[name]) && !isDeclined(outputs[name])))
+    return;
+  if (testCase.isProbe) yield* bareStartsOf(testCase);
+  if (testCase.dumpsIfWrong && hash?.kind === "given" && hash.isExpected === false) yield "dump";
+  const isDue = { dump: isDumpDue(testCase, hash), digests: hasState(outputs) };
   for (const name of ["dump", "digests"] as const) {
-    if (!isDue[name] || !one.outputs.includes(name)) continue;
+    if (!isDue[name] || !testCase.outputs.includes(name)) continue;
     yield name;
-    if (isDoubtful(one, starts, name) && !isDeclined(outputs[name])) yield "unknown";
+    if (isDoubtful(testCase, starts, name) && !isDeclined(outputs[name])) yield "unknown";
   }
-  // In a user's own lab, every start for the state has perturbed memory, and the exam repeats a failure itself.
-  if (one.scenario && dump?.kind === "given" && dump.isExpected) {
-    // The start for the hash has the perturbed memory, so a program without a hash needs another.
+  // Custom labs skip this: there, every execution for the final state has perturbed memory, and the
+  // exam reruns failures itself.
+  if (testCase.scenario && dump?.kind === "given" && dump.isExpected) {
+    // Only the hash execution has perturbed memory, so a program without a hash needs an extra one.
     if (isDeclined(hash)) yield "perturbed";
     // A nondeterministic program's dump may be correct by chance.
     if (hash?.kind === "given" && !hash.isExpected && !hash.varies) yield* REPEATS;
   }
-  if (hash?.kind !== "failed" || hasState(outputs) || flags.length === 0 || one.isLarge) return;
+  if (hash?.kind !== "failed" || hasState(outputs) || flags.length === 0 || testCase.isLarge)
+    return;
   if (["not-started", "oracle"].includes(hash.failure.kind)) return;
   yield* ["bare", "bare-unknown"] as const;
   if (dump !== undefined) yield "bare-dump";
@@ -92,20 +109,23 @@ function hasHung(result: StartResult | null | undefined): boolean {
   return result?.start.kind === "trouble" && result.start.trouble.kind === "timed-out";
 }
 
-/** Ctrl-C or a lack of memory ended the start. That is no answer to a flag, and the user shouldn't wait for more starts. */
+/**
+ * Whether the execution was killed, by Ctrl-C or for lack of memory. That says nothing about the
+ * program's flags, and the user shouldn't have to wait for more executions.
+ */
 function wasKilled(result: StartResult | null | undefined): boolean {
   return result?.start.kind === "trouble" && result.start.ending?.signal === "SIGKILL";
 }
 
-export function plannedStart(one: PlannedCase, name: StartName): PlannedStart {
-  const isPerturbed = name === one.outputs[0] || name === "perturbed";
-  const start = (output: OutputName | null, flags = one.flags) => ({
+export function plannedStart(testCase: PlannedCase, name: StartName): PlannedStart {
+  const isPerturbed = name === testCase.outputs[0] || name === "perturbed";
+  const start = (output: OutputName | null, flags = testCase.flags) => ({
     name,
     flags,
     output,
     isPerturbed,
   });
-  const bare = () => (one.scenario ? bareFlagsOf(one.scenario) : one.flags);
+  const bare = () => (testCase.scenario ? bareFlagsOf(testCase.scenario) : testCase.flags);
   switch (name) {
     case "dump":
     case "perturbed":
@@ -113,7 +133,7 @@ export function plannedStart(one: PlannedCase, name: StartName): PlannedStart {
     case "digests":
       return start("digests");
     case "unknown":
-      return start(null, `${one.flags} ${UNKNOWN_FLAG}`.trim());
+      return start(null, `${testCase.flags} ${UNKNOWN_FLAG}`.trim());
     case "bare":
       return start(null, bare());
     case "bare-dump":
@@ -125,7 +145,10 @@ export function plannedStart(one: PlannedCase, name: StartName): PlannedStart {
   }
 }
 
-/** Starts the program or looks up a posted result, and reads and compares the output. null if there is no such result. */
+/**
+ * Runs the program or looks up a posted result, then parses and compares the output. Returns null
+ * if no result is available.
+ */
 export type Starter = (planned: PlannedStart, before: CaseStarts) => Promise<StartResult | null>;
 
 interface CollectorOptions extends Pick<PlanOptions, "isAtOnce"> {
@@ -133,7 +156,7 @@ interface CollectorOptions extends Pick<PlanOptions, "isAtOnce"> {
   readonly without?: readonly string[] | undefined;
 }
 
-/** Follows the plan in the cases of one program. */
+/** Collects one program's outputs, case by case, by running what {@link planCase} asks for. */
 export class OutputCollector {
   private readonly isAtOnce: boolean;
   private probed: CaseStarts | undefined;
@@ -145,7 +168,7 @@ export class OutputCollector {
     this.isAtOnce = isAtOnce;
   }
 
-  /** `known` are the starts that the case already had. */
+  /** Runs a case to completion. Executions that are already in `known` aren't repeated. */
   async collect(
     wanted: PlannedCase,
     run: Starter,
@@ -154,11 +177,11 @@ export class OutputCollector {
     const outputs = wanted.outputs.filter(
       (name) => name === wanted.required || !this.without.includes(name),
     );
-    const one = { ...wanted, outputs };
+    const testCase = { ...wanted, outputs };
     const starts = { ...known };
     for (;;) {
       const { isAtOnce, probed, probesEveryCase } = this;
-      const next = planCase(one, starts, { isAtOnce, probed, probesEveryCase });
+      const next = planCase(testCase, starts, { isAtOnce, probed, probesEveryCase });
       if (!Array.isArray(next)) return { outputs: next, starts };
       for (const planned of next) starts[planned.name] = await run(planned, starts);
       if (!("unknown" in starts)) continue;
