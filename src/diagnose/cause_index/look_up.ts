@@ -96,9 +96,11 @@ async function readCauses(
   const [numbers, relatives, nearSteps, allSteps] = entry;
   const numbering = await numberingOf(lab);
   const named = new Set(numbers.map((number) => numbering.hypotheses[number]));
-  const hypotheses = numbering.searched.filter((one) => named.has(one));
-  const bugs = hypotheses.flatMap((one) => (one.changes === 0 ? one.bugs : []));
-  const mutations = hypotheses.filter((one) => one.changes > 0);
+  const hypotheses = numbering.searched.filter((hypothesis) => named.has(hypothesis));
+  const bugs = hypotheses.flatMap((hypothesis) =>
+    hypothesis.changes === 0 ? hypothesis.bugs : [],
+  );
+  const mutations = hypotheses.filter((hypothesis) => hypothesis.changes > 0);
   const scenarios = relatives.flatMap((number) => scenario.relatives()[number] ?? []);
   const lastStep = (count: number): number => count - 1;
   return {
@@ -112,8 +114,8 @@ async function readCauses(
   };
 }
 
-function matches<T>([tried, leftOut]: SearchExtent, found: readonly T[]): Matches<T> {
-  return { found, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
+function matches<T>([tried, leftOut]: SearchExtent, matching: readonly T[]): Matches<T> {
+  return { found: matching, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
 }
 
 /** Memory budget for recently used finished runs. */
@@ -137,10 +139,15 @@ async function isRefuted(
   runContext: RunContext | undefined,
 ): Promise<boolean> {
   let budget = runContext?.diagnosis_work ?? LIMITS.changed_work;
-  for (const one of hypotheses.filter(({ part }) => part.of !== "simulation")) {
-    const { dump, work } = changesEncoding(one)
-      ? await dumpOfHypothesis(one, scenario, await correctRunOf(scenario, runContext), runContext)
-      : await runHypothesis(one, scenario, runContext, { message_limit: budget });
+  for (const hypothesis of hypotheses.filter(({ part }) => part.of !== "simulation")) {
+    const { dump, work } = changesEncoding(hypothesis)
+      ? await dumpOfHypothesis(
+          hypothesis,
+          scenario,
+          await correctRunOf(scenario, runContext),
+          runContext,
+        )
+      : await runHypothesis(hypothesis, scenario, runContext, { message_limit: budget });
     if (dump === null) return work < budget;
     if ((await sha256Hex(dump)) !== sha256) return true;
     budget -= work + unitsOfDump(dump.length);

@@ -23,12 +23,13 @@ export async function lookUpSuite(
   const givesDumps = tableMatcher(dumps, queriesOf(cases, "final"));
   const givesDigests = tableMatcher(digests, queriesOf(cases, "digestsHash"));
   if (givesDumps === null || givesDigests === null) return null;
-  const found = new Set(
+  const matching = new Set(
     numbering.hypotheses.filter(
-      (one, number) => givesDumps(number) && (one.changes > 0 || givesDigests(number)),
+      (hypothesis, number) =>
+        givesDumps(number) && (hypothesis.changes > 0 || givesDigests(number)),
     ),
   );
-  return numbering.searched.filter((one) => found.has(one));
+  return numbering.searched.filter((hypothesis) => matching.has(hypothesis));
 }
 
 function queriesOf(cases: readonly CaseEvidence[], output: "final" | "digestsHash"): TableQuery[] {

@@ -18,8 +18,8 @@ export async function makeDigestsTable(lab: Lab): Promise<string> {
   for (const listed of offeredScenarios(lab)) {
     const scenario = scenarioOfSuite(lab, listed);
     const column = new Map<number, string>();
-    for (const [number, one] of hypotheses.entries()) {
-      const sha256 = one.changes === 0 ? await digestsSha256(one, scenario) : null;
+    for (const [number, hypothesis] of hypotheses.entries()) {
+      const sha256 = hypothesis.changes === 0 ? await digestsSha256(hypothesis, scenario) : null;
       if (sha256 !== null && sha256 !== listed.digests_sha256) column.set(number, sha256);
     }
     columns.set(listed.id, column);

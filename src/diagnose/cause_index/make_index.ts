@@ -19,16 +19,17 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   const all = finished(suspects.states());
 
   const hashes = new Map<string, string | null>();
-  for (const one of bugs.flatMap((kind) => kind.suspects)) {
-    hashes.set(`bug:${one.bugs[0]?.id}/${one.variant}`, await sha256Hex(one.bytes));
+  for (const suspect of bugs.flatMap((kind) => kind.suspects)) {
+    hashes.set(`bug:${suspect.bugs[0]?.id}/${suspect.variant}`, await sha256Hex(suspect.bytes));
   }
   const { changes } = await hypothesesOf(scenario.lab);
-  for (const one of changes) hashes.set(one.id, await suspects.changed.hashOf(one, correct));
+  for (const hypothesis of changes)
+    hashes.set(hypothesis.id, await suspects.changed.hashOf(hypothesis, correct));
 
   const { hypotheses } = await numberingOf(scenario.lab);
   const commands = scenario.relatives().map(({ what, scenario }) => what + scenario.command);
-  const scenarios = await byHash(related.suspects, (one) =>
-    commands.indexOf(one.what + one.scenario.command),
+  const scenarios = await byHash(related.suspects, (relatedDump) =>
+    commands.indexOf(relatedDump.what + relatedDump.scenario.command),
   );
   const nearSteps = await byHash(near.suspects, ({ step }) => step + 1);
   const allSteps = await byHash(all.suspects, ({ step }) => step + 1);
@@ -40,7 +41,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
     entries.set(sha256, [numbers, scenarios(sha256), nearSteps(sha256), allSteps(sha256)]);
   }
   const skippedBugs = bugs.flatMap(({ leftOut }) => leftOut);
-  const mutations = changes.reduce((sum, one) => sum + one.changes, 0);
+  const mutations = changes.reduce((sum, hypothesis) => sum + hypothesis.changes, 0);
   const header: IndexHeader = [
     await fingerprintOf(scenario),
     extent(suspects.triedBugs.size, skippedBugs),

@@ -42,18 +42,18 @@ export interface TableQuery {
 /** Returns a test of whether the hypothesis with a number gives all these hashes; null if the table lacks a scenario. */
 export function tableMatcher(
   file: string,
-  seen: readonly TableQuery[],
+  queries: readonly TableQuery[],
 ): ((number: number) => boolean) | null {
   const lines = file.split("\n");
   const ids = lines[0]?.split(",") ?? [];
-  const columns = seen.map(({ scenario }) => ids.indexOf(scenario));
+  const columns = queries.map(({ scenario }) => ids.indexOf(scenario));
   if (columns.includes(-1)) return null;
-  const wrong = seen.find(({ agrees }) => !agrees)?.sha256.slice(0, CELL_DIGITS) ?? "";
+  const wrong = queries.find(({ agrees }) => !agrees)?.sha256.slice(0, CELL_DIGITS) ?? "";
   return (number) => {
     const line = lines[number + 1] ?? "";
     if (!line.includes(wrong)) return false;
     const cells = line.split(",");
-    return seen.every(({ sha256, agrees }, i) => {
+    return queries.every(({ sha256, agrees }, i) => {
       const cell = cells[columns[i] as number];
       return cell ? sha256.startsWith(cell) : agrees;
     });

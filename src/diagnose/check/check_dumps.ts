@@ -83,8 +83,11 @@ export async function checkDumps(
     alignDumps(dumps.map, dumps.expected, dumps.actual, limits),
     runContext,
   );
-  const found = await runInSlices(findEntryAndShift(dumps, runContext?.diagnosis_work), runContext);
-  const shift = found.shift === null ? shiftOfAlignment(dumps, alignment) : null;
+  const entryAndShift = await runInSlices(
+    findEntryAndShift(dumps, runContext?.diagnosis_work),
+    runContext,
+  );
+  const shift = entryAndShift.shift === null ? shiftOfAlignment(dumps, alignment) : null;
   return {
     lab,
     expected,
@@ -97,7 +100,7 @@ export async function checkDumps(
       kinds: differencesByKind(lab, expected.bytes, actual.bytes),
     }),
     alignment,
-    ...(shift === null ? found : { shift, entry: null }),
+    ...(shift === null ? entryAndShift : { shift, entry: null }),
   };
 }
 
@@ -106,7 +109,7 @@ async function withHash(bytes: Uint8Array): Promise<HashedDump> {
 }
 
 function scenarioIdByHash(lab: Lab, sha256: string): string | null {
-  return listedScenarios(lab).find((one) => one.sha256 === sha256)?.id ?? null;
+  return listedScenarios(lab).find((listed) => listed.sha256 === sha256)?.id ?? null;
 }
 
 /** The labs of two dumps that begin like dumps of different labs; otherwise null. */
@@ -114,8 +117,8 @@ export function differingLabs(
   registry: Registry,
   [a, b]: readonly [Uint8Array, Uint8Array],
 ): readonly [LabEntry, LabEntry] | null {
-  const [one, other] = [findLabByMagic(registry, a), findLabByMagic(registry, b)];
-  return one === null || other === null || one === other ? null : [one, other];
+  const [labA, labB] = [findLabByMagic(registry, a), findLabByMagic(registry, b)];
+  return labA === null || labB === null || labA === labB ? null : [labA, labB];
 }
 
 /** The lab of the dumps, if one has its magic and one parses with its layout. Null for other files. */

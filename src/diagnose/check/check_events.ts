@@ -92,21 +92,26 @@ async function checkAndBuffer(
   const foundation = difference === null ? null : (watch?.defect() ?? null);
   const isWhole = events.count === comparison.lines;
   const isMismatch = comparison.verdict === "mismatch";
-  const seen = difference && { events, from: range.from, wrong: difference.tick };
+  const observedEvents = difference && { events, from: range.from, wrong: difference.tick };
   const wrong = difference && wrongTimer(difference);
   const examined = wrong && (await runInSlices(examineTimer(scenario, wrong), options.runContext));
   const { cause = null, deadline = null, setting = null } = examined ?? {};
-  const mayFit = seen && wrong && comparison.verdict !== "truncated" && foundation === null;
-  const fitted = mayFit ? await runInSlices(fitTimers(scenario, seen), options.runContext) : null;
+  const mayFit =
+    observedEvents && wrong && comparison.verdict !== "truncated" && foundation === null;
+  const fitted = mayFit
+    ? await runInSlices(fitTimers(scenario, observedEvents), options.runContext)
+    : null;
   const timer = fitted === null ? cause : withConstants(cause, fitted, isWhole);
   const isEarly = difference?.kind === "additional" && timer?.constants === undefined;
   const put_off = isEarly ? setting : null;
-  const shouldDiagnose = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
-  const found = shouldDiagnose
-    ? await diagnoseEvents(scenario, seen, fitted, options.runContext)
+  const shouldDiagnose =
+    observedEvents && options.diagnoses && isWhole && (isMismatch || fitted !== null);
+  const eventDiagnosis = shouldDiagnose
+    ? await diagnoseEvents(scenario, observedEvents, fitted, options.runContext)
     : null;
   const diagnosis =
-    found && (await withEffects(found, scenario, { runContext: options.runContext }));
+    eventDiagnosis &&
+    (await withEffects(eventDiagnosis, scenario, { runContext: options.runContext }));
   return { scenario, range, comparison, state, put_off, timer, deadline, foundation, diagnosis };
 }
 

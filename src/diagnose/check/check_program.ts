@@ -12,8 +12,8 @@ export async function diagnoseStates(
   runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
   const { diagnoseEvidence } = await import("../program/diagnose_evidence.ts");
-  const seen = { scenario, final: null, digestsHash: null, states };
-  const evidence = { lab: scenario.lab, cases: [seen] };
+  const caseEvidence = { scenario, final: null, digestsHash: null, states };
+  const evidence = { lab: scenario.lab, cases: [caseEvidence] };
   return withFirstFailureEffects(
     evidence,
     await diagnoseEvidence(evidence, { runContext }),
@@ -39,8 +39,8 @@ export async function diagnoseSuite(
   if (!evidence.cases.some(isWrong)) return null;
   const { lookUpSuite } = await import("../cause_index/look_up_suite.ts");
   const indexed = usesIndex ? await lookUpSuite(evidence, options.runContext) : null;
-  const found = await checkProgram(evidence, { ...options, indexed });
-  return found && withFirstFailureEffects(evidence, found, options.runContext);
+  const diagnosis = await checkProgram(evidence, { ...options, indexed });
+  return diagnosis && withFirstFailureEffects(evidence, diagnosis, options.runContext);
 }
 
 /** Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the program fails. */

@@ -33,8 +33,9 @@ import type { Submission } from "./submission.ts";
 import { type Violation, violationsOf } from "./violations.ts";
 
 /**
- * How far to examine a submission: find the first difference; then inserted, lost and reordered bytes; then known bugs that give it; then
- * mutations that do. Each stage costs more than all earlier ones together.
+ * How far to analyse a submission. `place` finds the first difference, and `alignment` finds
+ * inserted, lost and reordered bytes. `bugs` looks for known bugs that reproduce the submission,
+ * and `diagnosis` tries mutations too. Each stage costs more than all earlier ones together.
  */
 export type Stage = "place" | "alignment" | "bugs" | "diagnosis";
 
@@ -58,7 +59,7 @@ export interface Findings extends RunbookRows {
   readonly shift: Shift | null;
   /** A wrong entry at or after the first difference; null if none was found. */
   readonly entry: WrongEntry | null;
-  /** Given if the dump differs only in which node leads, and breaks no invariant. */
+  /** Set if the dump differs only in which node is the leader, and breaks no invariant. */
   readonly other_leader: OtherLeader | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
@@ -82,7 +83,7 @@ export async function checkSubmission(
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
   return checkFurther(
-    await addFound(findings, findEntryAndShift, runContext),
+    await addEntryAndShift(findings, findEntryAndShift, runContext),
     until,
     registry,
     runContext,
@@ -90,8 +91,9 @@ export async function checkSubmission(
 }
 
 /**
- * A shortcut for a report that shows only the first difference and its cause; null unless the cause index explains the dump. It checks
- * the invariants only for a protocol bug, and aligns the dumps only if fields may have moved in an unknown way.
+ * A fast path for reports that show only the first difference and its cause. Returns null unless
+ * the cause index explains the dump. It checks the invariants only for a protocol bug, and aligns
+ * the dumps only if fields may have moved in an unknown way.
  */
 export async function checkByIndex(
   expected: Expected,
@@ -103,21 +105,21 @@ export async function checkByIndex(
   if (runContext?.readIndex === undefined || kind === "hash" || sha256 === expected.sha256)
     return null;
   const { lookUpKind } = await import("../cause_index/look_up.ts");
-  const blamed = await lookUpKind(expected.scenario, sha256, runContext);
-  if (blamed === null) return null;
-  const checksInvariants = blamed !== "encoding";
+  const causeKind = await lookUpKind(expected.scenario, sha256, runContext);
+  if (causeKind === null) return null;
+  const checksInvariants = causeKind !== "encoding";
   let located = locateDifference(expected, submission, registry, { checksInvariants });
-  if (blamed === "encoding") {
-    located = await addFound(located, findEntryAndShift, runContext);
-    if (located.shift === null && !isInPlace(located))
+  if (causeKind === "encoding") {
+    located = await addEntryAndShift(located, findEntryAndShift, runContext);
+    if (located.shift === null && !hasExpectedLayout(located))
       located = await addAlignment(located, runContext);
-  } else located = await addFound(located, findEntry, runContext);
+  } else located = await addEntryAndShift(located, findEntry, runContext);
   const findings = await addDiagnosis(located, "diagnosis", registry, runContext);
   return findings.diagnosis?.findings.some(isReproducing) ? findings : null;
 }
 
 /** Whether the dump has the expected size, and parses. */
-function isInPlace(findings: Findings): boolean {
+function hasExpectedLayout(findings: Findings): boolean {
   const dumps = comparedDumps(findings);
   return (
     dumps !== null &&
@@ -126,7 +128,7 @@ function isInPlace(findings: Findings): boolean {
   );
 }
 
-/** Continues with the missing stages up to `until`. */
+/** Runs the remaining stages, up to and including `until`. */
 export async function checkFurther(
   findings: Findings,
   until: Stage,
@@ -136,7 +138,7 @@ export async function checkFurther(
   let reached = findings;
   for (const stage of STAGES.slice(STAGES.indexOf(findings.stage) + 1, STAGES.indexOf(until) + 1)) {
     if (stage === "alignment") reached = await addAlignment(reached, runContext);
-    // The last stage also tries the known bugs, so skip the stage "bugs".
+    // The "diagnosis" stage also tries the known bugs, so "bugs" only runs if it is the last stage.
     else if (stage === until) reached = await addDiagnosis(reached, stage, registry, runContext);
   }
   return reached;
@@ -154,14 +156,14 @@ function locateDifference(
   const verdict = comparison?.verdict ?? (isEqualHash ? "match" : "mismatch");
   const bytes = submission.kind === "dump" && verdict !== "match" ? submission.bytes : null;
   const kinds = differencesByKind(scenario.lab, dump, bytes);
-  const other = bytes && findLabByMagic(registry, bytes);
-  const isForeign = other !== null && other.id !== scenario.lab.id;
+  const detectedLab = bytes && findLabByMagic(registry, bytes);
+  const isForeign = detectedLab !== null && detectedLab.id !== scenario.lab.id;
   const rows = findRunbookRows(scenario.lab, dump, comparison, {
     actual: bytes,
     kinds,
     is_healed_follower: isHealedFollower(scenario),
   });
-  const row = isForeign ? wrongLabRow(other) : rows.row;
+  const row = isForeign ? wrongLabRow(detectedLab) : rows.row;
   const violations = isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes);
   return {
     expected,
@@ -192,7 +194,7 @@ function comparedDumps({ expected, submission, verdict }: Findings): ComparedDum
   return { map: expected.scenario.lab.field_map, expected: expected.dump, actual, comparison };
 }
 
-async function addFound(
+async function addEntryAndShift(
   findings: Findings,
   find: typeof findEntry,
   runContext: RunContext | undefined,
@@ -206,8 +208,12 @@ async function addFound(
 }
 
 /** Inserted or lost bytes garble all later values, so this drops the findings that rely on values. */
-function withShift(findings: Findings, found: EntryAndShift): Findings {
-  return { ...findings, ...found, ...(found.shift && { shape: null, violations: [] }) };
+function withShift(findings: Findings, entryAndShift: EntryAndShift): Findings {
+  return {
+    ...findings,
+    ...entryAndShift,
+    ...(entryAndShift.shift && { shape: null, violations: [] }),
+  };
 }
 
 /** Loads the aligner on demand, because the web UI's first view doesn't need it. */
@@ -262,8 +268,8 @@ async function addDiagnosis(
     shape,
     comparison,
   };
-  const isWhole = stage === "diagnosis";
-  const options = { runContext, changes: isWhole, effects: isWhole };
+  const isFullDiagnosis = stage === "diagnosis";
+  const options = { runContext, changes: isFullDiagnosis, effects: isFullDiagnosis };
   const diagnosis = await diagnose(expected, mismatch, registry, options);
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
@@ -274,7 +280,7 @@ async function addDiagnosis(
     !isExplainedOutsideCatchUp(diagnosis.findings, expected, comparison)
   )
     return diagnosed;
-  // The catch-up has worked, so this follower gets the rows that its leader would get.
+  // Catch-up isn't at fault, so use the runbook rows that would apply to the leader's dump.
   const { lab } = expected.scenario;
   const context = { actual: bytes, kinds: differencesByKind(lab, expected.dump, bytes) };
   return { ...diagnosed, ...findRunbookRows(lab, expected.dump, comparison, context) };

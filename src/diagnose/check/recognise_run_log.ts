@@ -33,26 +33,27 @@ export async function recogniseRunLog(
   likely: Scenario | null = null,
 ): Promise<Recognition | null> {
   const lines = [...new InputText(runLog.subarray(0, MAX_BYTES)).lines()];
-  const given = new Set(
+  const actualLines = new Set(
     lines.map(({ text }) => (of === "digests" ? normaliseDigestLine(text) : text)),
   );
   const linesOf = of === "digests" ? digestLines : eventLines;
-  const candidates = await candidatesFor(registry, given, linesOf);
+  const candidates = await candidatesFor(registry, actualLines, linesOf);
   const isLikely = ({ scenario }: ScenarioMatch): number => (scenario === likely?.listed ? 1 : 0);
   candidates.sort((a, b) => b.count - a.count || isLikely(b) - isLikely(a));
   const [best] = candidates;
-  const found = { is_certain: true, is_right: false };
+  const common = { is_certain: true, is_right: false };
   const before = likely?.listed && { lab: likely.lab, scenario: likely.listed };
   const guessed = before && { ...before, is_right: false, is_guess: true, shown: [] };
   if (of === "events") {
     if (best === undefined && guessed) return { ...guessed, is_certain: false };
-    if (best === undefined) return recogniseIgnoringTicks(registry, given);
+    if (best === undefined) return recogniseIgnoringTicks(registry, actualLines);
     // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
-    const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, COMPARED_LINES);
-    return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
+    const is_guess =
+      isLikely(best) === 0 && best.count < Math.min(actualLines.size, COMPARED_LINES);
+    return { ...common, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
   }
   const last = lastDigest(runLog);
-  const steps = last === null ? given.size : last.step + 1;
+  const steps = last === null ? actualLines.size : last.step + 1;
   // A program may make one step too many or too few.
   const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
   const fallback = guessed && hasLength(likely) ? guessed : null;
@@ -64,25 +65,25 @@ export async function recogniseRunLog(
     const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
       const shown = inferParametersFromDigests(lab, scenario, steps);
-      return { ...found, lab, scenario, is_guess: isAsLong, shown };
+      return { ...common, lab, scenario, is_guess: isAsLong, shown };
     }
   }
   if (fallback !== null) return { ...fallback, is_certain: false };
   if (best === undefined) return null;
   const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
-  return { ...found, lab: best.lab, scenario: null, is_guess: true, shown };
+  return { ...common, lab: best.lab, scenario: null, is_guess: true, shown };
 }
 
-/** The scenarios whose first expected lines are in `given`. */
+/** The scenarios whose first expected lines are in `actualLines`. */
 async function candidatesFor(
   registry: Registry,
-  given: ReadonlySet<string>,
+  actualLines: ReadonlySet<string>,
   linesOf: (run: Scenario) => AsyncIterable<string> | Iterable<string>,
 ): Promise<ScenarioMatch[]> {
   const candidates: ScenarioMatch[] = [];
   for (const lab of await loadLabs(registry)) {
     for (const scenario of listedScenarios(lab)) {
-      const count = await sharedLines(given, linesOf(scenarioOfSuite(lab, scenario)));
+      const count = await sharedLines(actualLines, linesOf(scenarioOfSuite(lab, scenario)));
       if (count > 0) candidates.push({ lab, scenario, count });
     }
   }
@@ -92,15 +93,15 @@ async function candidatesFor(
 /** The scenario that begins with the most of these events, whatever their ticks: a wrong timer moves even the first one. */
 async function recogniseIgnoringTicks(
   registry: Registry,
-  given: ReadonlySet<string>,
+  actualLines: ReadonlySet<string>,
 ): Promise<Recognition | null> {
   const withoutTicks = (lines: Iterable<string>) =>
     [...lines].map((line) => line.replace(/"(tick|sent)":\d+/g, ""));
-  const found = await candidatesFor(registry, new Set(withoutTicks(given)), (run) =>
+  const candidates = await candidatesFor(registry, new Set(withoutTicks(actualLines)), (run) =>
     withoutTicks(eventLines(run)),
   );
   // One matching line is only a timer event, which every cluster has.
-  const [best] = found.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
+  const [best] = candidates.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
   if (best === undefined) return null;
   const { lab, scenario } = best;
   return { lab, scenario, is_certain: true, is_right: false, is_guess: true, shown: [] };
@@ -122,14 +123,14 @@ async function hasDigest(scenario: Scenario, { step, sha256 }: StepDigest): Prom
   return false;
 }
 
-/** Counts the expected lines that are in `given`, up to the first missing line. */
+/** Counts the expected lines that are in `actualLines`, up to the first missing line. */
 async function sharedLines(
-  given: ReadonlySet<string>,
+  actualLines: ReadonlySet<string>,
   expected: AsyncIterable<string> | Iterable<string>,
 ): Promise<number> {
   let count = 0;
   for await (const line of expected) {
-    if (!given.has(line)) break;
+    if (!actualLines.has(line)) break;
     count++;
   }
   return count;

@@ -35,15 +35,18 @@ export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBu
   const suites = isBasic(suite) ? [suite] : diagnosticSuites(lab.suites);
   const next = bestNextScenario(suites, bugs);
   const forbidden = passing.filter(({ course }) => course === "forbidden");
-  const seen = forbidden.filter(({ id }) =>
-    suites.some((one) => next && failingScenariosOf(one, id).always.includes(next.scenario)),
+  const caughtByNext = forbidden.filter(({ id }) =>
+    suites.some(
+      (candidateSuite) =>
+        next && failingScenariosOf(candidateSuite, id).always.includes(next.scenario),
+    ),
   );
   return {
     bugs,
     of: known.length,
     changes: countSurvivingMutations(suite, listed.id),
     next,
-    forbidden: { bugs: forbidden.length, sees: seen.length },
+    forbidden: { bugs: forbidden.length, sees: caughtByNext.length },
   };
 }
 

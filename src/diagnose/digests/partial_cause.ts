@@ -57,8 +57,8 @@ export async function withPartialCause(
   };
   if (isCutShort) budget.skip("more-lines", "work-spent");
   const untried = diagnosis.left_out.map(
-    (one): SkippedSearch =>
-      one.what === "every-hypothesis" ? { ...one, what: "more-hypotheses" } : one,
+    (skipped): SkippedSearch =>
+      skipped.what === "every-hypothesis" ? { ...skipped, what: "more-hypotheses" } : skipped,
   );
   return {
     ...diagnosis,

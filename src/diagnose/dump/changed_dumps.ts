@@ -40,10 +40,10 @@ export class ChangedDumps {
     correctRun: Run | null,
     runContext?: RunContext,
   ): Promise<Matches<Hypothesis>> {
-    const found: Hypothesis[] = [];
+    const matching: Hypothesis[] = [];
     let tried = 0;
     const stopEarly = (what: "every-change" | "more-changes", why: SkippedSearch["why"]) => {
-      return { found, tried, leftOut: [{ what, why }] };
+      return { found: matching, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
     if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
@@ -64,11 +64,11 @@ export class ChangedDumps {
         this.results.set(change, result);
         work -= result.work;
         bytes -= result.bytes;
-        if (result.sha256 === sha256) found.push(change);
+        if (result.sha256 === sha256) matching.push(change);
       }
       tried += change.changes;
     }
-    return { found, tried, leftOut: [] };
+    return { found: matching, tried, leftOut: [] };
   }
 
   /** The hash of the wrong dump that a change gives; null if it gives none. */

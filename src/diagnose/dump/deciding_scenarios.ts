@@ -24,7 +24,7 @@ export async function findDecidingScenarios(
   classes: readonly EquivalenceClass[],
   { toldApart, hasTriedMutations, runContext }: Options,
 ): Promise<DecidingScenarios> {
-  const isPublished = (id: string) => lab.scenarios.some((one) => one.id === id);
+  const isPublished = (id: string) => lab.scenarios.some((published) => published.id === id);
   const [known = null] = toldApart;
   const knownPublished = toldApart.find(isPublished) ?? null;
   if (classes.length < 2 || (!hasTriedMutations && known !== null))
@@ -32,10 +32,14 @@ export async function findDecidingScenarios(
 
   const { bugs: variants } = await hypothesesOf(lab);
   const rivals = classes.map(({ bugs, hypotheses }) =>
-    hypotheses.length > 0 ? hypotheses : variants.filter((one) => one.bugs[0] === bugs[0]),
+    hypotheses.length > 0
+      ? hypotheses
+      : variants.filter((hypothesis) => hypothesis.bugs[0] === bugs[0]),
   );
   const bestOf = (isWanted: (id: string) => boolean) => {
-    const skipped = listedScenarios(lab).filter((one) => one === listed || !isWanted(one.id));
+    const skipped = listedScenarios(lab).filter(
+      (candidate) => candidate === listed || !isWanted(candidate.id),
+    );
     const ids = new Set(skipped.map(({ id }) => id));
     return bestDistinguishingScenario(lab, rivals, ids, runContext);
   };

@@ -98,8 +98,10 @@ export async function diagnose(
       runContext,
       changes,
     );
-    const found = await diagnoser.run(indexed);
-    return effects ? withEffects(found, scenario, { sha256, runContext }) : found;
+    const initialDiagnosis = await diagnoser.run(indexed);
+    return effects
+      ? withEffects(initialDiagnosis, scenario, { sha256, runContext })
+      : initialDiagnosis;
   }
   const indexed = await lookUpCauses(scenario, sha256, runContext);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
@@ -226,9 +228,10 @@ class DumpDiagnoser {
     const magicLab = findLabByMagic(this.registry, this.received);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
     if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
-    const found = await recognise(this.received, this.registry, this.runContext);
-    if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
-    const { lab, scenario, is_right } = found;
+    const recognition = await recognise(this.received, this.registry, this.runContext);
+    if (recognition === null || !recognition.is_certain || recognition.lab.id === this.lab.id)
+      return null;
+    const { lab, scenario, is_right } = recognition;
     this.tried.scenarios++;
     const other = { bugs: [WRONG_LAB], changes: [], changes_total: 0, confirm: [] };
     if (is_right && scenario !== null) {
@@ -264,18 +267,20 @@ class DumpDiagnoser {
     const findings: Finding[] = [];
     for (const { bugs, support } of this.bugMatches) {
       const [bug, other] = bugs as readonly [Bug, Bug?];
-      const own = classes.find((one) => other === undefined && one.bugs.includes(bug));
-      const changes = await describeClass(own ?? { bugs, hypotheses: [] });
+      const bugClass = classes.find(
+        (equivalenceClass) => other === undefined && equivalenceClass.bugs.includes(bug),
+      );
+      const changes = await describeClass(bugClass ?? { bugs, hypotheses: [] });
       const confirm = other === undefined ? this.confirmingScenarios(bug) : [];
       findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
-    for (const one of unnamed.slice(0, LIMITS.listed_classes)) {
+    for (const equivalenceClass of unnamed.slice(0, LIMITS.listed_classes)) {
       const support = (matcher as SubmissionMatcher).support;
       findings.push({
         certainty: "reproduces",
         bugs: [],
-        ...(await describeClass(one)),
+        ...(await describeClass(equivalenceClass)),
         support,
         confirm: [],
       });
@@ -285,7 +290,7 @@ class DumpDiagnoser {
       this.hasTriedAllSteps &&
       support.kind === "other-steps" &&
       !support.found.some((step) => step === -1 || step === support.total - 1);
-    return [...findings.filter((one) => !isChance(one)), ...findings.filter(isChance)];
+    return [...findings.filter((finding) => !isChance(finding)), ...findings.filter(isChance)];
   }
 
   /** Prepares the comparison with suspects. Returns null if the submission is too large, and records that. */
@@ -318,8 +323,9 @@ class DumpDiagnoser {
     for (const bug of this.recordSearch("bugs", await causes.bugs()))
       this.addMatch([bug], matcher.support);
     await this.recogniseByHash();
-    const found = this.recordSearch("scenarios", await causes.scenarios());
-    if (found.length > 0) this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found });
+    const otherScenarios = this.recordSearch("scenarios", await causes.scenarios());
+    if (otherScenarios.length > 0)
+      this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found: otherScenarios });
     this.addStepMatches(await causes.nearSteps());
     this.hasTriedAllSteps = this.bugMatches.length === 0;
     if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
@@ -330,7 +336,7 @@ class DumpDiagnoser {
   /** Records what was tried and what was left out. */
   private recordSearch<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
     this.tried[kind] += matches.tried;
-    for (const one of matches.leftOut) this.leftOut.add(one);
+    for (const skipped of matches.leftOut) this.leftOut.add(skipped);
     return matches.found;
   }
 
@@ -357,7 +363,7 @@ class DumpDiagnoser {
   /** Gets suspects, and records which ones are left out. */
   private async loadSuspects<T>(work: Work<SuspectGroup<T>>): Promise<readonly T[]> {
     const { suspects, leftOut } = await runInSlices(work, this.runContext);
-    for (const one of leftOut) this.leftOut.add(one);
+    for (const skipped of leftOut) this.leftOut.add(skipped);
     return suspects;
   }
 
@@ -419,11 +425,16 @@ class DumpDiagnoser {
   }
 
   private addStepMatches(matches: Matches<number>): void {
-    const found = this.recordSearch("steps", matches);
+    const matchingSteps = this.recordSearch("steps", matches);
     // A follower that hasn't caught up has the state of an earlier step too.
-    if (found.length === 0 || isHealedFollower(this.expected.scenario)) return;
+    if (matchingSteps.length === 0 || isHealedFollower(this.expected.scenario)) return;
     const { steps: total, after } = this.expected.scenario;
-    this.addMatch([WRONG_STEP], { kind: "other-steps", found, asked: after ?? total - 1, total });
+    this.addMatch([WRONG_STEP], {
+      kind: "other-steps",
+      found: matchingSteps,
+      asked: after ?? total - 1,
+      total,
+    });
   }
 
   private async pairs(matcher: SubmissionMatcher): Promise<void> {
@@ -458,16 +469,18 @@ class DumpDiagnoser {
       const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
-      const found = scorer.score(map, suspect.bytes);
-      if (found !== null) scored.push({ suspect, found });
+      const partialMatch = scorer.score(map, suspect.bytes);
+      if (partialMatch !== null) scored.push({ suspect, found: partialMatch });
     }
     scored.sort((a, b) => a.found.differing - b.found.differing);
     // Only keep the best variant of each bug.
-    const best = new Map(scored.toReversed().map((one) => [one.suspect.bugs[0], one]));
+    const best = new Map(
+      scored.toReversed().map((candidate) => [candidate.suspect.bugs[0], candidate]),
+    );
     return scored
-      .filter((one) => best.get(one.suspect.bugs[0]) === one)
+      .filter((candidate) => best.get(candidate.suspect.bugs[0]) === candidate)
       .slice(0, LIMITS.consistent_findings)
-      .map(({ suspect, found }) => partialFinding(suspect.bugs, found));
+      .map(({ suspect, found: partialMatch }) => partialFinding(suspect.bugs, partialMatch));
   }
 
   /** Findings from the pattern of the differences and from the runbook. */

@@ -48,8 +48,8 @@ async function firstWithHash(
 function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
   const { before, after, later } = step;
   yield before;
-  const own = partsOf(map, after);
-  const groups = nodeGroups(step, own);
+  const expectedParts = partsOf(map, after);
+  const groups = nodeGroups(step, expectedParts);
   const tried = new Set<string>();
   function* changed(edits: readonly Edit[]): Generator<Uint8Array> {
     const real = edits.filter(
@@ -65,16 +65,16 @@ function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> 
   for (const donor of [before, ...later]) {
     const other = partsOf(map, donor);
     for (const nodes of groups)
-      for (const edits of memberEdits(nodes, own, other, donor)) yield* changed(edits);
+      for (const edits of memberEdits(nodes, expectedParts, other, donor)) yield* changed(edits);
   }
   for (const valuesOf of [nearValues, farValues]) {
     for (const nodes of groups) {
       const fields = Map.groupBy(
-        own.numbers.filter(({ node }) => nodes.includes(node)),
+        expectedParts.numbers.filter(({ node }) => nodes.includes(node)),
         ({ leaf }) => leaf,
       );
       for (const same of fields.values()) {
-        for (const value of valuesOf(same[0] as NumberField, own)) {
+        for (const value of valuesOf(same[0] as NumberField, expectedParts)) {
           yield* changed(same.map((field) => ({ ...field, bytes: littleEndian(value, field) })));
         }
       }
@@ -93,13 +93,15 @@ function nodeGroups({ actions }: ObservedStep, { members }: Parts): number[][] {
 
 function memberEdits(
   nodes: readonly number[],
-  own: Parts,
+  expectedParts: Parts,
   other: Parts,
   donor: Uint8Array,
 ): Edit[][] {
-  return [...(own.members.get(nodes[0] as number)?.keys() ?? [])].map((name) =>
+  return [...(expectedParts.members.get(nodes[0] as number)?.keys() ?? [])].map((name) =>
     nodes.flatMap((node) => {
-      const [span, source] = [own, other].map(({ members }) => members.get(node)?.get(name));
+      const [span, source] = [expectedParts, other].map(({ members }) =>
+        members.get(node)?.get(name),
+      );
       return span && source ? { ...span, bytes: donor.subarray(source.start, source.end) } : [];
     }),
   );
@@ -111,8 +113,8 @@ function nearValues({ value }: NumberField): number[] {
 
 /** Includes the node's other numbers, and this one in other nodes. */
 function farValues({ value, node, leaf }: NumberField, { numbers }: Parts): Set<number> {
-  const related = numbers.filter((one) => one.node === node || one.leaf === leaf);
-  return new Set([0, value + 2, value - 2, -1, ...related.map((one) => one.value)]);
+  const related = numbers.filter((field) => field.node === node || field.leaf === leaf);
+  return new Set([0, value + 2, value - 2, -1, ...related.map((field) => field.value)]);
 }
 
 interface Edit extends Span {
@@ -158,9 +160,11 @@ function partsOf(map: FieldMap, dump: Uint8Array): Parts {
   const numbers = places
     .filter(({ leaf }) => /^[ui]\d/.test(leaf.type) && !isCount(map, leaf) && leaf !== firstOfNode)
     .map(
-      (one): NumberField => ({
-        ...one,
-        value: dump.subarray(one.start, one.end).reduceRight((sum, byte) => sum * 256 + byte, 0),
+      (field): NumberField => ({
+        ...field,
+        value: dump
+          .subarray(field.start, field.end)
+          .reduceRight((sum, byte) => sum * 256 + byte, 0),
       }),
     );
   return { members, numbers };

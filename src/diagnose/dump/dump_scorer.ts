@@ -55,9 +55,9 @@ export class DumpScorer {
     const agreeing = firstDifference(suspected, this.submission);
     if (agreeing <= this.divergence) return null;
     if (agreeing === this.submission.length) return { agreeing, differing: 0, first: null };
-    const found = compareFields(map, suspected, this.submission);
-    if (found === null || found.differing === 0) return null;
-    const bound = this.unexplained ?? found.agreeing;
-    return found.differing * 2 <= bound ? found : null;
+    const partialMatch = compareFields(map, suspected, this.submission);
+    if (partialMatch === null || partialMatch.differing === 0) return null;
+    const bound = this.unexplained ?? partialMatch.agreeing;
+    return partialMatch.differing * 2 <= bound ? partialMatch : null;
   }
 }

@@ -28,8 +28,11 @@ export function weighForLaggingFollower(
     certainty !== "likely" &&
     changes[0]?.of !== "layout" &&
     bugs.every(({ id, kind }) => isBehind && kind === "protocol" && !catchUp.bugs.includes(id));
-  const [weak, strong] = [findings.filter(isByChance), findings.filter((one) => !isByChance(one))];
-  return [...strong, ...weak.map((one): Finding => ({ ...one, isWeak: true }))];
+  const [weak, strong] = [
+    findings.filter(isByChance),
+    findings.filter((finding) => !isByChance(finding)),
+  ];
+  return [...strong, ...weak.map((finding): Finding => ({ ...finding, isWeak: true }))];
 }
 
 /** Whether a follower has committed past the heal, and the known bugs that reproduce its dump all lie outside the catch-up. */

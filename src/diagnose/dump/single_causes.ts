@@ -28,16 +28,17 @@ export function searchCauses(
     work: Work<SuspectGroup<T>>,
   ): Promise<Matches<T>> {
     const { suspects: all, leftOut } = await runInSlices(work, runContext);
-    const found: T[] = [];
+    const matching: T[] = [];
     let previous: Uint8Array | null = null;
     let isFound = false;
-    for (const one of all) {
+    for (const suspect of all) {
       // Most steps change nothing.
-      if (!previous || !areEqual(previous, one.bytes)) isFound = await isSubmitted(one.bytes);
-      if (isFound) found.push(one);
-      previous = one.bytes;
+      if (!previous || !areEqual(previous, suspect.bytes))
+        isFound = await isSubmitted(suspect.bytes);
+      if (isFound) matching.push(suspect);
+      previous = suspect.bytes;
     }
-    return { found, tried: all.length, leftOut };
+    return { found: matching, tried: all.length, leftOut };
   }
   async function steps(work: Work<SuspectGroup<StepDump>>): Promise<Matches<number>> {
     const states = await matches(work);
@@ -47,7 +48,7 @@ export function searchCauses(
     async bugs() {
       const kinds = [await matches(suspects.encodings()), await matches(suspects.protocols())];
       return {
-        found: kinds.flatMap(({ found }) => found.flatMap(({ bugs }) => bugs)),
+        found: kinds.flatMap(({ found: matching }) => matching.flatMap(({ bugs }) => bugs)),
         tried: suspects.triedBugs.size,
         leftOut: kinds.flatMap(({ leftOut }) => leftOut),
       };

@@ -39,7 +39,7 @@ export class DumpMatcher implements SubmissionMatcher {
   }
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
-    const found = this.corruptions
+    const matchingBugs = this.corruptions
       .filter((corruption) => corruption.matches(dump))
       .map(({ bug }) => bug);
     // The bugs below never make a dump shorter.
@@ -47,12 +47,12 @@ export class DumpMatcher implements SubmissionMatcher {
       this.submitted.length < dump.length ||
       !this.budget.spendBytes(4 * dump.length, "more-carriers")
     ) {
-      return found;
+      return matchingBugs;
     }
     for (const { bug, bytes } of applyTransportBugs(dump)) {
-      if (areEqual(bytes, this.submitted)) found.push(bug);
+      if (areEqual(bytes, this.submitted)) matchingBugs.push(bug);
     }
-    return distinct(found);
+    return distinct(matchingBugs);
   }
 }
 
@@ -72,13 +72,13 @@ export class HashMatcher implements SubmissionMatcher {
   }
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
-    const found: Bug[] = [];
+    const matchingBugs: Bug[] = [];
     for (const { bug, bytes } of applyHashingBugs(dump, await sha256(dump))) {
-      if (await this.matches(bytes)) found.push(bug);
+      if (await this.matches(bytes)) matchingBugs.push(bug);
     }
     for (const { bug, bytes } of applyTransportBugs(dump)) {
-      if (await this.matches(bytes)) found.push(bug);
+      if (await this.matches(bytes)) matchingBugs.push(bug);
     }
-    return distinct(found);
+    return distinct(matchingBugs);
   }
 }

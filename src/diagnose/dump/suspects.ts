@@ -119,23 +119,23 @@ export class Suspects {
   }
 
   private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<SuspectDump[]> {
-    const found: SuspectDump[] = [];
+    const dumps: SuspectDump[] = [];
     if (yield* this.isLarge()) this.budget.skip("pairs", "large-dump");
     for (const suspect of suspects) {
       const { bugs, run, bytes } = suspect;
       if (run === null) continue;
-      found.push(...(yield* this.applyEncodingBugs(run, bugs, bytes)));
+      dumps.push(...(yield* this.applyEncodingBugs(run, bugs, bytes)));
       this.retainedBytes -= estimateRunBytes(this.expected.scenario, run);
       run.release?.();
       suspect.run = null;
     }
-    return found;
+    return dumps;
   }
 
   private *dumpsOfRelatives(): Work<RelatedDump[]> {
     const { scenario, dump } = this.expected;
     const { after } = scenario;
-    const found: RelatedDump[] = [];
+    const dumps: RelatedDump[] = [];
     for (const { what, scenario: whole } of scenario.relatives()) {
       const part = { scenario: what };
       const other = { ...whole, after };
@@ -144,10 +144,10 @@ export class Suspects {
       run?.release?.();
       if (bytes === null || !this.budget.spendBytes(bytes.length, "more-scenarios")) continue;
       if (areEqual(bytes, dump)) continue;
-      found.push({ what, scenario: other, bytes });
+      dumps.push({ what, scenario: other, bytes });
       this.retainedBytes += estimateScenarioBytes(other);
     }
-    return found;
+    return dumps;
   }
 
   private *allStates(): Work<StepDump[]> {
@@ -160,8 +160,8 @@ export class Suspects {
   }
 
   private *statesAfter(first: number, last: number): Work<StepDump[]> {
-    const found: StepDump[] = [];
-    if ((yield* this.getCorrectRun()) === null || !this.hasWorkFor("near-states")) return found;
+    const dumps: StepDump[] = [];
+    if ((yield* this.getCorrectRun()) === null || !this.hasWorkFor("near-states")) return dumps;
     const run = this.expected.scenario.start();
     yield* advance(run, Math.max(0, first));
     for (let step = run.step_index - 1; step <= last; step++) {
@@ -172,11 +172,11 @@ export class Suspects {
       const bytes = run.dump();
       if (this.counter.shouldYieldAfter(unitsOfDump(bytes.length))) yield;
       if (!this.budget.spendBytes(bytes.length, "more-states")) break;
-      if (!areEqual(bytes, this.expected.dump)) found.push({ step, bytes });
+      if (!areEqual(bytes, this.expected.dump)) dumps.push({ step, bytes });
     }
     this.budget.spendWork(workOf(run));
     run.release?.();
-    return found;
+    return dumps;
   }
 
   private buggyRuns(): Work<SuspectGroup<BuggyRun>> {
@@ -184,16 +184,16 @@ export class Suspects {
   }
 
   private *runsWithBugs(): Work<BuggyRun[]> {
-    const found: BuggyRun[] = [];
-    if ((yield* this.getCorrectRun()) === null) return found;
+    const buggyRuns: BuggyRun[] = [];
+    if ((yield* this.getCorrectRun()) === null) return buggyRuns;
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "protocol")) {
-      if (bug.is_observable) found.push(...(yield* this.runVariants(bug)));
+      if (bug.is_observable) buggyRuns.push(...(yield* this.runVariants(bug)));
     }
-    return found;
+    return buggyRuns;
   }
 
   private *runVariants(bug: Bug): Work<BuggyRun[]> {
-    const found: BuggyRun[] = [];
+    const buggyRuns: BuggyRun[] = [];
     for (let variant = 0; variant < bug.variants; variant++) {
       const what = { bugs: [bug.id], reading: bug.variants === 1 ? null : variant };
       const bugVariant = { bug: bug.id, variant };
@@ -210,9 +210,9 @@ export class Suspects {
       const isRetained = !(yield* this.isLarge()) && this.tryRetain(workOf(run));
       if (isRetained) this.retainedBytes += estimateRunBytes(this.expected.scenario, run);
       else run.release?.();
-      found.push({ bugs: [bug], variant, encoding: null, bytes, run: isRetained ? run : null });
+      buggyRuns.push({ bugs: [bug], variant, encoding: null, bytes, run: isRetained ? run : null });
     }
-    return found;
+    return buggyRuns;
   }
 
   /** The suites' tables say which bugs don't change a scenario's dump. Those aren't run. */
@@ -237,21 +237,21 @@ export class Suspects {
     bugs: readonly Bug[],
     plain: Uint8Array,
   ): Work<SuspectDump[]> {
-    const found: SuspectDump[] = [];
+    const dumps: SuspectDump[] = [];
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "encoding")) {
       const both = [...bugs, bug];
       for (let variant = 0; variant < bug.variants; variant++) {
         const encoding = { bug: bug.id, variant };
-        if (!this.budget.spendBytes(plain.length, "more-pairs")) return found;
+        if (!this.budget.spendBytes(plain.length, "more-pairs")) return dumps;
         const what = { bugs: both.map(({ id }) => id), reading: null };
         const bytes = this.attempt(what, () => run.dump(encoding));
         if (this.counter.shouldYieldAfter(unitsOfDump(plain.length))) yield;
         if (bytes !== null) this.triedBugs.add(bug);
         if (bytes !== null && !areEqual(bytes, plain))
-          found.push({ bugs: both, variant, encoding, bytes });
+          dumps.push({ bugs: both, variant, encoding, bytes });
       }
     }
-    return found;
+    return dumps;
   }
 
   private *isLarge(): Work<boolean> {

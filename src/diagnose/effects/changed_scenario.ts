@@ -44,13 +44,13 @@ export async function changedScenarios(
   const other = await resolveOtherScenario(scenario, name);
   if (other !== null) return [other];
   const runs = await ChangedRuns.of(scenario.lab);
-  const found = resolveBugs(scenario, name);
-  const change = found.length > 0 ? null : await resolveMutation(runs, name);
-  const [first, ...rest] = change === null ? found : [change];
+  const bugChanges = resolveBugs(scenario, name);
+  const change = bugChanges.length > 0 ? null : await resolveMutation(runs, name);
+  const [first, ...rest] = change === null ? bugChanges : [change];
   if (first !== undefined) {
     return [
       applyChange(runs, scenario, first),
-      ...rest.map((one) => applyChange(runs, scenario, one)),
+      ...rest.map((otherChange) => applyChange(runs, scenario, otherChange)),
     ];
   }
   const detail = `bug is ${JSON.stringify(name)}; expected a known bug of ${scenario.lab.id} or a mutation of its simulation`;
@@ -92,8 +92,8 @@ function resolveBugs(scenario: Scenario, name: string): NamedChange[] {
   const parts = name.split("+").map((part) => bugVariantsOf(scenario, part));
   const [first = [], second] = parts;
   if (parts.length > 2) return [];
-  if (second === undefined) return first.flatMap((one) => combineVariants([one]));
-  return first.flatMap((one) => second.flatMap((other) => combineVariants([one, other])));
+  if (second === undefined) return first.flatMap((variant) => combineVariants([variant]));
+  return first.flatMap((a) => second.flatMap((b) => combineVariants([a, b])));
 }
 
 interface VariantWithBug extends BugVariant {
@@ -102,18 +102,18 @@ interface VariantWithBug extends BugVariant {
 
 function bugVariantsOf({ lab }: Scenario, name: string): VariantWithBug[] {
   const [id, bugVariant] = name.split(":");
-  const of = lab.bugs.find((one) => one.id === id);
+  const of = lab.bugs.find((bug) => bug.id === id);
   if (of === undefined) return [];
   return variantsOf(of)
     .filter(({ variant }) => bugVariant === undefined || bugVariant === String(variant))
-    .map((one) => ({ ...one, of }));
+    .map((variant) => ({ ...variant, of }));
 }
 
 function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
   // Two encoding bugs can't be combined.
   if (variants.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
   const describe = (text: (bug: Bug) => string): string =>
-    variants.map((one) => text(one.of)).join(" And: ");
+    variants.map((variant) => text(variant.of)).join(" And: ");
   return [
     {
       name: variants.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),

@@ -30,18 +30,18 @@ const UNITS_PER_CHECK = 20;
  * {@link changedScenarios}. Null if no invariant breaks within LIMITS.changed_work.
  */
 export async function harmOfBug(
-  own: Scenario,
+  baseScenario: Scenario,
   bug: string,
   runContext?: RunContext,
 ): Promise<Harm | null> {
   const budget = { work: LIMITS.changed_work };
-  for (const scenario of [own, ...harmfulScenarios(own.lab, bug)]) {
+  for (const scenario of [baseScenario, ...harmfulScenarios(baseScenario.lab, bug)]) {
     if (budget.work < 0) break;
     const [{ simulated }] = await changedScenarios(scenario, bug);
     const violation = await runInSlices(findFirstViolation(simulated, budget), runContext);
     if (violation === null) continue;
     const { listed, query } = scenario;
-    return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...violation };
+    return { scenario: listed?.id ?? null, query, isHere: scenario === baseScenario, ...violation };
   }
   return null;
 }
@@ -56,8 +56,8 @@ function* findFirstViolation(
     while (run.step_index < run.steps) {
       const [step, spent] = [run.step_index, workOf(run)];
       run.step();
-      const [found] = run.violations();
-      if (found) return { step, invariant: found[0], how: found[1] };
+      const [violation] = run.violations();
+      if (violation) return { step, invariant: violation[0], how: violation[1] };
       const units = workOf(run) - spent + UNITS_PER_CHECK;
       budget.work -= units;
       if (budget.work < 0) return null;

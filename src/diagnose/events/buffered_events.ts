@@ -66,7 +66,7 @@ export class BufferedEvents {
 
   /** The index of the first event from `step` on; -1 if there is none. */
   firstFrom(step: number): number {
-    return this.steps.findIndex((one) => one >= step);
+    return this.steps.findIndex((eventStep) => eventStep >= step);
   }
 
   release(): void {

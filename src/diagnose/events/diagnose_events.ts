@@ -21,7 +21,7 @@ import type { FittedTimers } from "./fit_timers.ts";
  */
 export async function diagnoseEvents(
   scenario: Scenario,
-  seen: ObservedEvents,
+  observedEvents: ObservedEvents,
   timers: FittedTimers | null,
   runContext?: RunContext,
 ): Promise<Diagnosis> {
@@ -31,7 +31,7 @@ export async function diagnoseEvents(
   const lowLimits = scaledLimits(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.
-  const highLimits = scaledLimits(correctWork + seen.events.count, HIGH_PATIENCE);
+  const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_PATIENCE);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
@@ -40,9 +40,9 @@ export async function diagnoseEvents(
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
     if (counter.shouldYieldAfter(UNITS_PER_RUN)) yield;
     const run = tryChangedRun(() => hypothesis.start(scenario, options));
-    if (run === null) return seen.wrong;
+    if (run === null) return observedEvents.wrong;
     try {
-      return yield* findDivergentStep(scenario, run, seen, from, counter);
+      return yield* findDivergentStep(scenario, run, observedEvents, from, counter);
     } finally {
       work -= workOf(run);
       run.release?.();
@@ -51,38 +51,45 @@ export async function diagnoseEvents(
   /** For each hypothesis, the first step in which its run differs from the event log. */
   function* findDivergentSteps(hypotheses: readonly Hypothesis[]): Work<number[]> {
     const divergentSteps: number[] = [];
-    for (const one of hypotheses) {
+    for (const hypothesis of hypotheses) {
       // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
-      const isBeyond = (yield* compareFrom(one, seen.wrong)) > seen.wrong;
-      divergentSteps.push(isBeyond ? yield* compareFrom(one, seen.from, highLimits) : seen.wrong);
+      const isBeyond =
+        (yield* compareFrom(hypothesis, observedEvents.wrong)) > observedEvents.wrong;
+      divergentSteps.push(
+        isBeyond
+          ? yield* compareFrom(hypothesis, observedEvents.from, highLimits)
+          : observedEvents.wrong,
+      );
     }
     return divergentSteps;
   }
-  let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
+  let [bestHypotheses, best]: [Hypothesis[], number] = [[], observedEvents.wrong + 1];
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
     if (isEncodingChange(hypothesis.part) || hypothesis.isMemoryOnly) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
-    for (const one of each) await one.prepare?.(scenario, runContext);
+    for (const member of each) await member.prepare?.(scenario, runContext);
     const divergentSteps = await runInSlices(findDivergentSteps(each), runContext);
     const max = Math.max(...divergentSteps);
-    if (max > best) [found, best] = [[], max];
-    if (max === best) found.push(only(each.filter((_, i) => divergentSteps[i] === max)));
+    if (max > best) [bestHypotheses, best] = [[], max];
+    if (max === best) bestHypotheses.push(only(each.filter((_, i) => divergentSteps[i] === max)));
     tried.changes += hypothesis.changes;
     if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
   }
   if (timers !== null && timers.reach >= best) {
-    if (timers.reach > best) [found, best] = [[], timers.reach];
+    if (timers.reach > best) [bestHypotheses, best] = [[], timers.reach];
     const ids = timers.fits.map(({ misreading }) => misreading.id);
     const fitted = await timerHypotheses(scenario.lab, ids);
     tried.changes += fitted.length;
     // A known bug that matches is stronger evidence than constants that were fitted to match.
-    if (found.every(({ changes }) => changes > 0)) {
-      found = timers.fits[0]?.isConfirmed ? [...fitted, ...found] : [...found, ...fitted];
+    if (bestHypotheses.every(({ changes }) => changes > 0)) {
+      bestHypotheses = timers.fits[0]?.isConfirmed
+        ? [...fitted, ...bestHypotheses]
+        : [...bestHypotheses, ...fitted];
     }
   }
-  const classes = groupHypotheses(found);
+  const classes = groupHypotheses(bestHypotheses);
   const until = Number.isFinite(best) ? best : null;
   const certainty = until === null ? "reproduces" : "consistent";
   return {

@@ -91,7 +91,7 @@ export class CauseTracker {
     if (isArrival(event) && member === "kind" && others.length === 0) {
       return { ...cause, section: this.lab.event_rules.loss ?? cause.section };
     }
-    const kind = this.lab.events.find((one) => one.kind === event["kind"]);
+    const kind = this.lab.events.find((eventKind) => eventKind.kind === event["kind"]);
     const section = kind?.members.find(({ name }) => name === member)?.section;
     return section === undefined
       ? cause
@@ -112,13 +112,17 @@ export class CauseTracker {
   }
 
   private isCommand(kind: unknown): boolean {
-    return this.lab.events.some((one) => one.kind === kind && one.begins === true);
+    return this.lab.events.some(
+      (eventKind) => eventKind.kind === kind && eventKind.begins === true,
+    );
   }
 
   private isTickMessage({ kind, type }: EventRecord): boolean {
     return (
       kind === "sent" &&
-      (this.lab.messages ?? []).some((one) => one.name === type && one.isSentOnTick === true)
+      (this.lab.messages ?? []).some(
+        (message) => message.name === type && message.isSentOnTick === true,
+      )
     );
   }
 
@@ -128,7 +132,7 @@ export class CauseTracker {
   }
 
   private sectionOfKind(kind: unknown): string {
-    const found = this.lab.events.find((one) => one.kind === kind);
-    return sectionReference(this.lab, found?.section ?? "");
+    const definition = this.lab.events.find((eventKind) => eventKind.kind === kind);
+    return sectionReference(this.lab, definition?.section ?? "");
   }
 }

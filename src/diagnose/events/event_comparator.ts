@@ -236,7 +236,7 @@ export class EventComparator {
         actual: actual && this.causes.causeOf(actual),
       },
       agreeing: [...this.agreeing],
-      isActualLater: later.some((one) => keyWithoutSeq(one.record) === key),
+      isActualLater: later.some((laterEvent) => keyWithoutSeq(laterEvent.record) === key),
       isExpectedLater: false,
       late_timer: null,
     };

@@ -62,21 +62,26 @@ export function differingMembers(expected: EventRecord, actual: EventRecord): Di
   const [expectedLeaves, actualLeaves] = [leaves(expected), leaves(actual)];
   const names = new Set([...expectedLeaves.keys(), ...actualLeaves.keys()]);
   return [...names].flatMap((member) => {
-    const [own, other] = [expectedLeaves.get(member) ?? null, actualLeaves.get(member) ?? null];
-    return own === other ? [] : [{ member, expected: own, actual: other }];
+    const [expectedValue, actualValue] = [
+      expectedLeaves.get(member) ?? null,
+      actualLeaves.get(member) ?? null,
+    ];
+    return expectedValue === actualValue
+      ? []
+      : [{ member, expected: expectedValue, actual: actualValue }];
   });
 }
 
 function leaves(record: EventRecord): Map<string, unknown> {
-  const found = new Map<string, unknown>();
+  const valuesByPath = new Map<string, unknown>();
   const visit = (value: object, prefix: string): void => {
-    for (const [name, one] of Object.entries(value)) {
-      if (typeof one !== "object" || one === null) found.set(prefix + name, one);
-      else visit(one, `${prefix}${name}.`);
+    for (const [name, child] of Object.entries(value)) {
+      if (typeof child !== "object" || child === null) valuesByPath.set(prefix + name, child);
+      else visit(child, `${prefix}${name}.`);
     }
   };
   visit(record, "");
-  return found;
+  return valuesByPath;
 }
 
 /** An event as text without its message number, since one missing message changes the numbers of all later ones. */

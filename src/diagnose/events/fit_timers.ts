@@ -17,24 +17,30 @@ export interface FittedTimers {
  * Derives a program's timer constants from its event log, and simulates with them; null if none fit. A log shows when a timer expires,
  * but not when it was set. A first run finds that out: its timers expire whenever the log says so.
  */
-export function* fitTimers(scenario: Scenario, seen: ObservedEvents): Work<FittedTimers | null> {
+export function* fitTimers(
+  scenario: Scenario,
+  observedEvents: ObservedEvents,
+): Work<FittedTimers | null> {
   const { timer_constants } = scenario.lab;
   // If the log ends before its first wrong step, any constants would fit.
-  if (timer_constants === undefined || seen.events.firstFrom(seen.wrong) < 0) return null;
+  if (timer_constants === undefined || observedEvents.events.firstFrom(observedEvents.wrong) < 0)
+    return null;
   const counter = new YieldCounter();
   function* reachWith(options: RunOptions): Work<number> {
     const run = scenario.start(options);
     try {
-      return yield* findDivergentStep(scenario, run, seen, seen.from, counter);
+      return yield* findDivergentStep(scenario, run, observedEvents, observedEvents.from, counter);
     } finally {
       run.release?.();
     }
   }
   const samples: TimerSample[] = [];
-  const followed = yield* reachWith({ deadlines: loggedDeadlines(scenario, seen, samples) });
-  if (followed <= seen.wrong) return null;
+  const followed = yield* reachWith({
+    deadlines: loggedDeadlines(scenario, observedEvents, samples),
+  });
+  if (followed <= observedEvents.wrong) return null;
   const valid = samples.filter(({ start, ticks }) => start + ticks < followed);
-  let [fits, best]: [TimerFit[], number] = [[], seen.wrong + 1];
+  let [fits, best]: [TimerFit[], number] = [[], observedEvents.wrong + 1];
   for (const fit of timer_constants.fit(scenario.values, valid).slice(0, LIMITS.timer_fits)) {
     const reach = yield* reachWith({ misreading: fit.misreading.id });
     if (reach > best) [fits, best] = [[], reach];

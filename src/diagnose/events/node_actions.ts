@@ -96,16 +96,16 @@ export function* intervalBefore(
   column: string,
 ): Work<SendInterval | null> {
   const watched = { node: Number(message["from"]), column, step: Number(message["tick"]) };
-  let found: SendInterval | null = null;
+  let interval: SendInterval | null = null;
   let [since, last]: [number | null, Action | undefined] = [null, undefined];
   yield* collectActions(scenario, watched, 0, (sent, actions) => {
     if (sent["to"] !== message["to"] || sent["type"] !== message["type"]) return;
     if (sent["seq"] === message["seq"]) {
-      found = { since, actions: actions.slice(actions.lastIndexOf(last as Action) + 1) };
+      interval = { since, actions: actions.slice(actions.lastIndexOf(last as Action) + 1) };
     }
     [since, last] = [Number(sent["tick"]), actions.at(-1)];
   });
-  return found;
+  return interval;
 }
 
 function readerOf({ lab }: Scenario, run: Run, { node, column }: WatchedValue): () => string {

@@ -62,7 +62,9 @@ function patternOf(form: Members | Members[string]): string {
 }
 
 function memberPatterns(members: Members): string[] {
-  return Object.entries(members).map(([name, one]) => `${literal(name)}:${patternOf(one)}`);
+  return Object.entries(members).map(
+    ([name, fieldForm]) => `${literal(name)}:${patternOf(fieldForm)}`,
+  );
 }
 
 /**

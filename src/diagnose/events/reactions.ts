@@ -44,13 +44,13 @@ export function readNodeValues(run: Run, { scope }: Lab, withHidden = true): Nod
 
 /** Compares the values that both sides have. */
 export function differingValues(
-  ones: readonly NodeValues[],
-  others: readonly NodeValues[],
+  leftNodes: readonly NodeValues[],
+  rightNodes: readonly NodeValues[],
 ): DifferingValue[] {
-  return ones.flatMap((values, node) =>
-    Object.entries(values).flatMap(([name, one]) => {
-      const other = others[node]?.[name] ?? one;
-      return one === other ? [] : [{ node, name, one: shown(one), other: shown(other) }];
+  return leftNodes.flatMap((values, node) =>
+    Object.entries(values).flatMap(([name, left]) => {
+      const right = rightNodes[node]?.[name] ?? left;
+      return left === right ? [] : [{ node, name, one: shown(left), other: shown(right) }];
     }),
   );
 }

@@ -9,10 +9,10 @@ export class LineParseError extends Error {
   readonly found: string;
   readonly expected: string;
 
-  constructor(found: string, expected: string) {
-    super(`${found}; expected ${expected}`);
+  constructor(problem: string, expected: string) {
+    super(`${problem}; expected ${expected}`);
     this.name = "LineParseError";
-    this.found = found;
+    this.found = problem;
     this.expected = expected;
   }
 }
@@ -69,14 +69,14 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
   if (timers.length > 0 && kind === "timer") {
     return { ...base, node: "id", timer: timers.map(({ name }) => name) };
   }
-  const own = events.find((one) => one.kind === kind);
-  if (own === undefined) {
+  const labEvent = events.find((eventKind) => eventKind.kind === kind);
+  if (labEvent === undefined) {
     const shared = messages.length > 0 ? MESSAGE_EVENT_KINDS : [];
     const timer = timers.length > 0 ? ["timer"] : [];
-    const known = [...shared, ...timer, ...events.map((one) => one.kind)].join(", ");
+    const known = [...shared, ...timer, ...events.map((eventKind) => eventKind.kind)].join(", ");
     throw new LineParseError(`is of the kind ${quoteValue(kind)}`, `one of ${known}`);
   }
-  return { ...base, node: "id", ...Object.fromEntries(own.members.map(formOfMember)) };
+  return { ...base, node: "id", ...Object.fromEntries(labEvent.members.map(formOfMember)) };
 }
 
 function formOfMember({ name, type, isNullable = false }: EventMember) {
@@ -125,7 +125,7 @@ function matchesForm(form: string, value: unknown): boolean {
 }
 
 function describeForm(form: Members[string]): string {
-  if (Array.isArray(form)) return form.map((one) => JSON.stringify(one)).join(" or ");
+  if (Array.isArray(form)) return form.map((choice) => JSON.stringify(choice)).join(" or ");
   switch (form) {
     case "id":
       return `an integer 0 .. ${ID_LIMIT}`;

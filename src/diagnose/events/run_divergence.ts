@@ -45,26 +45,26 @@ export function* findRunDivergence(
 
 /** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
 function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) {
-  const [own, other] = [new ComparedRun(correct), new ComparedRun(changed)];
+  const [correctRun, changedRun] = [new ComparedRun(correct), new ComparedRun(changed)];
   try {
     const steps = Math.min(correct.steps, changed.steps, (correct.after ?? correct.steps) + 1);
-    const nodes = own.run.scope().length;
+    const nodes = correctRun.run.scope().length;
     const counter = new YieldCounter();
     let first: number | null = null;
     let since: number | null = null;
     let [quiet, isShown, work, bytes] = [0, false, max, LIMITS.changed_bytes];
     for (let step = 0; step < steps; step++) {
       if (work < 0 || (bytes < 0 && first !== null)) return { first, lasting: null };
-      let isVisible = own.step() !== other.step();
-      let units = 2 * (1 + own.events * UNITS_PER_EVENT);
+      let isVisible = correctRun.step() !== changedRun.step();
+      let units = 2 * (1 + correctRun.events * UNITS_PER_EVENT);
       // Once the states add up to the limit, only events and the scope are compared.
       if (!isVisible && bytes >= 0) {
-        const state = own.run.digestInput();
-        isVisible = !areEqual(state, other.run.digestInput());
+        const state = correctRun.run.digestInput();
+        isVisible = !areEqual(state, changedRun.run.digestInput());
         bytes -= state.length;
         units += 2 * unitsOfDump(state.length);
       }
-      const isHidden = !isVisible && own.hidden() !== other.hidden();
+      const isHidden = !isVisible && correctRun.hidden() !== changedRun.hidden();
       if (!isVisible) units += 2 * nodes * UNITS_PER_NODE;
       quiet = isVisible || isHidden ? 0 : quiet + 1;
       if (quiet === 0) since ??= step;
@@ -76,7 +76,7 @@ function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) 
     }
     return { first, lasting: isShown ? since : null };
   } finally {
-    for (const { run } of [own, other]) run.release?.();
+    for (const { run } of [correctRun, changedRun]) run.release?.();
   }
 }
 

@@ -27,10 +27,10 @@ export function* stateCauses(scenario: Scenario, watched: WatchedValue): Work<St
       ? actions
       : (yield* collectActions(scenario, { ...watched, column: "" }, watched.step)).slice(1);
   const active = new Set(all.filter(isChanging).map(({ cause }) => cause.section));
-  const causes = (isSingleOperation ? actions.slice(-1) : actions).map((one) => ({
-    cause: one.cause,
-    isChanging: isSingleOperation || isChanging(one),
-    isActive: active.has(one.cause.section),
+  const causes = (isSingleOperation ? actions.slice(-1) : actions).map((action) => ({
+    cause: action.cause,
+    isChanging: isSingleOperation || isChanging(action),
+    isActive: active.has(action.cause.section),
   }));
   return { before: start?.value ?? "", causes };
 }

@@ -46,22 +46,23 @@ export function* differenceInStep(
   step: number,
 ): Work<StepDifference | null> {
   const { lab } = correct;
-  const [own, other] = [yield* runStep(correct, step), yield* runStep(changed, step)];
+  const [correctStep, changedStep] = [yield* runStep(correct, step), yield* runStep(changed, step)];
   // One missing message changes the numbers of all later ones, so numbers only count if nothing else differs.
-  const found =
-    differingReaction(lab, own.reactions, other.reactions, keyWithoutSeq) ??
-    differingReaction(lab, own.reactions, other.reactions, JSON.stringify);
-  if (found !== null) return found;
-  const [start] = own.reactions;
+  const difference =
+    differingReaction(lab, correctStep.reactions, changedStep.reactions, keyWithoutSeq) ??
+    differingReaction(lab, correctStep.reactions, changedStep.reactions, JSON.stringify);
+  if (difference !== null) return difference;
+  const [start] = correctStep.reactions;
   // Whatever differs from the beginning counts as new in the first step.
   const isNew =
-    step === 0 || own.before.every(({ dump }, i) => areEqual(dump, other.before[i]?.dump ?? dump));
+    step === 0 ||
+    correctStep.before.every(({ dump }, i) => areEqual(dump, changedStep.before[i]?.dump ?? dump));
   const inherited =
-    step === 0 ? differingValues(start?.before ?? [], other.reactions[0]?.before ?? []) : [];
-  const dumpFields = isNew ? fieldsOfDumps(lab, own.parts, other.parts) : [];
+    step === 0 ? differingValues(start?.before ?? [], changedStep.reactions[0]?.before ?? []) : [];
+  const dumpFields = isNew ? fieldsOfDumps(lab, correctStep.parts, changedStep.parts) : [];
   const fields = dumpFields.length > 0 ? dumpFields : fieldsOf(inherited);
   if (start === undefined || fields.length === 0) return null;
-  const reactions = { right: own.reactions.length, wrong: other.reactions.length };
+  const reactions = { right: correctStep.reactions.length, wrong: changedStep.reactions.length };
   const cause = { ...causeOfReaction(lab, start), event: null };
   return { step, cause, right: null, wrong: null, fields, reactions };
 }
@@ -86,34 +87,52 @@ function differingReaction(
 ): StepDifference | null {
   const recordOf = (event?: LoggedEvent | null) => (event ? eventRecord(lab, event) : null);
   const textOf = (event?: LoggedEvent | null) => textOfRecord(recordOf(event) ?? {});
-  const startOf = (one?: Reaction) => one && `${one.node} ${textOf(one.trigger)}`;
+  const startOf = (reaction?: Reaction) =>
+    reaction && `${reaction.node} ${textOf(reaction.trigger)}`;
   const old = differingValues(expected[0]?.before ?? [], actual[0]?.before ?? []);
-  const fieldsAfter = (own?: Reaction, other?: Reaction): DifferingField[] =>
+  const fieldsAfter = (correctReaction?: Reaction, changedReaction?: Reaction): DifferingField[] =>
     fieldsOf(
-      differingValues(own?.after ?? [], other?.after ?? []).filter(
-        ({ node, name }) => !old.some((one) => one.node === node && one.name === name),
+      differingValues(correctReaction?.after ?? [], changedReaction?.after ?? []).filter(
+        ({ node, name }) =>
+          !old.some((oldValue) => oldValue.node === node && oldValue.name === name),
       ),
     );
   for (let at = 0; at < Math.max(expected.length, actual.length); at++) {
-    const [own, other] = [expected[at], actual[at]];
-    if (own && other && startOf(own) === startOf(other)) {
-      const longer = own.events.length < other.events.length ? other : own;
+    const [expectedReaction, actualReaction] = [expected[at], actual[at]];
+    if (
+      expectedReaction &&
+      actualReaction &&
+      startOf(expectedReaction) === startOf(actualReaction)
+    ) {
+      const longer =
+        expectedReaction.events.length < actualReaction.events.length
+          ? actualReaction
+          : expectedReaction;
       const i = longer.events.findIndex(
-        (_, i) => textOf(own.events[i]) !== textOf(other.events[i]),
+        (_, i) => textOf(expectedReaction.events[i]) !== textOf(actualReaction.events[i]),
       );
-      const fields = fieldsAfter(own, other);
+      const fields = fieldsAfter(expectedReaction, actualReaction);
       if (i < 0 && fields.length === 0) continue;
-      const [right, wrong] = [recordOf(own.events[i]), recordOf(other.events[i])];
+      const [right, wrong] = [
+        recordOf(expectedReaction.events[i]),
+        recordOf(actualReaction.events[i]),
+      ];
       const reactions = { right: at + 1, wrong: at + 1 };
-      const cause = { ...causeOfReaction(lab, own), event: recordOf(own.trigger) };
-      return { step: own.step, cause, right, wrong, fields, reactions };
+      const cause = {
+        ...causeOfReaction(lab, expectedReaction),
+        event: recordOf(expectedReaction.trigger),
+      };
+      return { step: expectedReaction.step, cause, right, wrong, fields, reactions };
     }
     // If a run's reaction appears later in the other run, the other has an extra reaction here. Report only the extra one.
-    const isLater = (one: Reaction | undefined, all: readonly Reaction[]) =>
-      one === undefined || all.slice(at).some((later) => startOf(later) === startOf(one));
-    const [isOwnLater, isOtherLater] = [isLater(own, actual), isLater(other, expected)];
-    const right = isOwnLater && !isOtherLater ? undefined : own;
-    const wrong = isOtherLater && !isOwnLater ? undefined : other;
+    const isLater = (reaction: Reaction | undefined, all: readonly Reaction[]) =>
+      reaction === undefined || all.slice(at).some((later) => startOf(later) === startOf(reaction));
+    const [isExpectedLater, isActualLater] = [
+      isLater(expectedReaction, actual),
+      isLater(actualReaction, expected),
+    ];
+    const right = isExpectedLater && !isActualLater ? undefined : expectedReaction;
+    const wrong = isActualLater && !isExpectedLater ? undefined : actualReaction;
     const made = (right ?? wrong) as Reaction;
     const reactions = { right: right ? at + 1 : at, wrong: wrong ? at + 1 : at };
     return {
@@ -131,7 +150,7 @@ function differingReaction(
 function fieldsOf(values: readonly DifferingValue[]): DifferingField[] {
   return values
     .slice(0, LIMITS.shown_members)
-    .map(({ node, name, one, other }) => ({ node, name, expected: one, actual: other }));
+    .map(({ node, name, one: expected, other: actual }) => ({ node, name, expected, actual }));
 }
 
 /** Finds differences that no column shows, such as the contents of a log. */

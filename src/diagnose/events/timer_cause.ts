@@ -53,11 +53,11 @@ export function* examineTimer(scenario: Scenario, wrong: WrongTimer): Work<Timer
   const form = formOf(scenario, wrong.event);
   const actions = yield* actionsBefore(scenario, wrong.event);
   if (!form || actions.length === 0) return { cause: null, deadline: null, setting: null };
-  const found = inferCause(scenario, form, actions, wrong);
+  const inferred = inferCause(scenario, form, actions, wrong);
   // Skip the placeholder for the initial value.
   const last = actions.slice(1).findLast(isChanging);
   return {
-    cause: found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null },
+    cause: inferred && { ...inferred, is_certain: !wrong.isMissing || wrong.next !== null },
     deadline: deadlineAfter(form, actions),
     setting: last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null,
   };
@@ -109,21 +109,24 @@ function inferCause(
     return { kind: "compared", tick: null, cause: null };
   }
   if (actualExpiry !== null) {
-    const explainsExpiry = (one: Action): boolean =>
-      due(scenario.values, node, one.tick) === actualExpiry;
+    const explainsExpiry = (action: Action): boolean =>
+      due(scenario.values, node, action.tick) === actualExpiry;
     const settings = actions.filter(isChanging);
-    const missed = settings.find((one, i) => {
+    const missed = settings.find((action, i) => {
       const before = settings[i - 1];
       // A leader doesn't look at its election timer, which then expires as soon as it steps down.
-      const isOverdue = one.tick === actualExpiry && Number(before?.value) < actualExpiry;
+      const isOverdue = action.tick === actualExpiry && Number(before?.value) < actualExpiry;
       return before !== undefined && (explainsExpiry(before) || isOverdue);
     });
     if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
     // An extra reset before the last correct one would have left no trace.
-    const set = actions.slice(last + 1).filter((one) => !isChanging(one) && explainsExpiry(one));
-    const likely = set.filter((one) => isLastOfItsKind(one, actions));
-    const found = likely.at(-1) ?? set.at(-1);
-    if (found !== undefined) return { kind: "set", tick: found.tick, cause: found.cause };
+    const set = actions
+      .slice(last + 1)
+      .filter((action) => !isChanging(action) && explainsExpiry(action));
+    const likely = set.filter((action) => isLastOfItsKind(action, actions));
+    const extraReset = likely.at(-1) ?? set.at(-1);
+    if (extraReset !== undefined)
+      return { kind: "set", tick: extraReset.tick, cause: extraReset.cause };
     // Otherwise a later action may have set the timer again.
     let isLater = false;
     for (
@@ -135,7 +138,7 @@ function inferCause(
     }
     if (!isLater) return { kind: "reckoned", tick: null, cause: null };
   }
-  const kinds = actions.slice(last + 1).filter((one) => isLastOfItsKind(one, actions));
+  const kinds = actions.slice(last + 1).filter((action) => isLastOfItsKind(action, actions));
   if (kinds.length === 0 && isMissing) return { kind: "reckoned", tick: null, cause: null };
   const [only] = kinds;
   return only !== undefined && kinds.length === 1
@@ -144,9 +147,9 @@ function inferCause(
 }
 
 /** If every action of this kind set the timer, the last one decided the deadline. */
-function isLastOfItsKind(one: Action, actions: readonly Action[]): boolean {
-  const kind = kindOf(one);
-  return actions.findLast((other) => !isChanging(other) && kindOf(other) === kind) === one;
+function isLastOfItsKind(action: Action, actions: readonly Action[]): boolean {
+  const kind = kindOf(action);
+  return actions.findLast((other) => !isChanging(other) && kindOf(other) === kind) === action;
 }
 
 function kindOf({ cause: { by, section } }: Action): string {

@@ -40,13 +40,13 @@ export function valueClues(
     )
       return [];
     // A term and an index are only equal by chance.
-    const isTerm = (one: string) => one.includes(scope.reign?.word ?? "");
-    const isEqual = ([other, one]: [string, string]) =>
-      one === value && (value.includes(".") || isTerm(other) === isTerm(name));
+    const isTerm = (fieldName: string) => fieldName.includes(scope.reign?.word ?? "");
+    const isEqual = ([otherName, otherValue]: [string, string]) =>
+      otherValue === value && (value.includes(".") || isTerm(otherName) === isTerm(name));
     const inMessage = [...receivedValues].filter(isEqual);
     const inState = Object.entries(state)
       .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
-      .map(([column, one]) => peerEntry(column, String(one), expected["to"]))
+      .map(([column, cell]) => peerEntry(column, String(cell), expected["to"]))
       .filter(isEqual);
     return [
       ...inMessage.map(([name]) => ({ kind: "message", name, value }) as const),
@@ -55,7 +55,7 @@ export function valueClues(
   };
   // A whole zxid or ballot says more than its part.
   const names = [path.replace(/\.\w+$/, ""), path];
-  const places = names.map(placesOf).find((found) => found.length > 0) ?? [];
+  const places = names.map(placesOf).find((clues) => clues.length > 0) ?? [];
   const by = Number(actualValues.get(path)) - Number(expectedValues.get(path));
   return [
     ...(by === 1 || by === -1 ? [{ kind: "off", by } as const] : []),
@@ -65,20 +65,20 @@ export function valueClues(
 
 /** Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they are. */
 export function peerEntry(column: string, value: string, peer: unknown): [string, string] {
-  const own = value.split(" ").find((one) => one.startsWith(`${peer}:`));
-  return own === undefined ? [column, value] : [`${column}[${peer}]`, own.split(":")[1] ?? ""];
+  const entry = value.split(" ").find((pair) => pair.startsWith(`${peer}:`));
+  return entry === undefined ? [column, value] : [`${column}[${peer}]`, entry.split(":")[1] ?? ""];
 }
 
 /** A message's values by path. A pair such as a zxid also gets a combined entry, as in a trace: `1.5`. */
 function contentsOf(message: EventRecord | null): Map<string, string> {
-  const found = new Map<string, string>();
+  const valuesByName = new Map<string, string>();
   const visit = (value: object, prefix: string): void => {
-    for (const [name, one] of Object.entries(value)) {
-      const isWhole = typeof one === "object" && one !== null;
-      found.set(prefix + name, isWhole ? Object.values(one).join(".") : String(one));
-      if (isWhole) visit(one, `${prefix}${name}.`);
+    for (const [name, child] of Object.entries(value)) {
+      const isWhole = typeof child === "object" && child !== null;
+      valuesByName.set(prefix + name, isWhole ? Object.values(child).join(".") : String(child));
+      if (isWhole) visit(child, `${prefix}${name}.`);
     }
   };
   visit(message?.["contents"] ?? {}, "");
-  return found;
+  return valuesByName;
 }

@@ -31,7 +31,7 @@ const DEFAULT_WORK = 30_000;
 export async function findDecidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
-  { seen, of, work = DEFAULT_WORK }: DecidingOptions,
+  { seen: observedIds, of, work = DEFAULT_WORK }: DecidingOptions,
   runContext?: RunContext,
 ): Promise<DecidingScenario | null> {
   const { lab } = runs;
@@ -41,10 +41,11 @@ export async function findDecidingScenario(
   for (let i = 0; i < MAX_SCENARIOS; i++) {
     const draw = i % 2 === 0 ? lab.random : (lab.directed ?? lab.random);
     const scenario = lab.scenario(draw(draws));
-    if (scenario.steps === 0 || scenario.steps > work / 4 || seen.has(scenario.flags)) continue;
+    if (scenario.steps === 0 || scenario.steps > work / 4 || observedIds.has(scenario.flags))
+      continue;
     const outcomes = new Set<number | null>();
-    for (const one of compared) {
-      const parts = one.map(({ part }) => part);
+    for (const candidate of compared) {
+      const parts = candidate.map(({ part }) => part);
       const start = () => runs.start(parts, scenario, { message_limit: work });
       const every = of === "end" ? Number.POSITIVE_INFINITY : 1;
       outcomes.add(await runInSlices(hashRun(start, { every }), runContext));
@@ -75,12 +76,14 @@ export async function distinguishEquivalents(
 ): Promise<DecidingScenario | null> {
   if (candidate === undefined || finding === undefined || others.length > 0) return null;
   const { changes } = await hypothesesOf(runs.lab);
-  const each = changes.flatMap((one) => one.members?.each ?? [one]);
+  const each = changes.flatMap((hypothesis) => hypothesis.members?.each ?? [hypothesis]);
   const alike = finding.changes
-    .map(({ id }): Hypothesis | undefined => each.find((one) => hasMutationId(one, id)))
-    .filter((one) => one !== undefined)
+    .map(({ id }): Hypothesis | undefined =>
+      each.find((hypothesis) => hasMutationId(hypothesis, id)),
+    )
+    .filter((hypothesis) => hypothesis !== undefined)
     .filter(({ id }) => candidate[0]?.id !== id)
-    .map((one): Candidate => [one]);
+    .map((hypothesis): Candidate => [hypothesis]);
   return alike.length === 0
     ? null
     : findDecidingScenario(

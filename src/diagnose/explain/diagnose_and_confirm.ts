@@ -66,7 +66,9 @@ class Confirmation {
     this.evidence = evidence;
     this.program = program;
     this.options = { memory: new WeakMap(), ...options };
-    this.cases = new Map(evidence.cases.map((one) => [one.scenario.flags, one]));
+    this.cases = new Map(
+      evidence.cases.map((caseEvidence) => [caseEvidence.scenario.flags, caseEvidence]),
+    );
   }
 
   async run(listener: ProofListener | undefined): Promise<EvidenceDiagnosis | null> {
@@ -125,13 +127,13 @@ class Confirmation {
   /** Runs scenarios. Returns false if the program gave no answer in any. */
   private async observe(scenarios: readonly Scenario[]): Promise<boolean> {
     const observations = await this.program.observe(scenarios);
-    for (const one of observations) {
-      const { flags } = one.scenario;
-      const { seen, work } = await this.checker.of(one);
+    for (const runOutput of observations) {
+      const { flags } = runOutput.scenario;
+      const { seen: caseEvidence, work } = await this.checker.of(runOutput);
       const earlier = this.cases.get(flags);
-      if (earlier !== undefined) inheritMatches(this.options.memory, earlier, seen);
-      if (work > 0) cacheWorkOfCorrectRun(seen.scenario, work);
-      this.cases.set(flags, seen);
+      if (earlier !== undefined) inheritMatches(this.options.memory, earlier, caseEvidence);
+      if (work > 0) cacheWorkOfCorrectRun(caseEvidence.scenario, work);
+      this.cases.set(flags, caseEvidence);
     }
     return observations.length > 0;
   }
@@ -141,16 +143,18 @@ class Confirmation {
    * first rerun shows whether the program prints more at all.
    */
   private async completeEvidence(isAll: boolean): Promise<boolean> {
-    const rank = (one: CaseEvidence): number =>
-      (hasAllStates(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);
+    const rank = (caseEvidence: CaseEvidence): number =>
+      (hasAllStates(caseEvidence) ? 2 : 0) + (isWrong(caseEvidence) ? 0 : 1);
     const [first, ...others] = [...this.cases.values()]
-      .filter((one) => !isFullyObserved(one) && one.scenario.steps > 0)
+      .filter((caseEvidence) => !isFullyObserved(caseEvidence) && caseEvidence.scenario.steps > 0)
       .toSorted((a, b) => rank(a) - rank(b) || a.scenario.steps - b.scenario.steps);
     if (first === undefined || !(await this.observe([first.scenario]))) return false;
     const now = this.cases.get(first.scenario.flags) as CaseEvidence;
     const hasEvents = (now.events ?? null) !== null;
     if (!hasEvents && hasAllStates(now) === hasAllStates(first)) return false;
-    const incomplete = hasEvents ? others : others.filter((one) => !hasAllStates(one));
+    const incomplete = hasEvents
+      ? others
+      : others.filter((caseEvidence) => !hasAllStates(caseEvidence));
     const more = incomplete
       .slice(0, isAll ? undefined : MAX_RERUNS)
       .map(({ scenario }) => scenario);

@@ -162,7 +162,7 @@ export class ObservationChecker {
 const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
 
 export function evidenceOf(lab: Lab, observed: readonly CheckedObservation[]): Evidence {
-  return { lab, cases: observed.map(({ seen }) => seen).filter(hasAnyHash) };
+  return { lab, cases: observed.map(({ seen: caseEvidence }) => caseEvidence).filter(hasAnyHash) };
 }
 
 function hasAnyHash({ final, digestsHash, states }: CaseEvidence): boolean {

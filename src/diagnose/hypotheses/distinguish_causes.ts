@@ -20,24 +20,27 @@ const parsedScenarios = new WeakMap<SuiteScenario, Scenario>();
 
 /**
  * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
- * the likeliest cause first, and `seen` has the scenarios to skip, such as those that were already run.
+ * the likeliest cause first, and `observedIds` has the scenarios to skip, such as those that were already run.
  */
 export async function bestDistinguishingScenario(
   lab: Lab,
   all: readonly CauseVariants[],
-  seen: ReadonlySet<string>,
+  observedIds: ReadonlySet<string>,
   runContext?: RunContext,
 ): Promise<string | null> {
   const known = all.filter(isKnownBug);
   const rivals = [
     ...known,
-    ...all.filter((one) => !isKnownBug(one)).slice(0, LIMITS.listed_classes),
+    ...all.filter((cause) => !isKnownBug(cause)).slice(0, LIMITS.listed_classes),
   ];
   // An upper bound for each scenario: assume that every unknown dump differs from all others.
   const ranked = listedScenarios(lab)
-    .filter(({ id }) => !seen.has(id))
+    .filter(({ id }) => !observedIds.has(id))
     .map((listed) => {
-      const letters = lettersOf(rivals, (one) => precomputedLetter(lab, one, listed) ?? one.id);
+      const letters = lettersOf(
+        rivals,
+        (hypothesis) => precomputedLetter(lab, hypothesis, listed) ?? hypothesis.id,
+      );
       return { listed, max: scoreDistinctPairs(letters, known.length) };
     })
     .toSorted((a, b) => b.max - a.max);
@@ -48,16 +51,16 @@ export async function bestDistinguishingScenario(
     const scenario = parsedScenarios.get(listed) ?? scenarioOfSuite(lab, listed);
     parsedScenarios.set(listed, scenario);
     const ran = new Map<Hypothesis, string>();
-    for (const one of rivals.flat()) {
+    for (const hypothesis of rivals.flat()) {
       const isTooLong = scenario.steps > Math.min(steps, LIMITS.naming_steps);
-      if (isTooLong || precomputedLetter(lab, one, listed) !== null) continue;
+      if (isTooLong || precomputedLetter(lab, hypothesis, listed) !== null) continue;
       steps -= scenario.steps;
-      ran.set(one, await letterOfRun(one, scenario, listed));
+      ran.set(hypothesis, await letterOfRun(hypothesis, scenario, listed));
       await runContext?.pause();
     }
     const letters = lettersOf(
       rivals,
-      (one) => precomputedLetter(lab, one, listed) ?? ran.get(one) ?? UNKNOWN,
+      (hypothesis) => precomputedLetter(lab, hypothesis, listed) ?? ran.get(hypothesis) ?? UNKNOWN,
     );
     const pairs = scoreDistinctPairs(letters, known.length);
     if (pairs > best.pairs) best = { id: listed.id, pairs };
@@ -73,7 +76,7 @@ const UNKNOWN = "?";
 
 function lettersOf(
   rivals: readonly CauseVariants[],
-  letter: (one: Hypothesis) => string,
+  letter: (hypothesis: Hypothesis) => string,
 ): string[][] {
   return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
 }
@@ -84,10 +87,11 @@ function lettersOf(
  */
 function scoreDistinctPairs(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;
-  for (const [i, own] of letters.entries()) {
+  for (const [i, rivalLetters] of letters.entries()) {
     for (const other of letters.slice(i + 1)) {
       const isAlike =
-        [...own, ...other].includes(UNKNOWN) || own.some((one) => other.includes(one));
+        [...rivalLetters, ...other].includes(UNKNOWN) ||
+        rivalLetters.some((letter) => other.includes(letter));
       if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
     }
   }
@@ -96,17 +100,22 @@ function scoreDistinctPairs(letters: readonly (readonly string[])[], known: numb
 }
 
 /** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
-function precomputedLetter({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
-  if ("bugVariant" in one.part && isKnownToPass(suites, id, one.part.bugVariant)) return SURVIVES;
-  return one.dumpLetterIn?.(id) ?? null;
+function precomputedLetter(
+  { suites }: Lab,
+  hypothesis: Hypothesis,
+  { id }: SuiteScenario,
+): string | null {
+  if ("bugVariant" in hypothesis.part && isKnownToPass(suites, id, hypothesis.part.bugVariant))
+    return SURVIVES;
+  return hypothesis.dumpLetterIn?.(id) ?? null;
 }
 
 async function letterOfRun(
-  one: Hypothesis,
+  hypothesis: Hypothesis,
   scenario: Scenario,
   listed: SuiteScenario,
 ): Promise<string> {
-  const start = (options = {}) => one.start(scenario, options) ?? scenario.start(options);
+  const start = (options = {}) => hypothesis.start(scenario, options) ?? scenario.start(options);
   const dump = finalDump({ ...scenario, start });
   if (dump === null) return UNKNOWN;
   const sha256 = await sha256Hex(dump);

@@ -24,7 +24,9 @@ export function groupIntoClasses(
     hypotheses: [],
   }));
   for (const hypothesis of hypotheses) {
-    const named = classes.filter((one) => one.bugs.some((bug) => hypothesis.bugs.includes(bug)));
+    const named = classes.filter((equivalenceClass) =>
+      equivalenceClass.bugs.some((bug) => hypothesis.bugs.includes(bug)),
+    );
     const [first, ...others] = named;
     if (first === undefined) {
       classes.push({ bugs: [], hypotheses: [hypothesis] });
@@ -41,14 +43,16 @@ export function groupIntoClasses(
 }
 
 /** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */
-export function groupHypotheses(found: readonly Hypothesis[]): readonly EquivalenceClass[] {
-  const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
-  const changes = found.filter((one) => one.changes > 0);
+export function groupHypotheses(matching: readonly Hypothesis[]): readonly EquivalenceClass[] {
+  const bugs = new Set(
+    matching.flatMap((hypothesis) => (hypothesis.changes === 0 ? hypothesis.bugs : [])),
+  );
+  const changes = matching.filter((hypothesis) => hypothesis.changes > 0);
   return groupIntoClasses([...bugs], changes);
 }
 
 export function countCauses(classes: readonly EquivalenceClass[]): CauseCounts {
-  const hypotheses = classes.flatMap((one) => one.hypotheses);
+  const hypotheses = classes.flatMap((equivalenceClass) => equivalenceClass.hypotheses);
   return {
     bugs: new Set(classes.flatMap(({ bugs }) => bugs)).size,
     changes: hypotheses.reduce((sum, { changes }) => sum + changes, 0),
@@ -56,23 +60,23 @@ export function countCauses(classes: readonly EquivalenceClass[]): CauseCounts {
   };
 }
 
-/** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `seen`. */
+/** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `observedIds`. */
 export async function findingsOfClasses(
   lab: Lab,
   classes: readonly EquivalenceClass[],
   certainty: Certainty,
   support: FindingEvidence,
-  seen: ReadonlySet<string> = new Set(),
+  observedIds: ReadonlySet<string> = new Set(),
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
   let unnamed = 0;
-  for (const one of classes) {
-    const changes = await describeClass(one);
-    if (one.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
+  for (const equivalenceClass of classes) {
+    const changes = await describeClass(equivalenceClass);
+    if (equivalenceClass.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
       findings.push({ certainty, bugs: [], ...changes, support, confirm: [] });
     }
-    for (const bug of one.bugs) {
-      const confirm = detectingScenarios(lab, bug).filter((id) => !seen.has(id));
+    for (const bug of equivalenceClass.bugs) {
+      const confirm = detectingScenarios(lab, bug).filter((id) => !observedIds.has(id));
       findings.push({ certainty, bugs: [bug], ...changes, support, confirm });
     }
   }
@@ -89,7 +93,7 @@ export async function describeClass({
   }
   return {
     changes: changes.slice(0, LIMITS.listed_members),
-    changes_total: hypotheses.reduce((sum, one) => sum + one.changes, 0),
+    changes_total: hypotheses.reduce((sum, hypothesis) => sum + hypothesis.changes, 0),
   };
 }
 

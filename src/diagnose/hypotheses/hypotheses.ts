@@ -101,7 +101,9 @@ export async function combinableHypotheses(
       { bugs: [transportBug.bug] },
     ),
   );
-  const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isMemoryOnly);
+  const unnamed = changes.filter(
+    (hypothesis) => hypothesis.bugs.length === 0 && !hypothesis.isMemoryOnly,
+  );
   return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...transportBugs, ...unnamed];
 }
 
@@ -110,7 +112,7 @@ export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise
   const runs = await ChangedRuns.of(lab);
   return [...new Set(ids)]
     .flatMap((id) => lab.timer_constants?.misreading(id) ?? [])
-    .map((one) => misreadingHypothesis(runs, one));
+    .map((misreading) => misreadingHypothesis(runs, misreading));
 }
 
 function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
@@ -118,14 +120,14 @@ function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): 
   const simulation = classes
     // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
     .filter(({ number }) => !mutations?.isImplementationDetail(number, "halves"))
-    .map((one) => new SimulationChange(runs, mutations as Mutations, one))
+    .map((mutationClass) => new SimulationChange(runs, mutations as Mutations, mutationClass))
     .toSorted((a, b) => a.rank - b.rank);
   return {
     bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => bugVariantsOf(runs, bug)),
     changes: [
-      ...parameterChangesOf(lab.parameters).map((one) => parameterHypothesis(runs, one)),
-      ...layoutChangesOf(lab).map((one) => layoutHypothesis(runs, one)),
-      ...(lab.misreadings ?? []).map((one) => misreadingHypothesis(runs, one)),
+      ...parameterChangesOf(lab.parameters).map((change) => parameterHypothesis(runs, change)),
+      ...layoutChangesOf(lab).map((change) => layoutHypothesis(runs, change)),
+      ...(lab.misreadings ?? []).map((misreading) => misreadingHypothesis(runs, misreading)),
       ...simulation,
     ],
   };
@@ -257,8 +259,8 @@ class SimulationChange implements Hypothesis {
   get members(): ClassMembers {
     const of = (numbers: readonly number[]): SimulationChange => {
       const [number = this.of.number] = numbers;
-      const own = { ...this.of, number, members: numbers };
-      return new SimulationChange(this.runs, this.mutations, own);
+      const subclass = { ...this.of, number, members: numbers };
+      return new SimulationChange(this.runs, this.mutations, subclass);
     };
     const each = this.of.members.map((number) => of([number]));
     return {

@@ -67,7 +67,7 @@ export class CaseMatcher {
   private readonly runContext: RunContext | undefined;
 
   constructor(
-    seen: CaseEvidence,
+    caseEvidence: CaseEvidence,
     work: number,
     context: {
       readonly runs: ChangedRuns;
@@ -75,9 +75,9 @@ export class CaseMatcher {
       readonly runContext: RunContext | undefined;
     },
   ) {
-    const { scenario, states, final, digestsHash } = seen;
+    const { scenario, states, final, digestsHash } = caseEvidence;
     this.scenario = scenario;
-    this.isWrong = isWrong(seen);
+    this.isWrong = isWrong(caseEvidence);
     this.work = work;
     const { after, steps } = scenario;
     const end = { step: after ?? steps - 1, of: "dump" as const, isEnd: after === null };
@@ -111,8 +111,8 @@ export class CaseMatcher {
     parts: readonly ProgramChange[],
     base: AgreementProfile,
   ): Promise<Agreement | null> {
-    return this.compareRun(parts, base, null).then((found) =>
-      found.agreeing > base.agreeing ? found : null,
+    return this.compareRun(parts, base, null).then((agreement) =>
+      agreement.agreeing > base.agreeing ? agreement : null,
     );
   }
 
@@ -132,7 +132,7 @@ export class CaseMatcher {
   ): Promise<ProgramChange[]> {
     const checkpoint = this.checkpoints[base.agreeing];
     if (checkpoint === undefined) return [];
-    const found: ProgramChange[] = [];
+    const matching: ProgramChange[] = [];
     let [run, units]: [Run | null, number] = [null, 0];
     try {
       const behaviourChanges = parts.filter((part) => !isEncodingChange(part));
@@ -150,14 +150,14 @@ export class CaseMatcher {
         if (!this.runs.canCombine([...parts, encodingChange])) continue;
         const state = encode(encodingChange);
         units += await this.stateCost(state);
-        if ((await sha256Hex(state)) === checkpoint.sha256) found.push(encodingChange);
+        if ((await sha256Hex(state)) === checkpoint.sha256) matching.push(encodingChange);
       }
     } catch (error) {
       if (!isRunAborted(error)) throw error;
     } finally {
       await this.end(run, units);
     }
-    return found;
+    return matching;
   }
 
   private async compareRun(
@@ -179,15 +179,15 @@ export class CaseMatcher {
         units += await this.stateCost(state);
         const known = base?.fingerprints[agreeing];
         if (known !== undefined || fingerprints !== null) {
-          const own = fingerprint(state);
-          fingerprints?.push(own);
+          const stateFingerprint = fingerprint(state);
+          fingerprints?.push(stateFingerprint);
           if (known !== undefined && agreeing < (base as AgreementProfile).agreeing) {
-            if (own !== known) return divergedAt(step);
+            if (stateFingerprint !== known) return divergedAt(step);
             agreeing++;
             continue;
           }
           // This run repeats the wrong state of `base`.
-          if (known !== undefined && own === known) return divergedAt(step);
+          if (known !== undefined && stateFingerprint === known) return divergedAt(step);
         }
         if ((await stateSha256(state)) !== sha256) return divergedAt(step);
         agreeing++;

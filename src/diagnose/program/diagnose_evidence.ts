@@ -41,19 +41,22 @@ export async function diagnoseEvidence(
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis> {
   const {
-    found,
+    found: reproducing,
     on: evidence,
     tried,
     left_out,
     messages,
     hasUncheckedDigests,
   } = await reproduceEvidence(all, options);
-  const seen = allRunsOf(all);
-  const classes = groupHypotheses(found);
-  if (messages === "other") return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen });
-  const candidates = classes.map((one): Candidate => {
-    const variant = found.find(({ changes, bugs }) => changes === 0 && bugs[0] === one.bugs[0]);
-    return [variant ?? (one.hypotheses[0] as Hypothesis)];
+  const observedRuns = allRunsOf(all);
+  const classes = groupHypotheses(reproducing);
+  if (messages === "other")
+    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen: observedRuns });
+  const candidates = classes.map((equivalenceClass): Candidate => {
+    const variant = reproducing.find(
+      ({ changes, bugs }) => changes === 0 && bugs[0] === equivalenceClass.bugs[0],
+    );
+    return [variant ?? (equivalenceClass.hypotheses[0] as Hypothesis)];
   });
   const [candidate] = candidates;
   const foretold =
@@ -68,11 +71,11 @@ export async function diagnoseEvidence(
     seenScenarios(evidence),
     options?.runContext,
   );
-  const findings = await findingsOf(evidence, classes, certainty, seen);
+  const findings = await findingsOf(evidence, classes, certainty, observedRuns);
   const support = { kind: "final-dumps", scenarios: all.cases.length } as const;
   return {
-    findings: findings.map((one) =>
-      hasUncheckedDigests && one.bugs.length === 0 ? { ...one, support } : one,
+    findings: findings.map((finding) =>
+      hasUncheckedDigests && finding.bugs.length === 0 ? { ...finding, support } : finding,
     ),
     shared: countCauses(classes),
     told_apart_by: distinguishedBy(evidence, classes),
@@ -93,12 +96,12 @@ async function stateOnlyDiagnosis(
   {
     tried,
     left_out,
-    seen,
+    seen: observedRuns,
   }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: readonly CaseEvidence[] },
 ): Promise<EvidenceDiagnosis> {
   const named = classes.filter(({ bugs }) => bugs.length > 0);
   return {
-    findings: await findingsOf(evidence, named, "consistent", seen),
+    findings: await findingsOf(evidence, named, "consistent", observedRuns),
     shared: countCauses([]),
     told_apart_by: [],
     foretold: null,
@@ -114,13 +117,13 @@ function findingsOf(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],
   certainty: Certainty,
-  seen: readonly CaseEvidence[],
+  observedRuns: readonly CaseEvidence[],
 ): Promise<Finding[]> {
-  const hasShorterRuns = seen.some(({ isShorterRun }) => isShorterRun);
+  const hasShorterRuns = observedRuns.some(({ isShorterRun }) => isShorterRun);
   const support = {
     kind: "evidence",
     extent: extentOf(evidence),
-    seen: seen.length,
+    seen: observedRuns.length,
     hasShorterRuns,
   } as const;
   return findingsOfClasses(evidence.lab, classes, certainty, support, seenScenarios(evidence));
@@ -131,13 +134,14 @@ function seenScenarios({ cases }: Evidence): Set<string> {
 }
 
 function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[]): string[] {
-  const bugs: readonly Bug[] = classes.flatMap((one) => one.bugs);
-  if (classes.length < 2 || classes.some((one) => one.bugs.length !== 1)) return [];
-  const seen = seenScenarios(evidence);
+  const bugs: readonly Bug[] = classes.flatMap((equivalenceClass) => equivalenceClass.bugs);
+  if (classes.length < 2 || classes.some((equivalenceClass) => equivalenceClass.bugs.length !== 1))
+    return [];
+  const observedIds = seenScenarios(evidence);
   const ids = bugs.map(({ id }) => id);
   return diagnosticSuites(evidence.lab.suites)
     .flatMap((suite) => [...distinguishingScenarios(suite, ids)])
-    .filter((id) => !seen.has(id));
+    .filter((id) => !observedIds.has(id));
 }
 
 /** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
@@ -148,7 +152,8 @@ function chooseNextObservation(
   predicted: Predictions | null,
 ): NextObservation | null {
   if (classes.length === 0) return null;
-  if (!evidence.cases.some((one) => isWrong(one) && hasAllStates(one))) return { kind: "listing" };
+  if (!evidence.cases.some((caseEvidence) => isWrong(caseEvidence) && hasAllStates(caseEvidence)))
+    return { kind: "listing" };
   if (best !== null) return { kind: "scenario", id: best };
   const all = evidence.lab.suites.at(-1);
   if (all === undefined) return null;

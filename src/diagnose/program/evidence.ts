@@ -112,7 +112,7 @@ export function allRunsOf({ cases, further = [] }: Evidence): CaseEvidence[] {
 
 export function extentOf(evidence: Evidence): EvidenceExtent {
   const cases = allRunsOf(evidence);
-  const states = cases.flatMap((one) => one.states);
+  const states = cases.flatMap((testCase) => testCase.states);
   return {
     scenarios: cases.length,
     wrong_scenarios: cases.filter(isWrong).length,
@@ -124,18 +124,20 @@ export function extentOf(evidence: Evidence): EvidenceExtent {
 
 /** Whether the program was run in all scenarios of the lab's suites. */
 export function coversAllSuites({ lab, cases }: Evidence): boolean {
-  const seen = new Set(
+  const observedIds = new Set(
     cases.flatMap(({ scenario: { listed, after }, final, digestsHash }) =>
       listed !== null && after === null && (final ?? digestsHash) !== null ? [listed.id] : [],
     ),
   );
-  return listedScenarios(lab).every(({ id }) => seen.has(id));
+  return listedScenarios(lab).every(({ id }) => observedIds.has(id));
 }
 
 /** Whether the final dump, all states and all events are known. */
-export function isFullyObserved(one: CaseEvidence): boolean {
-  if (one.final === null) return false;
-  return one.scenario.steps === 0 || (hasAllStates(one) && (one.events ?? null) !== null);
+export function isFullyObserved(testCase: CaseEvidence): boolean {
+  if (testCase.final === null) return false;
+  return (
+    testCase.scenario.steps === 0 || (hasAllStates(testCase) && (testCase.events ?? null) !== null)
+  );
 }
 
 /**

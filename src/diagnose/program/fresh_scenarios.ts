@@ -35,7 +35,9 @@ function* drawScenarios(
   { lab, cases }: Evidence,
   candidate: Candidate,
 ): Generator<Scenario | null> {
-  const failing = cases.filter((one) => one.scenario.listed !== null && isWrong(one));
+  const failing = cases.filter(
+    (caseEvidence) => caseEvidence.scenario.listed !== null && isWrong(caseEvidence),
+  );
   const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
   const known = new Set<string>();
   for (let i = 0; i < MAX_DRAWS; i++) {
@@ -100,9 +102,9 @@ export async function countPredictions(
   runContext?: RunContext,
 ): Promise<Predictions> {
   const fresh = new Map<string, CaseEvidence>(
-    evidence.cases.flatMap((one) =>
-      one.scenario.listed === null && one.final !== null
-        ? [[one.scenario.flags, one] as const]
+    evidence.cases.flatMap((caseEvidence) =>
+      caseEvidence.scenario.listed === null && caseEvidence.final !== null
+        ? [[caseEvidence.scenario.flags, caseEvidence] as const]
         : [],
     ),
   );
@@ -110,10 +112,10 @@ export async function countPredictions(
   if (fresh.size === 0) return { runs, wrong };
   for (const scenario of drawScenarios(evidence, candidate)) {
     if (scenario === null) await runContext?.pause();
-    const seen = scenario === null ? undefined : fresh.get(scenario.flags);
-    if (seen === undefined) continue;
+    const caseEvidence = scenario === null ? undefined : fresh.get(scenario.flags);
+    if (caseEvidence === undefined) continue;
     runs++;
-    if (isWrong(seen)) wrong++;
+    if (isWrong(caseEvidence)) wrong++;
     if (runs === fresh.size) break;
   }
   return { runs, wrong };
@@ -147,7 +149,7 @@ export async function freshScenarios(
     Math.max(0, REQUIRED_PREDICTIONS[what] - predicted[what]);
   if (missing("runs") + missing("wrong") === 0) return [];
   const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, MAX_RIVALS);
-  const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
+  const usedFlags = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
   const drawn: DrawnScenario[] = [];
   let remainingWork = work;
   let wrongs = 0;
@@ -158,32 +160,32 @@ export async function freshScenarios(
       await runContext?.pause();
       continue;
     }
-    if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
+    if (usedFlags.has(scenario.flags) || asked.has(scenario.flags)) continue;
     const startCorrect = () => scenario.start({ message_limit: MAX_MESSAGES });
     const correctHash = await runInSlices(hashRun(startCorrect, STATE_SAMPLING), runContext);
-    const outcome = (one: Candidate): Promise<number | null> => {
+    const outcome = (candidate: Candidate): Promise<number | null> => {
       remainingWork -= scenario.steps;
-      const parts = one.map(({ part }) => part);
+      const parts = candidate.map(({ part }) => part);
       const start = () =>
         runs.start(parts, scenario, { message_limit: MAX_MESSAGES, fuel: LIMITS.fresh_fuel });
       return runInSlices(hashRun(start, STATE_SAMPLING), runContext);
     };
-    const own = await outcome(first);
+    const candidateHash = await outcome(first);
     await runContext?.pause();
-    if (correctHash === null || own === null) continue;
-    const isWrong = own !== correctHash;
+    if (correctHash === null || candidateHash === null) continue;
+    const isWrong = candidateHash !== correctHash;
     // The most similar rival counts more than all others together.
     let apart = 0;
     for (const rival of isWrong ? rivals : []) {
-      apart = 2 * apart + ((await outcome(rival)) === own ? 0 : 1);
+      apart = 2 * apart + ((await outcome(rival)) === candidateHash ? 0 : 1);
     }
     await runContext?.pause();
     drawn.push({ scenario, isWrong, apart });
     if (isWrong) wrongs++;
   }
   const ranked = drawn.toSorted((a, b) => b.apart - a.apart);
-  const wrong = ranked.filter((one) => one.isWrong).slice(0, missing("wrong"));
-  const rest = ranked.filter((one) => !wrong.includes(one));
+  const wrong = ranked.filter((draw) => draw.isWrong).slice(0, missing("wrong"));
+  const rest = ranked.filter((draw) => !wrong.includes(draw));
   return [...wrong, ...rest]
     .slice(0, Math.max(wrong.length, missing("runs")))
     .map(({ scenario }) => scenario);
@@ -199,25 +201,25 @@ interface DrawnScenario {
 
 /** The changes that are equivalent or similar to a candidate in the suites, the most similar first. */
 async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
-  const [one, second] = candidate;
-  if (one === undefined || second !== undefined) return [];
+  const [hypothesis, second] = candidate;
+  if (hypothesis === undefined || second !== undefined) return [];
   const { changes } = await hypothesesOf(lab);
   const ids = listedScenarios(lab).map(({ id }) => id);
   const outcomes = (of: Hypothesis): (string | null)[] =>
     ids.map((id) => of.precomputedOutcome(id));
   const isSame = (other: Hypothesis): boolean =>
-    other.id === one.id || other.bugs.some((bug) => one.bugs.includes(bug));
+    other.id === hypothesis.id || other.bugs.some((bug) => hypothesis.bugs.includes(bug));
   const mutations = changes.filter(({ part }) => part.of === "simulation");
   const known = mutations.find(isSame);
   if (known === undefined) return [];
-  const own = outcomes(known);
+  const knownOutcomes = outcomes(known);
   const alike = (known.members?.each ?? [])
-    .filter(({ id }) => id !== one.id)
+    .filter(({ id }) => id !== hypothesis.id)
     .slice(0, MAX_EQUIVALENT_RIVALS);
   const others = mutations
     .filter((other) => !isSame(other))
     .map((other) => {
-      const apart = outcomes(other).filter((outcome, i) => outcome !== own[i]).length;
+      const apart = outcomes(other).filter((outcome, i) => outcome !== knownOutcomes[i]).length;
       return { other, apart };
     })
     .toSorted((a, b) => a.apart - b.apart)

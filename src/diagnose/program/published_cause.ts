@@ -32,29 +32,35 @@ export async function weighPublishedHashes(
   if (wrong.length === 0) return diagnosis;
   const isWholeExam = cases.length === all.length;
   // One final state has few possible values. For example, any mutation that elects another leader may give it.
-  const isByChance = (one: Finding) => wrong.length === 1 && isMutationOfProtocol(one);
-  const weighed = (found: Diagnosis): Diagnosis => ({
-    ...found,
-    findings: found.findings.map((one) =>
-      isWholeExam && (isByChance(one) || one.support.kind === "short-runs")
-        ? { ...one, isWeak: true }
-        : one,
+  const isByChance = (finding: Finding) => wrong.length === 1 && isMutationOfProtocol(finding);
+  const weighed = (unweighed: Diagnosis): Diagnosis => ({
+    ...unweighed,
+    findings: unweighed.findings.map((finding) =>
+      isWholeExam && (isByChance(finding) || finding.support.kind === "short-runs")
+        ? { ...finding, isWeak: true }
+        : finding,
     ),
   });
   const ofAllRuns = weighed(diagnosis);
-  if (ofAllRuns.findings.some((one) => isReproducing(one) && !one.isWeak)) return ofAllRuns;
+  if (ofAllRuns.findings.some((finding) => isReproducing(finding) && !finding.isWeak))
+    return ofAllRuns;
 
   const published = { lab: exam.lab, cases };
-  const found = await diagnoseSuite(published, { runContext });
-  const causes = found?.findings.filter((one) => isReproducing(one) && !isByChance(one)) ?? [];
-  if (found !== null && causes.length > 0) {
-    if (isWholeExam) return weighed(found);
-    return { ...diagnosis, findings: causes.map((one) => asPartial(one, cases, [])) };
+  const publishedDiagnosis = await diagnoseSuite(published, { runContext });
+  const causes =
+    publishedDiagnosis?.findings.filter(
+      (finding) => isReproducing(finding) && !isByChance(finding),
+    ) ?? [];
+  if (publishedDiagnosis !== null && causes.length > 0) {
+    if (isWholeExam) return weighed(publishedDiagnosis);
+    return { ...diagnosis, findings: causes.map((finding) => asPartial(finding, cases, [])) };
   }
   const partial = await findBugsInPart(published, runContext);
   if (partial.length > 0) return { ...diagnosis, findings: partial };
   // The details name a mutation that only other runs have refuted, so "not found" would be false.
-  return isWholeExam && found && diagnosis.findings.length === 0 ? weighed(found) : ofAllRuns;
+  return isWholeExam && publishedDiagnosis && diagnosis.findings.length === 0
+    ? weighed(publishedDiagnosis)
+    : ofAllRuns;
 }
 
 function isMutationOfProtocol({ bugs, changes }: Finding): boolean {
@@ -90,18 +96,22 @@ async function findBugsInPart(
     runContext,
   };
   const matchers = new Map<CaseEvidence, CaseMatcher>();
-  for (const one of cases)
+  for (const caseEvidence of cases)
     matchers.set(
-      one,
-      new CaseMatcher(one, await workOfCorrectRun(one.scenario, runContext), context),
+      caseEvidence,
+      new CaseMatcher(
+        caseEvidence,
+        await workOfCorrectRun(caseEvidence.scenario, runContext),
+        context,
+      ),
     );
 
   const closest = new Map<Bug, readonly CaseEvidence[]>();
   for (const { part, bugs } of (await hypothesesOf(lab)).bugs) {
     const missed: CaseEvidence[] = [];
     const isRefuted = () => missed.length > maxMissed || !missed.every(isWrong);
-    for (const [one, matcher] of matchers) {
-      if (!isRefuted() && !(await matcher.reproduces([part]))) missed.push(one);
+    for (const [caseEvidence, matcher] of matchers) {
+      if (!isRefuted() && !(await matcher.reproduces([part]))) missed.push(caseEvidence);
     }
     if (isRefuted()) continue;
     if (missed.length < maxMissed) closest.clear();

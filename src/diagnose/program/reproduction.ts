@@ -105,7 +105,10 @@ export function inheritMatches(
     earlier.final?.sha256 === later.final?.sha256 &&
     earlier.digestsHash?.sha256 === later.digestsHash?.sha256;
   if (known === undefined || !isSame) return;
-  memory?.set(later, new Map([...known].map(([key, one]) => [key, { ...one, isCharged: false }])));
+  memory?.set(
+    later,
+    new Map([...known].map(([key, cached]) => [key, { ...cached, isCharged: false }])),
+  );
 }
 
 /** A case of the evidence, and the work of its correct run. */
@@ -132,22 +135,28 @@ async function reproduceByIndex(
 ): Promise<Reproduction | null> {
   if (!indexed) return null;
   const { lab, cases } = evidence;
-  const fitting = indexed.filter((one) => !cases.some((seen) => isContradicted(one, seen)));
-  const known = new Set(fitting.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+  const fitting = indexed.filter(
+    (hypothesis) => !cases.some((caseEvidence) => isContradicted(hypothesis, caseEvidence)),
+  );
+  const known = new Set(
+    fitting.flatMap((hypothesis) => (hypothesis.changes === 0 ? hypothesis.bugs : [])),
+  );
   const hasDigests = cases.some(({ digestsHash }) => digestsHash !== null);
-  const certain = fitting.filter((one) => !hasDigests || one.bugs.some((bug) => known.has(bug)));
+  const certain = fitting.filter(
+    (hypothesis) => !hasDigests || hypothesis.bugs.some((bug) => known.has(bug)),
+  );
   const { bugs, changes } = await hypothesesOf(lab);
   const tried = {
-    bugs: new Set(bugs.map((one) => one.bugs[0])).size,
-    changes: changes.reduce((sum, one) => sum + one.changes, 0),
+    bugs: new Set(bugs.map((hypothesis) => hypothesis.bugs[0])).size,
+    changes: changes.reduce((sum, hypothesis) => sum + hypothesis.changes, 0),
   };
   const answer = { found: certain, on: evidence, tried, left_out: [], messages: "unseen" } as const;
   if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
   if (runContext?.diagnosis_work === undefined) return null;
   // Without a wrong final dump, only a mutation's recorded outcomes speak for it. That makes it a rival, but no cause by itself.
   const hasWrongDump = cases.some(({ final }) => final?.agrees === false);
-  const isRival = (one: Hypothesis) =>
-    known.size > 0 && (certain.includes(one) || one.part.of === "simulation");
+  const isRival = (hypothesis: Hypothesis) =>
+    known.size > 0 && (certain.includes(hypothesis) || hypothesis.part.of === "simulation");
   return {
     ...answer,
     found: hasWrongDump ? fitting : fitting.filter(isRival),
@@ -200,18 +209,24 @@ class Reproducer {
     const { bugs, changes } = await hypothesesOf(this.evidence.lab);
     const timers = await timerHypotheses(this.evidence.lab, this.evidence.timer_fits ?? []);
     const cases = await this.sortCases(this.evidence.cases);
-    const found: Hypothesis[] = [];
+    const reproducing: Hypothesis[] = [];
     const tried = { bugs: new Set<string>(), changes: 0 };
-    const indexedBugs = new Set(indexed?.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+    const indexedBugs = new Set(
+      indexed?.flatMap((hypothesis) => (hypothesis.changes === 0 ? hypothesis.bugs : [])),
+    );
     let on = this.evidence;
-    const suites = cases.filter(({ seen }) => seen.scenario.listed !== null).length;
+    const suites = cases.filter(
+      ({ seen: caseEvidence }) => caseEvidence.scenario.listed !== null,
+    ).length;
     // Most hypotheses are run only on the first case, the cheapest wrong one.
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
       const isExcluded = indexed?.includes(hypothesis) === false && !timers.includes(hypothesis);
       const isIndexedBug = indexed && hypothesis.bugs.some((bug) => indexedBugs.has(bug));
-      const isKnown = isIndexedBug && !cases.some(({ seen }) => isContradicted(hypothesis, seen));
+      const isKnown =
+        isIndexedBug &&
+        !cases.some(({ seen: caseEvidence }) => isContradicted(hypothesis, caseEvidence));
       const matching = isExcluded
         ? null
         : isKnown
@@ -221,22 +236,26 @@ class Reproducer {
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
         // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
-        const matchesFailedCase = cases.slice(0, matching.cases).some(({ seen }) => isWrong(seen));
+        const matchesFailedCase = cases
+          .slice(0, matching.cases)
+          .some(({ seen: caseEvidence }) => isWrong(caseEvidence));
         const isWorthReporting = matchesFailedCase && 2 * matching.cases >= suites;
-        if (found.length > 0 || !isWorthReporting) break;
+        if (reproducing.length > 0 || !isWorthReporting) break;
         this.leftOut.push({ what: "more-observations", why: "work-spent" });
-        const given = new Set(cases.slice(0, matching.cases).map(({ seen }) => seen));
-        on = { ...on, cases: on.cases.filter((one) => given.has(one)) };
+        const matchedCases = new Set(
+          cases.slice(0, matching.cases).map(({ seen: caseEvidence }) => caseEvidence),
+        );
+        on = { ...on, cases: on.cases.filter((caseEvidence) => matchedCases.has(caseEvidence)) };
       }
       if (hypothesis.changes > 0) tried.changes += hypothesis.changes;
       else for (const { id } of hypothesis.bugs) tried.bugs.add(id);
-      if (matching !== null) found.push(matching.hypothesis);
+      if (matching !== null) reproducing.push(matching.hypothesis);
       if (isSpent) break;
       if (matching !== null) await this.confirmKnownBug(hypothesis, cases);
     }
-    const byEvents = await this.filterByEvents(found, cases);
+    const byEvents = await this.filterByEvents(reproducing, cases);
     // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
-    const listed = byEvents.found.filter((one) => !timers.includes(one));
+    const listed = byEvents.found.filter((hypothesis) => !timers.includes(hypothesis));
     return {
       ...byEvents,
       ...(listed.length > 0 && coversAllSuites(on) && { found: listed }),
@@ -253,23 +272,23 @@ class Reproducer {
     const on = { ...reproduction.on, further: [] };
     if (this.runContext?.diagnosis_work !== undefined) return { ...reproduction, on };
     const cases = await this.sortCases(further);
-    const found: Hypothesis[] = [];
+    const reproducing: Hypothesis[] = [];
     const confirmed = new Set<Bug>();
     let isSpent = false;
     for (const hypothesis of reproduction.found) {
       const { changes, bugs } = hypothesis;
       // A mutation that equals a known bug in all suites is only listed beside that bug.
       if (changes > 0 && bugs.some((bug) => confirmed.has(bug))) {
-        found.push(hypothesis);
+        reproducing.push(hypothesis);
         continue;
       }
       const matching = await this.matchAllCases(hypothesis, cases, HIGH_PATIENCE);
       if (matching === null) continue;
-      found.push(matching.hypothesis);
+      reproducing.push(matching.hypothesis);
       isSpent ||= matching.cases < cases.length;
       if (changes === 0) for (const bug of bugs) confirmed.add(bug);
     }
-    return { ...reproduction, found, ...(isSpent && { on }) };
+    return { ...reproduction, found: reproducing, ...(isSpent && { on }) };
   }
 
   /** Records a known bug that reproduces all states, if it gives the events too. */
@@ -282,9 +301,9 @@ class Reproducer {
     for (const bug of hypothesis.bugs) this.confirmedBugs.add(bug);
   }
 
-  private isSkimmed({ changes, bugs }: Hypothesis, seen: CaseEvidence): boolean {
+  private isSkimmed({ changes, bugs }: Hypothesis, caseEvidence: CaseEvidence): boolean {
     const isAlias = changes > 0 && bugs.length === 1 && this.confirmedBugs.has(bugs[0] as Bug);
-    return isAlias && this.skimmed.has(seen);
+    return isAlias && this.skimmed.has(caseEvidence);
   }
 
   /**
@@ -292,27 +311,31 @@ class Reproducer {
    * hypotheses stay, and `messages` is "unseen".
    */
   private async filterByEvents(
-    found: readonly Hypothesis[],
+    reproducing: readonly Hypothesis[],
     cases: readonly CostedCase[],
   ): Promise<Pick<Reproduction, "found" | "messages">> {
     const listed = cases.filter(hasEvents);
-    if (listed.length === 0 || found.length === 0) return { found, messages: "unseen" };
-    const wrong = listed.filter(({ seen }) => isWrong(seen));
+    if (listed.length === 0 || reproducing.length === 0)
+      return { found: reproducing, messages: "unseen" };
+    const wrong = listed.filter(({ seen: caseEvidence }) => isWrong(caseEvidence));
     const matching: Hypothesis[] = [];
     let isSpent = false;
-    for (const hypothesis of found) {
+    for (const hypothesis of reproducing) {
       const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
       const remaining: Hypothesis[] = [];
       // One member must give the events of all runs. To save time, the others are only compared in the wrong runs.
       for (const member of each) {
-        const given = await this.matchesEvents(member, remaining.length === 0 ? listed : wrong);
-        isSpent ||= given === null;
-        if (given !== false) remaining.push(member);
+        const hasSameEvents = await this.matchesEvents(
+          member,
+          remaining.length === 0 ? listed : wrong,
+        );
+        isSpent ||= hasSameEvents === null;
+        if (hasSameEvents !== false) remaining.push(member);
       }
       if (remaining.length > 0)
         matching.push(remaining.length < each.length ? only(remaining) : hypothesis);
     }
-    if (matching.length === 0) return { found, messages: "other" };
+    if (matching.length === 0) return { found: reproducing, messages: "other" };
     if (isSpent) this.leftOut.push({ what: "more-events", why: "work-spent" });
     return { found: matching, messages: isSpent ? "unseen" : "same" };
   }
@@ -322,17 +345,21 @@ class Reproducer {
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
   ): Promise<boolean | null> {
-    for (const one of cases) {
-      const { seen, work } = one;
-      if (this.isSkimmed(hypothesis, seen)) continue;
+    for (const costedCase of cases) {
+      const { seen: caseEvidence, work } = costedCase;
+      if (this.isSkimmed(hypothesis, caseEvidence)) continue;
       const matches = (options: ChangedRunOptions): Promise<boolean> =>
-        reproducesEvents((scenario) => hypothesis.start(scenario, options), seen, this.runContext);
+        reproducesEvents(
+          (scenario) => hypothesis.start(scenario, options),
+          caseEvidence,
+          this.runContext,
+        );
       const key = `${hypothesis.id} events`;
-      const isKnown = this.memory.get(seen)?.has(key) === true;
+      const isKnown = this.memory.get(caseEvidence)?.has(key) === true;
       if (!isKnown && this.work < EVENTS_COST_FACTOR * work) return null;
-      const isReproduced = await this.memoise(seen, key, async () => {
+      const isReproduced = await this.memoise(caseEvidence, key, async () => {
         this.work -= EVENTS_COST_FACTOR * work;
-        return this.matchesLikely(hypothesis, one, matches);
+        return this.matchesLikely(hypothesis, costedCase, matches);
       });
       if (!isReproduced) return false;
     }
@@ -340,12 +367,12 @@ class Reproducer {
   }
 
   private async memoise(
-    seen: CaseEvidence,
+    caseEvidence: CaseEvidence,
     key: string,
     find: () => Promise<boolean>,
   ): Promise<boolean> {
-    const known = this.memory.get(seen) ?? new Map<string, CachedMatch>();
-    this.memory.set(seen, known);
+    const known = this.memory.get(caseEvidence) ?? new Map<string, CachedMatch>();
+    this.memory.set(caseEvidence, known);
     const cached = known.get(key);
     if (cached?.isCharged) return cached.matches;
     const { work, bytes } = this;
@@ -362,16 +389,21 @@ class Reproducer {
    */
   private async sortCases(all: readonly CaseEvidence[]): Promise<CostedCase[]> {
     const cases: CostedCase[] = [];
-    for (const seen of all) {
-      cases.push({ seen, work: await workOfCorrectRun(seen.scenario, this.runContext) });
+    for (const caseEvidence of all) {
+      cases.push({
+        seen: caseEvidence,
+        work: await workOfCorrectRun(caseEvidence.scenario, this.runContext),
+      });
     }
-    const cost = ({ seen, work }: CostedCase): number =>
-      (firstWrong(seen) === null ? HASHING_COST_FACTOR : 1) * work;
+    const cost = ({ seen: caseEvidence, work }: CostedCase): number =>
+      (firstWrong(caseEvidence) === null ? HASHING_COST_FACTOR : 1) * work;
     // Cases that are too expensive to run for every hypothesis come last.
-    const isExpensive = (one: CostedCase): boolean => one.work * MIN_RUNS > this.work;
-    const rank = (one: CostedCase): number => {
-      if (isExpensive(one)) return 4;
-      return (one.seen.scenario.listed === null ? 2 : 0) + (isWrong(one.seen) ? 0 : 1);
+    const isExpensive = (costedCase: CostedCase): boolean => costedCase.work * MIN_RUNS > this.work;
+    const rank = (costedCase: CostedCase): number => {
+      if (isExpensive(costedCase)) return 4;
+      return (
+        (costedCase.seen.scenario.listed === null ? 2 : 0) + (isWrong(costedCase.seen) ? 0 : 1)
+      );
     };
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
   }
@@ -382,27 +414,29 @@ class Reproducer {
     cases: readonly CostedCase[],
     firstPatience = 1,
   ): Promise<HypothesisMatch | null> {
-    if (cases.some(({ seen }) => isContradicted(hypothesis, seen))) return null;
+    if (cases.some(({ seen: caseEvidence }) => isContradicted(hypothesis, caseEvidence)))
+      return null;
     let remaining = hypothesis;
-    for (const [index, one] of cases.entries()) {
+    for (const [index, costedCase] of cases.entries()) {
       // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
-      const { listed } = one.seen.scenario;
+      const { listed } = costedCase.seen.scenario;
       const isPrecomputed = listed !== null && remaining.precomputedOutcome(listed.id) !== null;
       const members = isPrecomputed ? undefined : remaining.members;
       const matching: Hypothesis[] = [];
       for (const member of members?.each ?? [remaining]) {
-        if (this.work < one.work || this.bytes < 0) return { hypothesis: remaining, cases: index };
+        if (this.work < costedCase.work || this.bytes < 0)
+          return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? firstPatience : HIGH_PATIENCE;
-        const isSkimmed = this.isSkimmed(member, one.seen);
+        const isSkimmed = this.isSkimmed(member, costedCase.seen);
         const key = `${member.id} ${patience} ${isSkimmed}`;
         const find = () =>
           this.matchesCase(
             member,
-            isSkimmed ? { ...one, seen: onlyFinal(one.seen) } : one,
+            isSkimmed ? { ...costedCase, seen: onlyFinal(costedCase.seen) } : costedCase,
             patience,
           );
-        if (await this.memoise(one.seen, key, find)) matching.push(member);
+        if (await this.memoise(costedCase.seen, key, find)) matching.push(member);
       }
       if (matching.length === 0) return null;
       if (members !== undefined && matching.length < members.each.length)
@@ -414,18 +448,19 @@ class Reproducer {
   /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
   private async matchesCase(
     hypothesis: Hypothesis,
-    { seen, work }: CostedCase,
+    { seen: caseEvidence, work }: CostedCase,
     patience: number,
   ): Promise<boolean> {
     // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
-    const isLikely = patience === HIGH_PATIENCE && seen.scenario.listed === null;
+    const isLikely = patience === HIGH_PATIENCE && caseEvidence.scenario.listed === null;
     if (isLikely) {
-      const matches = (options: ChangedRunOptions) => this.matchesPart(hypothesis, seen, options);
-      return this.matchesLikely(hypothesis, { seen, work }, matches);
+      const matches = (options: ChangedRunOptions) =>
+        this.matchesPart(hypothesis, caseEvidence, options);
+      return this.matchesLikely(hypothesis, { seen: caseEvidence, work }, matches);
     }
-    const first = firstWrong(seen);
+    const first = firstWrong(caseEvidence);
     const options = scaledLimits(work, patience);
-    for (const part of first === null ? [seen] : [first, seen]) {
+    for (const part of first === null ? [caseEvidence] : [first, caseEvidence]) {
       if (!(await this.matchesPart(hypothesis, part, options))) return false;
     }
     return true;
@@ -437,10 +472,14 @@ class Reproducer {
    */
   private async matchesLikely(
     hypothesis: Hypothesis,
-    { seen, work }: CostedCase,
+    { seen: caseEvidence, work }: CostedCase,
     matches: (options: ChangedRunOptions) => Promise<boolean>,
   ): Promise<boolean> {
-    if (hypothesis.part.of === "simulation" && seen.scenario.listed === null && isWrong(seen)) {
+    if (
+      hypothesis.part.of === "simulation" &&
+      caseEvidence.scenario.listed === null &&
+      isWrong(caseEvidence)
+    ) {
       const before = [this.work, this.bytes] as const;
       if (await matches(unmeasuredLimits(work))) return true;
       [this.work, this.bytes] = before;
@@ -505,13 +544,13 @@ class Reproducer {
 }
 
 /** Whether the precomputed outcomes already rule out a hypothesis for this case. */
-function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
-  const { listed, after } = seen.scenario;
+function isContradicted(hypothesis: Hypothesis, caseEvidence: CaseEvidence): boolean {
+  const { listed, after } = caseEvidence.scenario;
   const known = listed === null ? null : hypothesis.precomputedOutcome(listed.id);
   if (known === null) return false;
-  const { final, digestsHash, states } = seen;
+  const { final, digestsHash, states } = caseEvidence;
   // The hypothesis makes no difference in this scenario.
-  if (known === ".") return isWrong(seen);
+  if (known === ".") return isWrong(caseEvidence);
   // The run hangs or crashes, so it has neither a final dump nor complete digests.
   if (known === "e" || known === "c")
     return (final !== null && after === null) || digestsHash !== null;
@@ -523,26 +562,26 @@ function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
 
-function hasEvents({ seen }: CostedCase): boolean {
-  return (seen.events ?? null) !== null;
+function hasEvents({ seen: caseEvidence }: CostedCase): boolean {
+  return (caseEvidence.events ?? null) !== null;
 }
 
-function onlyFinal(seen: CaseEvidence): CaseEvidence {
-  return { ...seen, digestsHash: null, states: [] };
+function onlyFinal(caseEvidence: CaseEvidence): CaseEvidence {
+  return { ...caseEvidence, digestsHash: null, states: [] };
 }
 
 /** The first wrong state of a case and the correct one before it; null if no state is wrong. */
-function firstWrong(seen: CaseEvidence): CaseEvidence | null {
-  const { states, final } = seen;
+function firstWrong(caseEvidence: CaseEvidence): CaseEvidence | null {
+  const { states, final } = caseEvidence;
   const at = states.findIndex(({ agrees }) => !agrees);
   if (at >= 0) {
     return {
-      ...seen,
+      ...caseEvidence,
       final: null,
       digestsHash: null,
       states: states.slice(Math.max(0, at - 1), at + 1),
     };
   }
-  if (final !== null && !final.agrees) return onlyFinal(seen);
+  if (final !== null && !final.agrees) return onlyFinal(caseEvidence);
   return null;
 }

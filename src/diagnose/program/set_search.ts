@@ -159,7 +159,7 @@ class SetSearch {
       await this.expand(next);
     }
     const minimal = await this.keepMinimalSets();
-    for (const one of minimal.length === 1 ? minimal : []) await this.findAlternatives(one);
+    for (const node of minimal.length === 1 ? minimal : []) await this.findAlternatives(node);
     if (this.found.size > 1) await this.keepMinimalSets();
     const all = [...this.found.values()].filter(({ members }) => members.length === this.size);
     const sets: FoundSet[] = [];
@@ -187,9 +187,9 @@ class SetSearch {
   private async compareEvents(members: Candidate): Promise<EventsMatch> {
     const parts = members.map(({ part }) => part);
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
-    for (const seen of listed) {
+    for (const caseEvidence of listed) {
       const start = (scenario: Scenario) => this.runs.start(parts, scenario);
-      if (!(await reproducesEvents(start, seen, this.runContext))) return "other";
+      if (!(await reproducesEvents(start, caseEvidence, this.runContext))) return "other";
     }
     return listed.length === 0 ? "unseen" : "same";
   }
@@ -197,9 +197,9 @@ class SetSearch {
   private async prepare(root: SearchNode): Promise<void> {
     const { runs, budget, runContext } = this;
     const made: { matcher: CaseMatcher; cost: number }[] = [];
-    for (const seen of this.evidence.cases) {
-      const work = await this.workOf(seen);
-      const matcher = new CaseMatcher(seen, work, { runs, budget, runContext });
+    for (const caseEvidence of this.evidence.cases) {
+      const work = await this.workOf(caseEvidence);
+      const matcher = new CaseMatcher(caseEvidence, work, { runs, budget, runContext });
       if (!matcher.isWrong) {
         made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
@@ -261,14 +261,15 @@ class SetSearch {
     for (const matcher of await this.unexplainedCases(node)) {
       const base = await matcher.profile(node.parts);
       const reached = this.reachedMutations(node, matcher, base);
-      for (const one of this.singles) {
-        if (accepted.has(one) || !this.isWorthTrying(node, one, matcher, reached)) continue;
+      for (const hypothesis of this.singles) {
+        if (accepted.has(hypothesis) || !this.isWorthTrying(node, hypothesis, matcher, reached))
+          continue;
         if (this.isSpent()) return;
         this.sets++;
-        const parts = [...node.parts, one.part];
+        const parts = [...node.parts, hypothesis.part];
         if ((await matcher.improvementOver(parts, base)) === null) continue;
-        accepted.add(one);
-        await this.accept([...node.members, one]);
+        accepted.add(hypothesis);
+        await this.accept([...node.members, hypothesis]);
       }
     }
     if (accepted.size === 0 && node.members.length + 2 <= this.size) await this.expandByTwo(node);
@@ -284,18 +285,18 @@ class SetSearch {
     const base = await matcher.profile(node.parts);
     const reached = this.reachedMutations(node, matcher, base);
     const encodings = this.singles.filter(({ part }) => isEncodingChange(part));
-    for (const one of this.singles) {
-      if (!this.isWorthTrying(node, one, matcher, reached)) continue;
+    for (const hypothesis of this.singles) {
+      if (!this.isWorthTrying(node, hypothesis, matcher, reached)) continue;
       if (this.isSpent()) return;
-      const parts = [...node.parts, one.part];
+      const parts = [...node.parts, hypothesis.part];
       const fit = await matcher.matchingEncodings(
         parts,
-        encodings.filter((encoding) => !isSameBug(one, encoding)).map(({ part }) => part),
+        encodings.filter((encoding) => !isSameBug(hypothesis, encoding)).map(({ part }) => part),
         base,
       );
       this.sets += encodings.length;
       for (const encoding of encodings.filter(({ part }) => fit.includes(part))) {
-        await this.accept([...node.members, one, encoding]);
+        await this.accept([...node.members, hypothesis, encoding]);
       }
     }
   }
@@ -312,16 +313,16 @@ class SetSearch {
 
   private isWorthTrying(
     { members, parts }: SearchNode,
-    one: Hypothesis,
+    hypothesis: Hypothesis,
     { scenario: { listed } }: CaseMatcher,
     reached: ReadonlySet<number> | null,
   ): boolean {
-    if (members.some((member) => isSameBug(member, one))) return false;
-    const { part } = one;
+    if (members.some((member) => isSameBug(member, hypothesis))) return false;
+    const { part } = hypothesis;
     if (part.of === "simulation") {
       if (reached?.has(part.number) === false) return false;
       const known =
-        listed === null || members.length > 0 ? null : one.precomputedOutcome(listed.id);
+        listed === null || members.length > 0 ? null : hypothesis.precomputedOutcome(listed.id);
       if (known === ".") return false;
     }
     return members.length === 0 || this.runs.canCombine([...parts, part]);
@@ -402,7 +403,7 @@ class SetSearch {
   private async isMinimal({ parts }: SearchNode): Promise<boolean> {
     if (parts.length < 2) return true;
     for (const part of parts) {
-      const rest = parts.filter((one) => one !== part);
+      const rest = parts.filter((otherPart) => otherPart !== part);
       if ((await this.firstUnexplainedCase(rest)) === null) return false;
     }
     return true;
@@ -411,7 +412,7 @@ class SetSearch {
   /** Replaces each change of a set by every other, if the search hasn't done so. This finds other sets that explain everything. */
   private async findAlternatives({ members }: SearchNode): Promise<void> {
     for (const member of members) {
-      const rest = members.filter((one) => one !== member);
+      const rest = members.filter((otherMember) => otherMember !== member);
       if (this.expanded.has(candidateKey(rest))) continue;
       const node = nodeOf(rest);
       node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
@@ -423,23 +424,23 @@ class SetSearch {
   private closest(): ClosestSet | null {
     const { best } = this;
     if (best === null) return null;
-    const seen = this.sample.flatMap((matcher) => {
+    const compared = this.sample.flatMap((matcher) => {
       const agreement = best.agreements.get(matcher);
       return agreement === undefined ? [] : [{ matcher, agreement }];
     });
-    const unexplained = seen.find(({ agreement }) => agreement.step !== null);
+    const unexplained = compared.find(({ agreement }) => agreement.step !== null);
     const scenario = unexplained?.matcher.scenario ?? best.unexplainedCase?.scenario;
     if (scenario === undefined) return null;
     const { agreeing = 0, total = 0, step = null } = unexplained?.agreement ?? {};
-    const given = seen.filter(({ agreement }) => agreement.step === null).length;
+    const reproducedCount = compared.filter(({ agreement }) => agreement.step === null).length;
     // Without a whole scenario, a longer agreement may be chance.
-    if (given === 0) return null;
+    if (reproducedCount === 0) return null;
     return {
       members: best.members,
       scenario,
       agreement: { agreeing, total, step },
-      given,
-      of: seen.length,
+      given: reproducedCount,
+      of: compared.length,
     };
   }
 }

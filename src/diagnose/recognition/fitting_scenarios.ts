@@ -24,25 +24,25 @@ export async function fittingScenarios(
   const { bugs, changes } = await hypothesesOf(lab);
   // Changes with tables come first, because the tables rule most of them out. Changes without tables come last.
   const kinds = [
-    ({ id }: SuiteScenario) => changes.filter((one) => one.mayGive?.(id, sha256)),
+    ({ id }: SuiteScenario) => changes.filter((hypothesis) => hypothesis.mayGive?.(id, sha256)),
     (listed: SuiteScenario) =>
       bugs.filter(
         ({ part }) =>
           !tried.includes(listed) &&
           !("bugVariant" in part && isKnownToPass(lab.suites, listed.id, part.bugVariant)),
       ),
-    () => changes.filter((one) => one.mayGive === undefined),
+    () => changes.filter((hypothesis) => hypothesis.mayGive === undefined),
   ];
   const search = new DumpSearch(dump, runContext);
-  const found: SuiteScenario[] = [];
+  const fitting: SuiteScenario[] = [];
   for (const hypothesesIn of kinds) {
-    for (const listed of scenarios.filter((one) => !found.includes(one))) {
+    for (const listed of scenarios.filter((scenario) => !fitting.includes(scenario))) {
       if (await search.isReproduced(scenarioOfSuite(lab, listed), hypothesesIn(listed))) {
-        found.push(listed);
+        fitting.push(listed);
       }
     }
   }
-  return found;
+  return fitting;
 }
 
 /** Runs hypotheses and compares their dumps with a given one, until the budget is spent. */
@@ -61,10 +61,16 @@ class DumpSearch {
     const correctRun = await runInSlices(runScenario(scenario), this.runContext);
     try {
       this.remainingWork -= workOf(correctRun);
-      for (const one of hypotheses) {
+      for (const hypothesis of hypotheses) {
         if (this.remainingWork <= 0) return false;
-        const { dump, work } = await dumpOfHypothesis(one, scenario, correctRun, this.runContext);
-        this.remainingWork -= one.part.of === "simulation" ? INSTRUMENTED_SLOWDOWN * work : work;
+        const { dump, work } = await dumpOfHypothesis(
+          hypothesis,
+          scenario,
+          correctRun,
+          this.runContext,
+        );
+        this.remainingWork -=
+          hypothesis.part.of === "simulation" ? INSTRUMENTED_SLOWDOWN * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
         const units = unitsOfDump(dump.length);

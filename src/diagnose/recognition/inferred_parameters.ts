@@ -20,16 +20,16 @@ export function inferParameters(
 ): InferredParameter[] {
   const isReadable = dumpParseError(field_map, dump) === null;
   const view = new DataView(dump.buffer, dump.byteOffset, dump.byteLength);
-  return shown_parameters.flatMap((one) => {
-    const { name, is_lower_bound } = one;
+  return shown_parameters.flatMap((parameter) => {
+    const { name, is_lower_bound } = parameter;
     const value =
-      "prefix" in one
-        ? countNumberedStrings(view, one.prefix)
+      "prefix" in parameter
+        ? countNumberedStrings(view, parameter.prefix)
         : isReadable
-          ? view.getUint32(one.offset, true)
+          ? view.getUint32(parameter.offset, true)
           : null;
     const isLegal = value !== null && parameters[name]?.type.parse(String(value)) !== null;
-    return isLegal ? [{ name, value, is_lower_bound, is_counted: "prefix" in one }] : [];
+    return isLegal ? [{ name, value, is_lower_bound, is_counted: "prefix" in parameter }] : [];
   });
 }
 
@@ -61,8 +61,8 @@ export function fitsParameters(
   shown: readonly InferredParameter[],
 ): boolean {
   return shown.every(({ name, value, is_lower_bound }) => {
-    const own = Number(parameters[name]);
-    return is_lower_bound ? value <= own + 1 : value === own;
+    const scenarioValue = Number(parameters[name]);
+    return is_lower_bound ? value <= scenarioValue + 1 : value === scenarioValue;
   });
 }
 
@@ -72,8 +72,8 @@ export function lacksOverHalf(
   expected: readonly InferredParameter[],
 ): boolean {
   return expected.some(({ name, value, is_counted }) => {
-    const own = shown.find((one) => one.name === name);
-    return is_counted && own !== undefined && 2 * own.value < value;
+    const inferred = shown.find((parameter) => parameter.name === name);
+    return is_counted && inferred !== undefined && 2 * inferred.value < value;
   });
 }
 
@@ -84,12 +84,14 @@ export function inferParametersFromDigests(
   steps: number,
 ): InferredParameter[] {
   const isStepCount = (name: string): boolean =>
-    lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
+    lab.scenarios.every(
+      (listed) => Number(listed.parameters[name]) === scenarioOfSuite(lab, listed).steps,
+    );
   const same = (lab.shown_parameters ?? []).filter(({ is_lower_bound }) => !is_lower_bound);
   return [
     ...same.map(({ name }) => ({ name, value: Number(scenario.parameters[name]) })),
     ...Object.keys(lab.parameters)
       .filter(isStepCount)
       .map((name) => ({ name, value: steps })),
-  ].map((one) => ({ ...one, is_lower_bound: false, is_counted: false }));
+  ].map((parameter) => ({ ...parameter, is_lower_bound: false, is_counted: false }));
 }

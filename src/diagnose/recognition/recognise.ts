@@ -100,7 +100,7 @@ const MAGIC_BYTES_PER_MISMATCH = 4;
 
 /** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
 function labByClosestMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
-  const found = registry
+  const candidates = registry
     .flatMap((entry) => {
       const { magic } = entry;
       if (magic === null) return [];
@@ -109,7 +109,7 @@ function labByClosestMagic(registry: Registry, dump: Uint8Array): LabEntry | nul
       return mismatches * MAGIC_BYTES_PER_MISMATCH <= magic.length ? [{ entry, mismatches }] : [];
     })
     .toSorted((a, b) => a.mismatches - b.mismatches);
-  const [first, second] = found;
+  const [first, second] = candidates;
   return first === undefined || first.mismatches === second?.mismatches ? null : first.entry;
 }
 
@@ -124,17 +124,17 @@ function countMismatches(magic: string, dump: Uint8Array): number {
 async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
   // The dump is copied for each lab, so skip large dumps.
   if (dump.length > LIMITS.diagnosed_dump_bytes) return null;
-  const found: { readonly lab: Lab; readonly mismatches: number }[] = [];
+  const candidates: { readonly lab: Lab; readonly mismatches: number }[] = [];
   for (const { magic, load } of registry) {
     if (magic === null || dump.length <= magic.length) continue;
     const lab = await load();
     const repaired = concatenated([utf8Bytes(magic), dump.subarray(magic.length)]);
     if (dumpParseError(lab.field_map, repaired) !== null) continue;
     const sha256 = await sha256Hex(repaired);
-    if (listedScenarios(lab).some((one) => one.sha256 === sha256)) return lab;
-    found.push({ lab, mismatches: countMismatches(magic, dump) });
+    if (listedScenarios(lab).some((candidate) => candidate.sha256 === sha256)) return lab;
+    candidates.push({ lab, mismatches: countMismatches(magic, dump) });
   }
-  const [first, second] = found.toSorted((a, b) => a.mismatches - b.mismatches);
+  const [first, second] = candidates.toSorted((a, b) => a.mismatches - b.mismatches);
   return first === undefined || first.mismatches === second?.mismatches ? null : first.lab;
 }
 
@@ -147,9 +147,14 @@ export async function recognise(
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Recognition | null> {
-  const found = await recogniseLab(dump, registry);
-  if (found === null) return null;
-  const recognition = await recogniseInLab(found.lab, found.original, found.is_certain, runContext);
+  const labMatch = await recogniseLab(dump, registry);
+  if (labMatch === null) return null;
+  const recognition = await recogniseInLab(
+    labMatch.lab,
+    labMatch.original,
+    labMatch.is_certain,
+    runContext,
+  );
   const { lab, scenario, is_guess } = recognition;
   // A small budget allows no extra run.
   if (scenario === null || !is_guess || runContext?.diagnosis_work !== undefined)
@@ -180,8 +185,8 @@ export async function recogniseHash(
   registry: Registry,
 ): Promise<Recognition | null> {
   for (const lab of await loadLabs(registry)) {
-    const found = recogniseByExpectedHash(lab, sha256);
-    if (found !== null) return found;
+    const recognition = recogniseByExpectedHash(lab, sha256);
+    if (recognition !== null) return recognition;
   }
   return null;
 }
@@ -191,13 +196,13 @@ function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
   const isAmbiguous = ({ id }: SuiteScenario) =>
     lab.suites.some(({ ambiguous }) => ambiguous?.includes(id));
   const scenario =
-    listedScenarios(lab).find((one) => one.sha256 === sha256) ??
-    basicScenarios(lab).find((one) => one.sha256 === sha256 && !isAmbiguous(one));
+    listedScenarios(lab).find((candidate) => candidate.sha256 === sha256) ??
+    basicScenarios(lab).find((candidate) => candidate.sha256 === sha256 && !isAmbiguous(candidate));
   if (scenario === undefined) return null;
-  const found = { lab, is_certain: true, is_guess: false, shown: [] };
+  const common = { lab, is_certain: true, is_guess: false, shown: [] };
   return isAmbiguous(scenario)
-    ? { ...found, scenario: null, is_right: false, ambiguous_with: scenario.id }
-    : { ...found, scenario, is_right: true };
+    ? { ...common, scenario: null, is_right: false, ambiguous_with: scenario.id }
+    : { ...common, scenario, is_right: true };
 }
 
 /** The possible originals of a dump that arrived as text or compressed. */
@@ -217,21 +222,21 @@ async function recogniseInLab(
   const sha256 = await sha256Hex(dump);
   const listed = listedScenarios(lab);
   const shown = inferParameters(lab, dump);
-  const found = { lab, is_certain, shown };
+  const common = { lab, is_certain, shown };
   const byHash = recogniseByExpectedHash(lab, sha256);
   if (byHash !== null) return { ...byHash, shown };
-  const possible = listed.filter((one) => fitsParameters(one, shown));
+  const possible = listed.filter((candidate) => fitsParameters(candidate, shown));
   const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
   const whole = isTruncated
     ? await scenarioByPrefix(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
-  if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
+  if (whole !== null) return { ...common, scenario: whole, is_right: false, is_guess: false };
   // A small budget allows none of the runs below.
   const indexed =
     runContext?.diagnosis_work === undefined
       ? null
       : await recogniseByIndex(lab, possible, sha256, runContext);
-  if (indexed !== null) return { ...found, ...indexed, is_right: false };
+  if (indexed !== null) return { ...common, ...indexed, is_right: false };
   const similar = await mostSimilar(lab, possible, dump, isTruncated ? null : shown, runContext);
   const fitting: SuiteScenario[] = [];
   if (
@@ -240,30 +245,33 @@ async function recogniseInLab(
     dump.length <= LIMITS.weighed_dump_bytes
   ) {
     // A bug may change a dump beyond recognition, so published scenarios are always tried. They come first, as more people run them.
-    const tried = possible.filter((one) => similar.includes(one) || lab.scenarios.includes(one));
-    const matchesExactly = (own: Uint8Array) => areEqual(own, dump);
+    const tried = possible.filter(
+      (candidate) => similar.includes(candidate) || lab.scenarios.includes(candidate),
+    );
+    const matchesExactly = (expectedDump: Uint8Array) => areEqual(expectedDump, dump);
     // Less than half of a dump fits too many runs.
-    const matchesPrefix = (own: Uint8Array) =>
-      own.length <= 2 * dump.length && matchesExactly(own.subarray(0, dump.length));
+    const matchesPrefix = (expectedDump: Uint8Array) =>
+      expectedDump.length <= 2 * dump.length &&
+      matchesExactly(expectedDump.subarray(0, dump.length));
     for (const fits of isTruncated ? [matchesExactly, matchesPrefix] : [matchesExactly]) {
-      for (const one of tried)
-        if (await isReproducedByBug(lab, one, fits, runContext)) fitting.push(one);
+      for (const candidate of tried)
+        if (await isReproducedByBug(lab, candidate, fits, runContext)) fitting.push(candidate);
       if (fitting.length > 0) break;
     }
     if (fitting.length === 0 && possible.length > 0) {
       const { fittingScenarios } = await import("./fitting_scenarios.ts");
       const likeliest = [...new Set([...similar, ...possible])];
       const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, runContext);
-      const [scenario, ...others] = possible.filter((one) => far.includes(one));
+      const [scenario, ...others] = possible.filter((candidate) => far.includes(candidate));
       if (scenario !== undefined) {
-        return { ...found, scenario, others, is_right: false, is_guess: true, is_fitting: true };
+        return { ...common, scenario, others, is_right: false, is_guess: true, is_fitting: true };
       }
     }
   }
   const [scenario = similar[0] ?? null, ...others] = fitting;
   // A dump with a damaged magic is wrong for any parameters.
   const is_guess = is_certain && fitting.length === 0;
-  return { ...found, scenario, others, is_right: false, is_guess };
+  return { ...common, scenario, others, is_right: false, is_guess };
 }
 
 /** The scenarios for which the cause index has this hash; null if there are none. */
@@ -346,18 +354,18 @@ async function mostSimilar(
   shown: readonly InferredParameter[] | null,
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
-  const given = chunksOf(dump);
-  const bonusOf = (one: SuiteScenario): number =>
-    lab.scenarios.includes(one) ? PUBLISHED_BONUS : 0;
+  const actualChunks = chunksOf(dump);
+  const bonusOf = (candidate: SuiteScenario): number =>
+    lab.scenarios.includes(candidate) ? PUBLISHED_BONUS : 0;
   const comparedBytes = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
       const total = chunkCount(Math.min(scenario.size_bytes, comparedBytes));
-      return { scenario, max: maxSimilarity(given.total, total) + bonusOf(scenario) };
+      return { scenario, max: maxSimilarity(actualChunks.total, total) + bonusOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
   if (runContext?.diagnosis_work !== undefined)
-    return candidates.slice(0, 1).map((one) => one.scenario);
+    return candidates.slice(0, 1).map((candidate) => candidate.scenario);
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {
     if (max <= (best[MAX_SIMILAR_SCENARIOS - 1]?.score ?? -1)) break;
@@ -368,9 +376,10 @@ async function mostSimilar(
     if (shown !== null && lacksOverHalf(shown, inferParameters(lab, expected))) continue;
     best.push({
       scenario,
-      score: similarity(given, chunksOf(expected.subarray(0, comparedBytes))) + bonusOf(scenario),
+      score:
+        similarity(actualChunks, chunksOf(expected.subarray(0, comparedBytes))) + bonusOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }
-  return best.slice(0, MAX_SIMILAR_SCENARIOS).map((one) => one.scenario);
+  return best.slice(0, MAX_SIMILAR_SCENARIOS).map((candidate) => candidate.scenario);
 }

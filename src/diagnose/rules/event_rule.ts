@@ -57,7 +57,7 @@ export function ruleOfEvent(
     return { paths: pathOf(ruleStepsOf(lab).loop?.deliver ?? []) };
   }
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
-  const isLabEvent = lab.events.some((one) => one.kind === actual?.["kind"]);
+  const isLabEvent = lab.events.some((eventKind) => eventKind.kind === actual?.["kind"]);
   const isInserted = kind === "different" && expected?.["kind"] === "sent" && isLabEvent;
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
   const member = isInserted ? undefined : first.members[0]?.member;
@@ -84,10 +84,10 @@ function ruleOfExpiry(
     timerRulesIn(lab, [lab.event_rules.tick], name, kind);
   if (timer === null || isUnexplainedTimer(timer))
     return { ...inTick("compared"), rivals: [...earlier.paths, ...inTick("reckoned").paths] };
-  const own = ruleOfTimer(lab, timer, name);
-  const isRoleTimer = lab.timers?.some((one) => one.role && one.name === name);
-  if (!isRoleTimer || timer.constants) return own;
-  return timer.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };
+  const timerRules = ruleOfTimer(lab, timer, name);
+  const isRoleTimer = lab.timers?.some((timerForm) => timerForm.role && timerForm.name === name);
+  if (!isRoleTimer || timer.constants) return timerRules;
+  return timer.kind === "reckoned" ? earlier : { ...timerRules, rivals: earlier.paths };
 }
 
 /** The specification steps that order two swapped events. Empty if the rule that causes the events also orders them. */
@@ -101,7 +101,7 @@ function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
   const { deliver = [], tick = [] } = ruleStepsOf(lab).loop ?? {};
   if (cause.by !== "tick" && cause.by !== "timer") return [];
   if (isTooEarly(first)) return [...deliver, ...tick];
-  const nodeOf = (one: EventRecord | null): unknown => one?.["from"] ?? one?.["node"];
+  const nodeOf = (record: EventRecord | null): unknown => record?.["from"] ?? record?.["node"];
   return nodeOf(expected) === nodeOf(actual) ? [] : tick;
 }
 
@@ -121,7 +121,9 @@ function pathsOfLabEvent(
     const isReached = paths.some((path) => path.steps.length > 0) || steps.length === 0;
     return isReached ? paths : pathOf(steps);
   }
-  const isOfEveryCall = lab.events.some((one) => one.kind === kind && one.occursOnEveryCall);
+  const isOfEveryCall = lab.events.some(
+    (eventKind) => eventKind.kind === kind && eventKind.occursOnEveryCall,
+  );
   return paths.map((path) => withInputs(lab, isOfEveryCall ? upToCall(path) : path));
 }
 
@@ -141,8 +143,8 @@ function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): Rule
   );
   return paths.map((path) => {
     if (kind === "additional") return withInputs(lab, upToCondition(path));
-    const own = instead.filter((id) => ruleOfStep(id) === lastRuleOf(path));
-    return withInputs(lab, withSteps(path, [...own, ...stepsForNewerTerm(lab, first)]));
+    const stepsInRule = instead.filter((id) => ruleOfStep(id) === lastRuleOf(path));
+    return withInputs(lab, withSteps(path, [...stepsInRule, ...stepsForNewerTerm(lab, first)]));
   });
 }
 
@@ -157,7 +159,7 @@ function ruleOfContents(
   const { expected, actual, cause } = first;
   const { sends = {}, sets = {} } = ruleStepsOf(lab);
   const [expectedContents = {}, actualContents = {}] = [expected, actual].map(
-    (one) => one?.["contents"] as EventRecord,
+    (record) => record?.["contents"] as EventRecord,
   );
   // If both messages agree on a boolean, exclude the steps that send the opposite value.
   const flag = Object.keys(expectedContents).find(
@@ -169,25 +171,27 @@ function ruleOfContents(
     sends[String(expected?.["type"])] ??
     [];
   const sending = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
-  const own = contentRuleOf(lab, first);
+  const contentRule = contentRuleOf(lab, first);
   // If the program's states are correct, the rules that set them aren't to blame.
-  if (own === undefined || (own.isDumped && areStatesCorrect)) {
+  if (contentRule === undefined || (contentRule.isDumped && areStatesCorrect)) {
     // A flag is the result of the rule's conditions.
     if (typeof expectedContents[name] === "boolean")
-      return { paths: sending.map((one) => withInputs(lab, one)) };
+      return { paths: sending.map((sendPath) => withInputs(lab, sendPath)) };
     const newer = name === lab.scope.reign?.word ? stepsForNewerTerm(lab, first) : [];
-    const inputs = lab.scope.hidden?.some((one) => one.name === name) ? [name] : [];
+    const inputs = lab.scope.hidden?.some((hiddenColumn) => hiddenColumn.name === name)
+      ? [name]
+      : [];
     return { paths: sending.map((path) => ({ ...withSteps(path, newer), inputs })) };
   }
-  const { column, passed = [] } = own;
+  const { column, passed = [] } = contentRule;
   if (column === undefined || interval === null) {
     const others = column === undefined ? [] : (sets[column] ?? []);
-    const paths = pathOf([...own.steps, ...passed, ...others]);
+    const paths = pathOf([...contentRule.steps, ...passed, ...others]);
     const sendingIn = (path: RulePath) => steps.filter((id) => ruleOfStep(id) === lastRuleOf(path));
     return { paths: paths.map((path) => withSteps(withInputs(lab, path), sendingIn(path))) };
   }
   const rivals = sending.map((path) => withSteps(path, passed));
-  const setters = settersIn(interval, own);
+  const setters = settersIn(interval, contentRule);
   if (setters.length === 0) return { paths: rivals };
   const role = roleInTick(lab, first, expected ?? {});
   const paths = pathsToEffect(lab, setters, [anyOf(sets[column])], role);
@@ -202,13 +206,17 @@ export function contentRuleOf(
   const [, ...parts] = first?.member.split(".") ?? [];
   const key = `${expected?.["type"]} ${parts.join(".")}`;
   const keys = [`${key} on ${cause.event?.["type"]}`, key, `${expected?.["type"]} ${parts[0]}`];
-  return keys.map((one) => ruleStepsOf(lab).contents?.[one]).find((one) => one !== undefined);
+  return keys
+    .map((candidateKey) => ruleStepsOf(lab).contents?.[candidateKey])
+    .find((rule) => rule !== undefined);
 }
 
 /** The sections that may have set a hidden value since a message last showed it. */
 export function settersIn({ actions }: SendInterval, { steps }: ContentRule): string[] {
   const sections = steps.map((id) => ruleOf(id)?.section);
-  const setters = actions.filter((one) => sections.includes(one.cause.section) || isChanging(one));
+  const setters = actions.filter(
+    (action) => sections.includes(action.cause.section) || isChanging(action),
+  );
   return sinceLastChange(setters).map(({ cause }) => cause.section);
 }
 
@@ -254,7 +262,7 @@ function timerRulesIn(
   name: string,
   kind: WrongTimer["kind"],
 ): SuspectedRules {
-  const column = lab.timers?.find((one) => one.name === name)?.deadline ?? name;
+  const column = lab.timers?.find((timerForm) => timerForm.name === name)?.deadline ?? name;
   if (kind === "compared")
     return { paths: pathsToEffect(lab, sections, [comparesDeadline(column)]) };
   const { sets = {}, loop } = ruleStepsOf(lab);

@@ -56,8 +56,8 @@ export function ruleOfField(
   const unrun = name === lab.scope.state ? [] : proceduresOfOtherRoles(lab, roles.due);
   const pathsTo = (...effects: StepPredicate[]) =>
     pathsToEffect(lab, sections, effects, tickRole, changing.length > 0 ? [] : unrun);
-  const [due, taken] = [roles.due, roles.taken].map((one) =>
-    one === role ? undefined : sets[`${lab.scope.state} ${one}`],
+  const [due, taken] = [roles.due, roles.taken].map((newRole) =>
+    newRole === role ? undefined : sets[`${lab.scope.state} ${newRole}`],
   );
   const changed = name.replace(/_len$/, "");
   const isSending = anyOf(Object.values(sends).flat());

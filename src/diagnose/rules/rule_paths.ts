@@ -43,7 +43,8 @@ export function pathsFrom(
   const skipped = [...skippedBy(lab, role), ...unrun];
   const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
   const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
-    if (rules.length > MAX_CALL_DEPTH || paths.some((one) => lastRuleOf(one) === next)) return;
+    if (rules.length > MAX_CALL_DEPTH || paths.some((knownPath) => lastRuleOf(knownPath) === next))
+      return;
     paths.push({ rules: [...rules, next], steps: [...steps, ...calling], skipped });
   };
   for (const path of paths) {
@@ -57,8 +58,8 @@ export function pathsFrom(
 /** Keeps the paths whose last rule has `wanted` steps, and adds those steps to each path. */
 export function pathsTo(paths: readonly RulePath[], wanted: (step: Step) => boolean): RulePath[] {
   return paths.flatMap((path) => {
-    const found = stepsAtEnd(path).filter(wanted);
-    return found.length === 0 ? [] : [withSteps(path, idsOf(found))];
+    const wantedSteps = stepsAtEnd(path).filter(wanted);
+    return wantedSteps.length === 0 ? [] : [withSteps(path, idsOf(wantedSteps))];
   });
 }
 
@@ -73,7 +74,9 @@ export function lastRuleOf({ rules }: RulePath): RuleId {
 /** The steps of a path's last rule that the node may take. */
 export function stepsAtEnd(path: RulePath): Step[] {
   const steps = ruleOf(lastRuleOf(path))?.steps ?? [];
-  return steps.filter(({ id }) => !withParents(id).some((one) => path.skipped?.includes(one)));
+  return steps.filter(
+    ({ id }) => !withParents(id).some((stepId) => path.skipped?.includes(stepId)),
+  );
 }
 
 /** If the last procedure's effect is unconditional, its caller makes the decision, so this shortens the path to that call. */
@@ -96,10 +99,10 @@ export function upToCall(path: RulePath): RulePath {
 
 function skippedBy(lab: Lab, role: string | undefined): RuleId[] {
   const { ticks = {} } = ruleStepsOf(lab);
-  const own = ticks[role ?? ""];
-  return own === undefined
+  const roleSteps = ticks[role ?? ""];
+  return roleSteps === undefined
     ? []
-    : Object.values(ticks).flatMap((all) => all.filter((id) => !own.includes(id)));
+    : Object.values(ticks).flatMap((all) => all.filter((id) => !roleSteps.includes(id)));
 }
 
 function idsOf(steps: readonly Step[]): RuleId[] {

@@ -39,17 +39,17 @@ export function stepsOfChange(lab: string, section: string, word: string): RuleI
   if (rule === null) return [];
   // Strip the dashes from a parameter's flag, and the full stop from a label.
   const name = word.replace(/^`--|\.$/g, "").replaceAll("-", "_");
-  const own = rulesInSection(section);
-  const steps = own.flatMap((one) => one.steps);
+  const sectionRules = rulesInSection(section);
+  const steps = sectionRules.flatMap((sectionRule) => sectionRule.steps);
   const placed = ruleStepsOf({ id: lab }).places?.[word] ?? [];
-  const found = [
+  const bestMatches = [
     steps.filter(({ id }) => placed.includes(id)),
-    own.filter(({ id }) => id.endsWith(`#${name}`)),
+    sectionRules.filter(({ id }) => id.endsWith(`#${name}`)),
     steps.filter(({ id }) => id === `${rule}.${name}`),
     steps.filter(({ names }) => names?.includes(name)),
-    own.filter(({ steps }) => steps.length > 0).slice(0, 1),
+    sectionRules.filter(({ steps }) => steps.length > 0).slice(0, 1),
   ].find((some) => some.length > 0);
-  return found?.map(({ id }) => id) ?? [];
+  return bestMatches?.map(({ id }) => id) ?? [];
 }
 
 /** A step and its ancestors, the innermost first. */

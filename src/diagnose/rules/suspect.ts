@@ -43,7 +43,7 @@ export function pathsToEffect(
   unrun: readonly RuleId[] = [],
 ): RulePath[] {
   const running = [...new Set(sections)].flatMap((section) => ruleOfSection(section) ?? []);
-  const found = running.map((rule) => {
+  const ranked = running.map((rule) => {
     const all = pathsFrom(lab, rule, role, unrun).filter(
       ({ rules }) => !rules.slice(1).some((id) => unrun.includes(id)),
     );
@@ -56,7 +56,7 @@ export function pathsToEffect(
       .flatMap(({ steps }) => steps.slice(-1));
     return { rank, path: withSteps(nearest, same) };
   });
-  return found
+  return ranked
     .toSorted((a, b) => a.rank - b.rank || a.path.rules.length - b.path.rules.length)
     .map(({ path }) => path);
 }
@@ -67,8 +67,8 @@ export function pathsToEffect(
  */
 export function withInputs(lab: Lab, path: RulePath): RulePath {
   const { hidden = [], sets = {} } = ruleStepsOf(lab);
-  const own = stepsAtEnd(path);
-  const leading = own.slice(0, own.findLastIndex(anyOf(path.steps)) + 1);
+  const lastRuleSteps = stepsAtEnd(path);
+  const leading = lastRuleSteps.slice(0, lastRuleSteps.findLastIndex(anyOf(path.steps)) + 1);
   const calling = path.steps.filter((id) => ruleOfStep(id) === path.rules.at(-2));
   const steps = [...leading, ...calling.flatMap((id) => stepOf(id) ?? [])];
   const isReadBy = (name: string, { id, names, condition }: Step): boolean =>
@@ -97,13 +97,13 @@ export function likeliestRules(
 ): LikeliestRule[] {
   const supportOf = (path: RulePath): number => {
     const sharing = divergences.filter(({ rule: { paths, rivals = [] } }) =>
-      [...paths, ...rivals].some((one) => lastRuleOf(one) === lastRuleOf(path)),
+      [...paths, ...rivals].some((candidate) => lastRuleOf(candidate) === lastRuleOf(path)),
     );
     return new Set(sharing.flatMap(({ scenarios }) => [...scenarios])).size;
   };
   return divergences.map(({ rule: { paths } }) => {
     const support = Math.max(0, ...paths.map(supportOf));
-    const path = paths.find((one) => supportOf(one) === support) ?? null;
+    const path = paths.find((candidate) => supportOf(candidate) === support) ?? null;
     return { path, support, suspects: new Set(paths.map(lastRuleOf)).size };
   });
 }

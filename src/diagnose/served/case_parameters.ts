@@ -16,8 +16,10 @@ export function parameterNames({ source, cases }: LabWithSource): string[] {
   if (source === null) return [];
   const known = namesByCases.get(cases);
   if (known !== undefined) return known;
-  const own = cases.flatMap((one) => [...(parametersOf(one)?.keys() ?? [])]);
-  const names = [...new Set([...Object.keys(source.lab.parameters), ...own])];
+  const caseParameterNames = cases.flatMap((testCase) => [
+    ...(parametersOf(testCase)?.keys() ?? []),
+  ]);
+  const names = [...new Set([...Object.keys(source.lab.parameters), ...caseParameterNames])];
   namesByCases.set(cases, names);
   return names;
 }
@@ -25,18 +27,21 @@ export function parameterNames({ source, cases }: LabWithSource): string[] {
 /** The case that runs with these parameters; null if there is none. */
 export function caseOfParameters(
   { source, cases }: LabWithSource,
-  given: Parameters,
+  requested: Parameters,
 ): RecordedCase | null {
   if (source === null) return null;
-  const literal = cases.find((one) => {
-    const own = parametersOf(one);
-    return own?.size === given.size && [...own].every(([name, text]) => given.get(name) === text);
+  const literal = cases.find((testCase) => {
+    const caseParameters = parametersOf(testCase);
+    return (
+      caseParameters?.size === requested.size &&
+      [...caseParameters].every(([name, text]) => requested.get(name) === text)
+    );
   });
   if (literal !== undefined) return literal;
   // The built-in lab knows the defaults, and other spellings of a value.
   const { lab } = source;
-  if ([...given.keys()].some((name) => !Object.hasOwn(lab.parameters, name))) return null;
-  const wanted = scenarioOrNull(() => lab.scenario(given));
+  if ([...requested.keys()].some((name) => !Object.hasOwn(lab.parameters, name))) return null;
+  const wanted = scenarioOrNull(() => lab.scenario(requested));
   if (wanted === null) return null;
   return cases.find(({ flags }) => knownScenario(lab, flags)?.flags === wanted.flags) ?? null;
 }

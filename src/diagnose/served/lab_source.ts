@@ -32,7 +32,7 @@ async function findSource(recorded: RecordedLab, registry: Registry): Promise<La
   const suite = named && (await closestSuite(named, recorded));
   if (suite) return { lab: named, suite };
   const [smallest] = [...(manifest?.cases ?? [])]
-    .filter(([, one]) => one.size_bytes !== null)
+    .filter(([, testCase]) => testCase.size_bytes !== null)
     .sort(([, a], [, b]) => (a.size_bytes ?? 0) - (b.size_bytes ?? 0));
   const dump = smallest && (await files.read(goldenFile(smallest[0])));
   const lab = dump && (await findLabByMagic(registry, dump)?.load());
@@ -50,7 +50,7 @@ async function closestSuite(lab: Lab, { cases }: RecordedLab): Promise<LabSource
   if ([short, recovery].some((part) => scoreOf(idsOf(part)) > 0)) return { id: AUTO };
   const scored = lab.suites.map(({ id, scenarios }) => ({
     id,
-    score: scoreOf(scenarios.map((one) => one.id)),
+    score: scoreOf(scenarios.map((listed) => listed.id)),
   }));
   return scored.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0] ?? null;
 }

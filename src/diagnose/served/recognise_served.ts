@@ -22,15 +22,17 @@ export async function recogniseServed(
   registry: Registry,
 ): Promise<ServedRecognition | null> {
   const sha256 = typeof submission === "string" ? submission : await sha256Hex(submission);
-  const found = labs.map((lab) => {
-    const expectsIt = (one: RecordedCase) => expectationOf(lab, one)?.sha256 === sha256;
+  const labMatches = labs.map((lab) => {
+    const expectsIt = (testCase: RecordedCase) => expectationOf(lab, testCase)?.sha256 === sha256;
     const former = (lab.source === null ? [] : offeredScenarios(lab.source.lab))
       .filter((scenario) => scenario.sha256 === sha256)
       .map(({ id }) => id);
-    const changed = lab.cases.find((one) => former.includes(one.name) && !expectsIt(one));
+    const changed = lab.cases.find(
+      (testCase) => former.includes(testCase.name) && !expectsIt(testCase),
+    );
     return { lab, former, changed, current: lab.cases.find(expectsIt) };
   });
-  for (const { lab, former, changed, current } of found) {
+  for (const { lab, former, changed, current } of labMatches) {
     if (current === undefined) continue;
     // A program that wasn't updated, or one with a known bug, may write these bytes in another case.
     const isAmbiguous =
@@ -41,7 +43,7 @@ export async function recogniseServed(
     return { lab, one: isAmbiguous ? null : current };
   }
   const outdated =
-    found.find(({ changed }) => changed) ?? found.find(({ former }) => former.length > 0);
+    labMatches.find(({ changed }) => changed) ?? labMatches.find(({ former }) => former.length > 0);
   if (outdated !== undefined) return { lab: outdated.lab, one: outdated.changed ?? null };
   if (typeof submission === "string") return null;
   const builtIn = await recogniseLab(submission, registry);
@@ -54,19 +56,19 @@ const MAX_COMPARED_CASES = 8;
 
 async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<RecordedCase | null> {
   const nearest = lab.cases
-    .flatMap((one) => {
-      const size = expectationOf(lab, one)?.size_bytes;
+    .flatMap((testCase) => {
+      const size = expectationOf(lab, testCase)?.size_bytes;
       return size == null
         ? []
-        : { one, distance: Math.max(size - dump.length, dump.length - size) };
+        : { one: testCase, distance: Math.max(size - dump.length, dump.length - size) };
     })
     .sort((a, b) => a.distance - b.distance)
     .slice(0, MAX_COMPARED_CASES);
   const similarity = similarityTo(dump);
   let best: { one: RecordedCase | null; score: number } = { one: null, score: 0 };
-  for (const { one } of nearest) {
-    const score = similarity((await readGoldenDump(lab, one)).dump);
-    if (score > best.score) best = { one, score };
+  for (const { one: testCase } of nearest) {
+    const score = similarity((await readGoldenDump(lab, testCase)).dump);
+    if (score > best.score) best = { one: testCase, score };
   }
   return best.one;
 }

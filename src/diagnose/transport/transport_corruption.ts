@@ -63,17 +63,17 @@ export async function possibleCorruptions(
   const { text, isUnicode } = new InputText(received);
   if (!isUnicode) return corruptions;
   for (const { bug, bytes } of decodePrintedDump(text)) addRestored(bug, bytes);
-  const given = { text, isWide };
+  const receivedText = { text, isWide };
   const printed = isWide ? toAsciiBytes(text) : null;
   corruptions.push({
     bug: POWERSHELL,
-    matches: (dump) => isPowerShellOutput(given, dump),
+    matches: (dump) => isPowerShellOutput(receivedText, dump),
     restored: printed,
   });
   if (!isWide)
     corruptions.push({
       bug: REENCODED,
-      matches: (dump) => isReencoded(given, dump),
+      matches: (dump) => isReencoded(receivedText, dump),
       restored: null,
     });
   return corruptions;

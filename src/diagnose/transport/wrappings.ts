@@ -26,14 +26,17 @@ function dumpsInForm(received: Uint8Array): Uint8Array[] {
   if (!/^[!-~]+$/.test(text)) return [];
   const field = text
     .split("&", LIMITS.submission_parts)
-    .find((one) => one.startsWith("dump=") || one.search(ESCAPE) >= 0);
+    .find((pair) => pair.startsWith("dump=") || pair.search(ESCAPE) >= 0);
   if (field === undefined) return [];
   const value = field.slice(field.indexOf("=") + 1);
   const characters = withoutEscapes(value.replaceAll("+", " "));
   if (characters.length < MIN_PRINTED_BYTES) return [];
   const bytes = new Uint8Array(characters.length).map((_, at) => characters.charCodeAt(at));
   // curl -d doesn't escape the + of base64.
-  return [bytes, ...Array.from(decodePrintedDump(withoutEscapes(value)), (one) => one.bytes)];
+  return [
+    bytes,
+    ...Array.from(decodePrintedDump(withoutEscapes(value)), (decoded) => decoded.bytes),
+  ];
 }
 
 function withoutEscapes(text: string): string {
