@@ -62,8 +62,10 @@ export function fromOneScenario(
   const isBroken = report?.violations.some(
     ({ course_may_break }) => !(course_may_break && report.beyond_course),
   );
-  return causes.map((one) =>
-    one.kind === "protocol" && one.bug !== null && !isBroken ? { ...one, isOnly: false } : one,
+  return causes.map((cause) =>
+    cause.kind === "protocol" && cause.bug !== null && !isBroken
+      ? { ...cause, isOnly: false }
+      : cause,
   );
 }
 
@@ -72,6 +74,6 @@ export function isEncodingOrTransport({ causes }: { readonly causes: readonly Ca
   const isWriting = (cause: Cause): boolean =>
     (cause.kind === "encoding" || cause.kind === "transport") &&
     !isPartial(cause) &&
-    cause.findings.every((one) => one.kind !== "protocol");
+    cause.findings.every((finding) => finding.kind !== "protocol");
   return causes.length > 0 && causes.every(isWriting);
 }

@@ -60,14 +60,14 @@ function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
       edits.shift();
     }
     const [offset, toInsert] = [start + i, shift - (j - i)];
-    const one = toInsert > 0 ? GAP : (expected[i++] ?? "");
-    const other = toInsert < 0 ? GAP : (actual[j++] ?? "");
+    const expectedByte = toInsert > 0 ? GAP : (expected[i++] ?? "");
+    const actualByte = toInsert < 0 ? GAP : (actual[j++] ?? "");
     // The report has only a few rows of each file, and their end must not look like the end of the file.
     const isCut =
-      (one === "" && start + i <= (report.expected.size_bytes ?? 0)) ||
-      (other === "" && start + j <= (report.actual.size_bytes ?? 0));
+      (expectedByte === "" && start + i <= (report.expected.size_bytes ?? 0)) ||
+      (actualByte === "" && start + j <= (report.actual.size_bytes ?? 0));
     if (isCut && i !== j) break;
-    columns.push({ offset, expected: one, actual: other });
+    columns.push({ offset, expected: expectedByte, actual: actualByte });
   }
   return columns;
 }

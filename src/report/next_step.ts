@@ -135,14 +135,14 @@ export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
  */
 export function summarizeDiagnosis(
   diagnosis: DiagnosisDocument | null,
-  seen: string,
+  searchTarget: string,
   hasAssay: boolean,
   weigh = (causes: Cause[]) => causes,
 ): ReportSummary {
   if (diagnosis === null) return EMPTY_SUMMARY;
   const summary = {
     ...EMPTY_SUMMARY,
-    seen,
+    seen: searchTarget,
     causes: weigh(closestCauses(diagnosis)),
     untried: describeUntried(diagnosis),
   };

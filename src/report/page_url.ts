@@ -173,10 +173,10 @@ export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
 /** Parses a URL fragment, with or without its `#`. Invalid values become null and are listed in `parseErrors`. */
 export function parseFragment(fragment: string): PageState {
   const [name = "", query = ""] = split(fragment.replace(/^#/, ""), "?");
-  const given = new Map<string, string>();
+  const queryValues = new Map<string, string>();
   for (const pair of query.split("&")) {
     const [key, value] = split(pair, "=");
-    if (key !== "") given.set(unescaped(key), unescaped(value));
+    if (key !== "") queryValues.set(unescaped(key), unescaped(value));
   }
   const parseErrors: string[] = [];
   const tab = TABS.find((known) => known === name);
@@ -184,22 +184,22 @@ export function parseFragment(fragment: string): PageState {
     parseErrors.push(`there is no page ${quoted(name)}; expected one of ${TABS.join(", ")}`);
   }
   const read = <T>(key: string, reader: (text: string) => T | null, expected: string): T | null => {
-    const text = given.get(key);
+    const text = queryValues.get(key);
     const value = text === undefined ? null : reader(text);
     if (text !== undefined && value === null) {
       parseErrors.push(`${key} is ${quoted(text)}; expected ${expected}`);
     }
     return value;
   };
-  const cut = describeTruncatedLink(given.get("dump_bytes"), given.get("dump"));
+  const cut = describeTruncatedLink(queryValues.get("dump_bytes"), queryValues.get("dump"));
   if (cut !== null) parseErrors.push(cut);
-  const lab = given.get("lab");
-  const named = given.get("scenario") ?? null;
+  const lab = queryValues.get("lab");
+  const named = queryValues.get("scenario") ?? null;
   const scenario = named !== null && lab !== undefined ? idInLab({ id: lab }, named) : named;
   const parameters = Object.fromEntries(
-    [...given].filter(([key]) => !PAGE_PARAMETERS.some((own) => own === key)),
+    [...queryValues].filter(([key]) => !PAGE_PARAMETERS.some((reserved) => reserved === key)),
   );
-  const [guessed, ...others] = given.get("guess")?.split(",") ?? [];
+  const [guessed, ...others] = queryValues.get("guess")?.split(",") ?? [];
   return {
     tab: tab ?? "verify",
     subject:
@@ -209,7 +209,7 @@ export function parseFragment(fragment: string): PageState {
             lab,
             scenario,
             parameters,
-            after: given.get("after") ?? null,
+            after: queryValues.get("after") ?? null,
           },
     guess: lab !== undefined && guessed === scenario ? { id: guessed, others } : null,
     sha256: read("sha256", parseHash, "64 hex digits"),
@@ -226,8 +226,8 @@ export function parseFragment(fragment: string): PageState {
     ...(read("tick", parseTickAndEvent, "a whole number") ?? { tick: null, event: null }),
     from: read("from", wholeNumber, "a whole number"),
     until: read("until", wholeNumber, "a whole number"),
-    bug: given.get("bug") ?? null,
-    unplugged: given.get("unplugged") ?? null,
+    bug: queryValues.get("bug") ?? null,
+    unplugged: queryValues.get("unplugged") ?? null,
     parseErrors,
   };
 }
@@ -244,8 +244,9 @@ export function formatOtherDumps(
 ): string | null {
   const listed = dumps.filter(({ scenario }) => scenario !== null);
   return (
-    listed.map((one) => (one.isCorrect ? one.scenario : `${one.scenario}:${one.sha256}`)).join() ||
-    null
+    listed
+      .map((dump) => (dump.isCorrect ? dump.scenario : `${dump.scenario}:${dump.sha256}`))
+      .join() || null
   );
 }
 

@@ -39,7 +39,10 @@ function loosened(schema: z.core.$ZodTypes): z.core.$ZodType {
   const { def } = schema._zod;
   switch (def.type) {
     case "object": {
-      const members = Object.entries(def.shape).map(([name, one]) => [name, lenient(one)]);
+      const members = Object.entries(def.shape).map(([name, fieldSchema]) => [
+        name,
+        lenient(fieldSchema),
+      ]);
       const { catchall, ...rest } = def;
       const shape = Object.fromEntries(members);
       // Objects that allow extra members, such as lab-specific events, keep them.

@@ -89,14 +89,17 @@ function brokenRuleId({ breaks_id, breaks }: FindingDocument): string | null {
 
 /** The causes that each reproduce the program's whole output. */
 export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
-  return causesAmong(diagnosis, (one) => isReproducing(one) && !one.is_weak);
+  return causesAmong(diagnosis, (finding) => isReproducing(finding) && !finding.is_weak);
 }
 
 /** Like {@link causesOf}, but falls back to causes that explain part of the output. */
 export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   const causes = causesOf(diagnosis);
   if (causes.length > 0) return causes;
-  return causesAmong(diagnosis, (one) => one.certainty === "consistent" && !one.is_weak);
+  return causesAmong(
+    diagnosis,
+    (finding) => finding.certainty === "consistent" && !finding.is_weak,
+  );
 }
 
 /** The causes that only the details name. */
@@ -111,9 +114,11 @@ function causesAmong(
 ): Cause[] {
   if (diagnosis === null) return [];
   const findings = diagnosis.findings.filter(isWanted);
-  const groups = Map.groupBy(findings, (one) => {
-    const broken = one.bug === null ? brokenRuleId(one) : null;
-    return idOf(findings.find((other) => broken !== null && brokenRuleId(other) === broken) ?? one);
+  const groups = Map.groupBy(findings, (finding) => {
+    const broken = finding.bug === null ? brokenRuleId(finding) : null;
+    return idOf(
+      findings.find((other) => broken !== null && brokenRuleId(other) === broken) ?? finding,
+    );
   });
   const isOnly = groups.size === 1 && findings.every(isReproducing) && isOnlyCause(diagnosis);
   return [...groups.values()].map((all) => ({
@@ -136,16 +141,17 @@ export function summarizeReport(report: Report): ReportSummary {
   const isOfExam = fitting[0]?.findings[0]?.gives === "output";
   // A cluster has few possible leaders, so almost any change may give this dump.
   const hasOtherLeader = report.first_divergence?.other_leader !== undefined && !isOfExam;
-  const causes = fitting.filter((one) => !hasOtherLeader || isReproducingBug(one));
+  const causes = fitting.filter((cause) => !hasOtherLeader || isReproducingBug(cause));
   const doubtful = [
-    ...fitting.filter((one) => !causes.includes(one)),
+    ...fitting.filter((cause) => !causes.includes(cause)),
     ...weakCauses(report.diagnosis),
   ];
   // "Not found" would be false beside a doubtful cause, and beside the other leader.
-  const seen = report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
+  const searchTarget =
+    report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
   const summary = {
     ...EMPTY_SUMMARY,
-    seen,
+    seen: searchTarget,
     causes: isOfExam ? causes : fromOneScenario(causes, report),
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),
@@ -165,7 +171,9 @@ export function withoutCourseLine(summary: ReportSummary): ReportSummary {
 /** Describes what the search skipped, unless a single cause already reproduces the output. */
 export function describeUntried(diagnosis: DiagnosisDocument | null): string | undefined {
   if (diagnosis === null || diagnosis.left_out.length === 0) return undefined;
-  const isFound = diagnosis.findings.some((one) => isReproducing(one) && one.with === null);
+  const isFound = diagnosis.findings.some(
+    (finding) => isReproducing(finding) && finding.with === null,
+  );
   return isFound ? undefined : describeLeftOut(diagnosis);
 }
 
@@ -193,12 +201,12 @@ function causesOfDump(report: Report): Cause[] {
     const shift = { ...plainCause("shift", words.title), ...words, kind: "encoding" as const };
     // Partial explanations only help if some values are wrong apart from the shift.
     const partial = first.shift.has_wrong_values ? closest : [];
-    return [...shapes.map((one) => causeOf(one)), ...partial, shift];
+    return [...shapes.map((finding) => causeOf(finding)), ...partial, shift];
   }
   // A lab's own runbook rows are only hints. The shared rows inspect the bytes, so they count as causes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
   const causes = [
-    ...shapes.map((one) => causeOf(one)),
+    ...shapes.map((finding) => causeOf(finding)),
     ...closest,
     ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
   ];

@@ -93,7 +93,7 @@ export function describeViolations({ violations }: Pick<Report, "violations">): 
 /** The headline above the broken rules. */
 export function describeImpossibleState({ violations }: Pick<Report, "violations">): string {
   const rules = violations.length;
-  const where = violations.every((one) => one.course_may_break)
+  const where = violations.every((violation) => violation.course_may_break)
     ? "by Assay's specification"
     : "in a correct run";
   return `This state is impossible ${where}: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;

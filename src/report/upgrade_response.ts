@@ -21,10 +21,10 @@ export function upgradeResponse(response: unknown): unknown {
   const whole = !("actual" in upgraded) ? "output" : isHash ? "hash" : "dump";
   // Older responses lack `runbook`, so such findings are recognised by their text, which equals that of the culprit row.
   const row = isObject(first) && isObject(first["culprit"]) ? first["culprit"] : {};
-  const findings = findingsOf(diagnosis).map((one) => ({
-    gives: reproducedExtent(one, whole),
-    runbook: one["explanation"] === row["text"] ? row["id"] : null,
-    ...one,
+  const findings = findingsOf(diagnosis).map((finding) => ({
+    gives: reproducedExtent(finding, whole),
+    runbook: finding["explanation"] === row["text"] ? row["id"] : null,
+    ...finding,
   }));
   return { ...upgraded, diagnosis: { ...diagnosis, findings } };
 }
@@ -62,7 +62,7 @@ function upgradeDiagnosis({ tried, ...rest }: Members): Members {
     }),
   );
   const single = findings.filter(
-    (one) => one["certainty"] === "reproduces" && one["with"] === null,
+    (finding) => finding["certainty"] === "reproduces" && finding["with"] === null,
   );
   return {
     ...rest,

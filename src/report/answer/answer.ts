@@ -8,66 +8,68 @@ import type { FailureClass } from "./failure_class.ts";
 import type { LeadKind, LeadLayout } from "./leads.ts";
 import type { Pattern } from "./pattern.ts";
 
-/** What Assay says about one program. Every format prints this, and chooses nothing itself. */
+/** Assay's conclusions about one program. Report formats print this and make no decisions. */
 export interface Answer {
   /** The program's name; empty if it was examined alone. */
   readonly name: string;
-  /** The exam. What its cases say about their cause agrees with this answer. */
+  /** The exam, with each case's causes adjusted to agree with this answer. */
   readonly exam: SummarizedExam;
   readonly status: ExamStatus;
-  /** Why the exam doesn't pass, apart from its cases. */
+  /** Failures of the exam as a whole, such as a stale known-failing entry. */
   readonly failures: readonly ExamFailure[];
-  /** One for each case, for the formats that list them. */
+  /** One row per case, for the formats that list cases. */
   readonly rows: readonly CaseRow[];
-  /** The failed case that stands for the answer. */
+  /** The failed case that best illustrates the answer. */
   readonly failure: SummarizedCase | undefined;
-  /** Whether the log's one run is that case. Otherwise it is the lead's shorter run. */
+  /** Whether the log shows `failure`, rather than a run that comes with the lead. */
   readonly isFailureShown: boolean;
-  /** The name of the case that the log's run is, if it is any. */
+  /** The name of the case that the log shows; undefined if the run shown is not a case. */
   readonly shownCase: string | undefined;
-  /** The case in trouble to show. */
+  /** The case to show from among those that gave no usable output, e.g. because of a crash. */
   readonly trouble: SummarizedCase | undefined;
-  /** Whether the failure is a wrong published hash. Then only `layout.first` precedes it. */
+  /**
+   * Whether `failure` has a wrong published hash. If so, only `layout.first` is printed above it.
+   */
   readonly isPublished: boolean;
   /** Whether every failed case has the correct final state. */
   readonly isOnlyDigests: boolean;
-  /** What the short log leads with; null if it has only the failure. */
+  /** The kind of lead (the log's main finding); null if the log shows only the failed case. */
   readonly leadKind: LeadKind | null;
   readonly layout: LeadLayout;
-  /** What the failures share. It leads, or follows a cause that is found. */
+  /** What the failures have in common. It is either the lead, or printed right after the lead. */
   readonly pattern: Pattern | null;
-  /** The cause and the divergence in the short log, and whose rule it is. */
+  /** The causes and divergence in the short log, and whether the program may follow the course. */
   readonly lead: ReportSummary;
-  /** The causes and the divergence that need --details. */
+  /** The causes and divergence that are shown only with --details. */
   readonly details: ReportSummary;
-  /** Whether each failure gives its own cause, because the exam as a whole has none. */
+  /** Whether causes are reported per case, because none was found for the exam as a whole. */
   readonly hasOwnCause: boolean;
   readonly broken: BrokenInvariant | null;
-  /** Only in a cross exam. */
+  /** null unless this is a cross exam. */
   readonly cross: CrossAnswer | null;
   readonly next: readonly Block[];
 }
 
 export interface CaseRow extends SummarizedCase {
-  /** It has only causes that the short log names. */
+  /** The case's summary, limited to the causes that the short log mentions. */
   readonly summary: ReportSummary;
-  /** It may also have causes that fit this case alone. */
+  /** The summary for --details, which may include causes that fit only this case. */
   readonly detailedSummary: ReportSummary;
   /** Whether the log has a lead, which the runbook's advice for this case may contradict. */
   readonly isBesideLead: boolean;
-  /** Whether it is one submitted dump or hash, whose program is unknown. */
+  /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;
-  /** Whether it makes the exam fail. */
+  /** Whether this case makes the exam fail. */
   readonly isFailing: boolean;
   /** The report's verdict, or `listing` if only the digests are wrong. */
   readonly verdict: string | null;
-  /** The report or the run failure, in one line. */
+  /** A one-line summary of the report, or of why the program failed to run. */
   readonly reason: string;
-  /** The causes that reproduce its output, in a few words. Empty if there are none. */
+  /** A brief list of the causes that reproduce the case's output. Empty if there are none. */
   readonly cause: string;
-  /** The command that repeats it. */
+  /** The command that reruns the case. */
   readonly rerun: string;
-  /** null unless it is failing. */
+  /** null unless `isFailing` is true. */
   readonly failureClass: FailureClass | null;
 }
 
@@ -75,11 +77,16 @@ export interface SummarizedExam extends Exam {
   readonly cases: SummarizedCase[];
 }
 
-/** The findings in a cross exam's short log. Its others need --details. */
+/** The findings in a cross exam's short log. The rest are shown only with --details. */
 export interface CrossAnswer {
-  /** The plain exam's answers for programs that differ from one that follows Assay's specification. */
+  /**
+   * Single-program answers for the odd programs: those that disagree with a program that follows
+   * Assay's specification.
+   */
   readonly odd: readonly OddAnswer[];
-  /** The one of them that leads. It has a run of its own, so the short log has nothing else. */
+  /**
+   * The odd answer chosen as the lead. It shows its own run, so it makes up the whole short log.
+   */
   readonly leadingOdd: OddAnswer | undefined;
   readonly log: LogDifference | undefined;
   readonly split: Split | undefined;

@@ -19,11 +19,14 @@ import { crossParagraphs } from "./cross_text.ts";
 import { findingParagraphs } from "./finding_text.ts";
 import { hasPart } from "./leads.ts";
 
-/** Prints answers as lines, which every format then embeds. */
+/** Renders answers as lines of text, which every report format embeds. */
 
 const LISTED_NAMES = 6;
 
-/** The lines of each program's answer; none for one that has nothing to explain. The line on the course follows the last that it concerns. */
+/**
+ * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
+ * is printed once, after the last program that it applies to.
+ */
 export function answerTexts(answers: readonly Answer[], look: RenderOptions = {}): string[][] {
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   return answers.map((answer) => {
@@ -32,18 +35,23 @@ export function answerTexts(answers: readonly Answer[], look: RenderOptions = {}
     const ending = [aloneBlock(answer), ...course, ...(hasFailed(answer) ? answer.next : [])];
     const { cross, trouble } = answer;
     const findings = cross ? crossParagraphs(answer, cross, look) : findingParagraphs(answer, look);
-    const troubled = trouble ? titledCaseLines(trouble, answer, look) : [];
-    // No blank line after the count, so that the answer begins in the second line.
-    return [...countLine(answer), ...separated([...findings, troubled, linesOf(ending, look)])];
+    const troubleLines = trouble ? titledCaseLines(trouble, answer, look) : [];
+    // No blank line after the count, so that the answer starts on the second line.
+    return [
+      ...countLine(answer),
+      ...joinParagraphs([...findings, troubleLines, linesOf(ending, look)]),
+    ];
   });
 }
 
-/** The answers and the remarks in one piece, for formats that list the cases elsewhere. */
+/** Renders the answers followed by the remarks, for formats that list the cases separately. */
 export function overviewLines(answers: readonly Answer[], look: RenderOptions = {}): string[] {
-  return separated([...answerTexts(answers, look), remarkLines(answers, look)]);
+  return joinParagraphs([...answerTexts(answers, look), remarkLines(answers, look)]);
 }
 
-/** What follows the answers: notes, what was compared, and the next step after a pass. */
+/**
+ * Renders the remarks below the answers: notes, what was compared, and the next step after a pass.
+ */
 export function remarkLines(
   answers: readonly Answer[],
   look: RenderOptions = {},
@@ -56,7 +64,8 @@ export function remarkLines(
   }
   const { exam, leadKind, layout, lead, next } = answer;
   const { score, conclusion } = exam;
-  // Passes rule out nothing if the program is nondeterministic, or has other rules.
+  // The score counts the bugs that passing cases rule out. That is meaningless if the program is
+  // nondeterministic or follows different rules.
   const isScored =
     !hasPart(layout, "observation") && !hasOneCause(conclusion) && !lead.mayFollowCourse;
   const hasFlags = leadKind === "ignored-flag";
@@ -66,39 +75,39 @@ export function remarkLines(
     ...asDetails([block("tried", conclusion?.diagnosis && describeTried(conclusion.diagnosis))]),
     ...(hasFailed(answer) ? [] : next),
   ];
-  const scored = score !== null && isScored && hasScore ? scoreLine(score) : [];
-  return [...scored, ...linesOf(blocks, look)];
+  const scoreLines = score !== null && isScored && hasScore ? scoreLine(score) : [];
+  return [...scoreLines, ...linesOf(blocks, look)];
 }
 
-/** Among several programs, the command that examines this one alone on the case that is shown. */
+/** In a multi-program exam, the command that reruns the shown case for this program only. */
 function aloneBlock({ name, exam, failure, trouble }: Answer): Block {
-  const one = failure ?? trouble;
-  return block("alone", one && name !== "" ? commandOfCase(exam, one) : null);
+  const shownCase = failure ?? trouble;
+  return block("alone", shownCase && name !== "" ? commandOfCase(exam, shownCase) : null);
 }
 
-/** Whether the program failed, if only in cases that are known to fail. */
+/** Whether the program failed any case, even a known-failing one. */
 function hasFailed({ exam }: Answer): boolean {
   return exam.conclusion !== null || exam.cases.some(({ outcome }) => isBad(outcome));
 }
 
-/** Paragraphs with a blank line between them. */
-function separated(paragraphs: readonly (readonly string[])[]): string[] {
+/** Joins the non-empty paragraphs with blank lines. */
+function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {
   return paragraphs
     .filter((lines) => lines.length > 0)
     .flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
 }
 
-/** `5 of 6 cases failed: A, B, C, E, F`; none if all passed. */
+/** For example, `5 of 6 cases failed: A, B, C, E, F`. Empty if all cases passed. */
 function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
   const { cases, totals, not_run, conclusion } = exam;
   const total = Object.values(totals).reduce((sum, count) => sum + count, not_run);
-  const bad = cases
+  const badCases = cases
     .filter(({ outcome }) => isBad(outcome))
-    // A case with the correct hash would be a confusing example.
+    // List digest-only failures last: their final hash is correct, so they are confusing examples.
     .sort((a, b) => Number(isDigestsFailure(a)) - Number(isDigestsFailure(b)));
-  if (bad.length === 0) return [];
-  const counts = [...Map.groupBy(bad, describeBadOutcome)].map(([outcome, group]) => {
-    const names = group.slice(0, LISTED_NAMES).map((one) => idOfCase(exam, one));
+  if (badCases.length === 0) return [];
+  const counts = [...Map.groupBy(badCases, describeBadOutcome)].map(([outcome, group]) => {
+    const names = group.slice(0, LISTED_NAMES).map((testCase) => idOfCase(exam, testCase));
     const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
     return `${group.length} of ${plural(total, "case")} ${outcome}: ${names.join(", ")}${more}`;
   });
@@ -113,12 +122,15 @@ function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
 }
 
 function describeBadOutcome({ outcome, trouble }: Case): string {
-  const words = outcome === "trouble" ? "in trouble" : outcome.replace("-", " ");
-  return trouble === null ? words : `${words} (${trouble.kind})`;
+  const label = outcome === "trouble" ? "in trouble" : outcome.replace("-", " ");
+  return trouble === null ? label : `${label} (${trouble.kind})`;
 }
 
-/** One line for all programs that failed, but may be correct by the course. It claims only what holds for each of them. */
-function courseBlock(excused: readonly Answer[], all: readonly Answer[]): Block {
+/**
+ * Builds one `course` line for all failing programs that may be correct under the course's rules.
+ * It states only what is true of all of them.
+ */
+function courseBlock(excused: readonly Answer[], answers: readonly Answer[]): Block {
   const [first] = excused as [Answer];
   const differences = new Set(excused.map(({ lead }) => lead.causes[0]?.difference));
   const excuse = {
@@ -129,6 +141,6 @@ function courseBlock(excused: readonly Answer[], all: readonly Answer[]): Block 
   return excuseBlock(
     excuse,
     first.exam,
-    all.map(({ exam }) => exam.program),
+    answers.map(({ exam }) => exam.program),
   );
 }

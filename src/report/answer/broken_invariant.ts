@@ -3,34 +3,44 @@ import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 
-/** An invariant that the course's rules keep too, and that the program breaks. */
+/** An invariant that the program breaks, and that also holds under the course's rules. */
 export interface BrokenInvariant {
   readonly invariant: string;
   readonly sentence: string;
-  /** The run that ends in that state; null if Assay only simulated it. */
+  /**
+   * The command that produces the invalid state; null if there is none to show, e.g. because Assay
+   * only simulated the run.
+   */
   readonly command: string | null;
-  /** The name of that run's case, if it is one. */
+  /** The name of the case, if that command is one of the exam's cases. */
   readonly case?: string;
 }
 
-/** Prefers the run that the log would show anyway: a `published` case with a wrong hash, else that of the first divergence. */
+/**
+ * Finds a dump that breaks an invariant. Prefers the run that the log would show anyway: the
+ * `published` case with a wrong hash, or else the run with the first divergence.
+ */
 export function findBrokenDump(exam: Exam, published?: Case): BrokenInvariant | null {
   const { cases, conclusion } = exam;
-  const { shorter_runs: shorter, case: diverging } = conclusion?.first_fault ?? {};
-  const ofCase = (one: Case) =>
-    brokenIn(one.report, idOfCase(exam, one), { command: one.command, case: one.name });
-  const inOrder = [
-    published && ofCase(published),
-    shorter && brokenIn(shorter.report ?? null, "a shorter run", { command: shorter.wrong }),
-    ...cases.filter(({ name }) => name === diverging).map(ofCase),
-    ...cases.filter(({ outcome }) => outcome === "failed").map(ofCase),
-    ...cases.filter(({ outcome }) => outcome === "known-failing").map(ofCase),
+  const { shorter_runs: shorterRuns, case: divergingCase } = conclusion?.first_fault ?? {};
+  const findInCase = (testCase: Case) =>
+    findInReport(testCase.report, idOfCase(exam, testCase), {
+      command: testCase.command,
+      case: testCase.name,
+    });
+  const candidates = [
+    published && findInCase(published),
+    shorterRuns &&
+      findInReport(shorterRuns.report ?? null, "a shorter run", { command: shorterRuns.wrong }),
+    ...cases.filter(({ name }) => name === divergingCase).map(findInCase),
+    ...cases.filter(({ outcome }) => outcome === "failed").map(findInCase),
+    ...cases.filter(({ outcome }) => outcome === "known-failing").map(findInCase),
     conclusion?.first_fault && brokenInSearch(conclusion.first_fault),
   ];
-  return inOrder.find((one) => one != null) ?? null;
+  return candidates.find((candidate) => candidate != null) ?? null;
 }
 
-function brokenIn(
+function findInReport(
   report: Case["report"],
   name: string,
   run: Pick<BrokenInvariant, "command" | "case">,
@@ -48,7 +58,7 @@ function brokenIn(
   };
 }
 
-/** An impossible state that the search for a divergence saw, such as one in the middle of a run. */
+/** Returns the invariant violation, possibly mid-run, that the divergence search came across. */
 export function brokenInSearch({ broken }: RunDivergence): BrokenInvariant | null {
   if (broken === undefined) return null;
   const { invariant, state, detail, command } = broken;

@@ -16,53 +16,63 @@ import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
 import { hasPart } from "./leads.ts";
 
-/** Chooses what formats say about each case. Outside the details, a case names only causes that the short log names. */
+/**
+ * Builds the per-case rows that report formats print. Without --details, a row mentions only the
+ * causes that the short log mentions.
+ */
 
 type Findings = Omit<Answer, "rows">;
 
 export function chooseRows(answer: Findings): CaseRow[] {
   const { cases, random, lab, program } = answer.exam;
-  // Random runs that agree leave no case, and some CI systems reject a report without a test.
-  const all = random && answer.status === "passed" ? [passedCase(`${lab}/random`, program)] : cases;
-  const named = namedCauses(answer);
-  return all.map((one) => rowOf(one, named, answer));
+  // Passing random runs produce no cases. Add one, since some CI systems reject an empty report.
+  const listedCases =
+    random && answer.status === "passed" ? [passedCase(`${lab}/random`, program)] : cases;
+  const loggedCauses = listLoggedCauses(answer);
+  return listedCases.map((testCase) => buildRow(testCase, loggedCauses, answer));
 }
 
 function passedCase(name: string, command: string): Case {
-  const nothing = { report: null, trouble: null, note: null, seconds: null };
-  return { name, outcome: "passed", command, ...nothing };
+  const emptyFields = { report: null, trouble: null, note: null, seconds: null };
+  return { name, outcome: "passed", command, ...emptyFields };
 }
 
-/** The lead's causes, and those of a report that the log prints whole. */
-function namedCauses({ exam, lead, failure, hasOwnCause }: Findings): Cause[] {
-  const isWhole = isSingleReport(exam) || (failure?.report?.files !== undefined && hasOwnCause);
-  return [...lead.causes, ...(failure && isWhole ? summaryOf(failure).causes : [])];
+/** Lists the lead's causes, plus the failed case's if the log prints its report in full. */
+function listLoggedCauses({ exam, lead, failure, hasOwnCause }: Findings): Cause[] {
+  const isPrintedInFull =
+    isSingleReport(exam) || (failure?.report?.files !== undefined && hasOwnCause);
+  return [...lead.causes, ...(failure && isPrintedInFull ? summaryOf(failure).causes : [])];
 }
 
-function rowOf(one: SummarizedCase, named: readonly Cause[], answer: Findings): CaseRow {
+function buildRow(
+  testCase: SummarizedCase,
+  loggedCauses: readonly Cause[],
+  answer: Findings,
+): CaseRow {
   const { exam, layout, hasOwnCause, leadKind } = answer;
-  const own = summaryOf(one);
-  // Causes that are seen in a user's files share one id.
-  const isNamed = ({ id, title }: Cause) =>
-    named.some((other) => other.id === id && (id !== "files" || other.title === title));
-  const summary = { ...own, causes: own.causes.filter(isNamed) };
+  const fullSummary = summaryOf(testCase);
+  // All causes from a file comparison have the id "files", so tell those apart by title.
+  const isLogged = ({ id, title }: Cause) =>
+    loggedCauses.some((other) => other.id === id && (id !== "files" || other.title === title));
+  const summary = { ...fullSummary, causes: fullSummary.causes.filter(isLogged) };
   const isRuledOut =
     hasPart(layout, "observation") && !hasOwnCause && !hasOneCause(exam.conclusion);
   const reproducing = summary.causes.filter(
     (cause) => isReproducing(cause) && cause.findings.length > 0,
   );
-  const isFailing = isBad(one.outcome);
+  const isFailing = isBad(testCase.outcome);
   return {
-    ...one,
+    ...testCase,
     summary,
-    detailedSummary: isRuledOut ? summary : own,
-    isBesideLead: leadKind !== null && one.report?.files === undefined && !isSingleReport(exam),
+    detailedSummary: isRuledOut ? summary : fullSummary,
+    isBesideLead:
+      leadKind !== null && testCase.report?.files === undefined && !isSingleReport(exam),
     isSubmission: isSingleReport(exam),
     isFailing,
-    verdict: isDigestsFailure(one) ? "listing" : (one.report?.verdict ?? null),
-    reason: caseSummary({ ...one, summary }),
+    verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
+    reason: caseSummary({ ...testCase, summary }),
     cause: causesInBrief(reproducing),
-    rerun: shownCommand(one),
-    failureClass: isFailing ? classifyFailure(exam, one, reproducing) : null,
+    rerun: shownCommand(testCase),
+    failureClass: isFailing ? classifyFailure(exam, testCase, reproducing) : null,
   };
 }

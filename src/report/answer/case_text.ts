@@ -9,24 +9,26 @@ import type { RenderOptions } from "../words/block.ts";
 import { UNPAINTED } from "../words/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 
-/** A case's `lines`, with its outcome above them, and below them the number of cases that fail the same way. */
+/** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */
 export function titledCaseLines(
-  one: SummarizedCase,
+  testCase: SummarizedCase,
   { name, exam, hasOwnCause }: Answer,
   look: RenderOptions,
-  lines = caseLines(one, { hidesCause: !hasOwnCause, ...look }),
+  lines = caseLines(testCase, { hidesCause: !hasOwnCause, ...look }),
 ): string[] {
   const { paint = UNPAINTED } = look;
-  const alike = exam.cases.filter((other) => isRepeatOf(other, one)).length - 1;
-  const title = shownName(nameInProgram(name, one));
+  const repeatCount = exam.cases.filter((other) => isRepeatOf(other, testCase)).length - 1;
+  const title = shownName(nameInProgram(name, testCase));
   return [
-    `${paint("bad", one.outcome.toUpperCase())}  ${title}`,
+    `${paint("bad", testCase.outcome.toUpperCase())}  ${title}`,
     ...lines,
-    ...(alike > 0 ? [`  the same in ${plural(alike, "more case")}`] : []),
+    ...(repeatCount > 0 ? [`  the same in ${plural(repeatCount, "more case")}`] : []),
   ];
 }
 
-/** A case's report without the details. In a cross exam, only the answer names a cause. */
+/**
+ * Renders a case's short report. A cross exam's rows omit the cause, which is left to the answer.
+ */
 export function rowLines(row: CaseRow): string[] {
   return submissionLines(row, false) ?? caseLines(row, { hidesCause: row.cross !== undefined });
 }
@@ -36,7 +38,10 @@ function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean)
   return renderText(report, UNPAINTED, isDetailed).trimEnd().split("\n");
 }
 
-/** The hint for a case's first wrong field. Beside a cause or a lead, the runbook's rows are only named. */
+/**
+ * Returns hints for a case's first wrong field. If there is a cause or a lead, runbook rows are
+ * listed without their advice.
+ */
 export function rowHints({ report, cause, isBesideLead }: CaseRow): string[] {
   return report === null ? [] : describeHints(report, cause !== "" || isBesideLead);
 }
@@ -46,15 +51,18 @@ export function detailedRowLines(row: CaseRow): string[] {
   return submissionLines(row, true) ?? caseLines(detailed, { isDetailed: true });
 }
 
-/** Whether two cases fail the same way: with the same message and stderr, or with the same cause in a file comparison. */
+/**
+ * Whether two cases fail the same way: with the same message and stderr, or with the same cause in
+ * a file comparison.
+ */
 export function isRepeatOf(a: Case, b: Case): boolean {
   if (a === b) return true;
   if (a.outcome !== b.outcome) return false;
   if (a.cross && b.cross && describeGroups(a.cross) !== describeGroups(b.cross)) return false;
   const damage = a.report?.files?.damage;
   if (damage) return damage.bug === b.report?.files?.damage?.bug;
-  const [cause, other] = [a.report?.files?.cause, b.report?.files?.cause];
-  if (cause) return cause.kind === other?.kind && `${cause.fields}` === `${other.fields}`;
+  const [causeA, causeB] = [a.report?.files?.cause, b.report?.files?.cause];
+  if (causeA) return causeA.kind === causeB?.kind && `${causeA.fields}` === `${causeB.fields}`;
   if (a.trouble === null || b.trouble === null) return false;
   return a.trouble.message === b.trouble.message && a.trouble.stderr === b.trouble.stderr;
 }

@@ -27,44 +27,51 @@ import { chooseLead, hasPart } from "./leads.ts";
 import { nextAfterExam } from "./next_after_exam.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
-/** Chooses a program's answer from its report alone, so a saved report gets the same one. */
+/** Chooses a program's answer using only its report, so a saved report gets the same answer. */
 export function chooseAnswer(exam: Exam, name = ""): Answer {
   const answer = choosePlainAnswer(exam, name);
   return exam.cases[0]?.cross ? chooseCrossAnswer(answer, choosePlainAnswer) : answer;
 }
 
 function choosePlainAnswer(exam: Exam, name: string): Answer {
-  const [first] = rankFailures(exam.cases, exam);
-  const published = first && hasWrongPublishedHash(first) ? first : undefined;
-  const ownCauses = first ? summaryOf(first).causes : [];
-  const findings = collectFindings(exam, first);
+  const [topFailure] = rankFailures(exam.cases, exam);
+  const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
+  const caseCauses = topFailure ? summaryOf(topFailure).causes : [];
+  const findings = collectFindings(exam, topFailure);
   const { summary, doubtful, hasOwnCause } = findings;
-  const brokenDump = findBrokenDump(exam, published);
-  const seen = observationsOf(exam, { ...findings, broken: brokenDump });
-  const causes = hasOwnCause ? ownCauses : summary.causes;
-  const judged = withWhoseRule(summary, seen, causes);
-  const cases = exam.cases.map((one) => summarized(one, exam, judged));
-  const caseNamed = (wanted?: string) =>
-    cases.find((one) => one.name === wanted && one.outcome === "failed");
+  const brokenDump = findBrokenDump(exam, publishedFailure);
+  const courseFacts = observationsOf(exam, { ...findings, broken: brokenDump });
+  const causes = hasOwnCause ? caseCauses : summary.causes;
+  const judgedSummary = withWhoseRule(summary, courseFacts, causes);
+  const cases = exam.cases.map((testCase) => withCaseSummary(testCase, exam, judgedSummary));
+  const findFailedCase = (caseName?: string) =>
+    cases.find((testCase) => testCase.name === caseName && testCase.outcome === "failed");
 
-  const [all, weaker] = withOwnCause(judged, hasOwnCause ? caseNamed(first?.name) : undefined);
-  const broken = brokenDump ?? findDecidingHarm(seen, causes);
-  const facts = { ...findings, summary: all, broken, publishedCase: published?.name };
+  const [eligible, detailsOnly] = addCaseCause(
+    judgedSummary,
+    hasOwnCause ? findFailedCase(topFailure?.name) : undefined,
+  );
+  const broken = brokenDump ?? findDecidingHarm(courseFacts, causes);
+  const facts = { ...findings, summary: eligible, broken, publishedCase: publishedFailure?.name };
   const { kind, layout, pattern, next } = chooseLead(facts);
   const hasCauses = hasPart(layout, "causes");
   const hasDivergence = hasPart(layout, "divergence");
-  const lead = { ...all, ...(!hasCauses && { causes: [] }), ...(!hasDivergence && NO_DIVERGENCE) };
+  const lead = {
+    ...eligible,
+    ...(!hasCauses && { causes: [] }),
+    ...(!hasDivergence && NO_DIVERGENCE),
+  };
   const details = {
     ...EMPTY_SUMMARY,
-    causes: [...(hasCauses ? [] : all.causes), ...weaker.causes, ...doubtful.causes],
-    wrong: (hasDivergence ? null : judged.wrong) ?? doubtful.wrong,
-    rule: judged.rule,
+    causes: [...(hasCauses ? [] : eligible.causes), ...detailsOnly.causes, ...doubtful.causes],
+    wrong: (hasDivergence ? null : judgedSummary.wrong) ?? doubtful.wrong,
+    rule: judgedSummary.rule,
   };
 
-  const ofInvariant = kind === "invariant" && !published ? broken : null;
-  const failure = caseNamed(ofInvariant?.case) ?? caseNamed(first?.name);
-  const shorter = published ? undefined : lead.wrong?.shorter_runs;
-  const bad = cases.filter(({ outcome }) => isBad(outcome));
+  const leadingInvariant = kind === "invariant" && !publishedFailure ? broken : null;
+  const failure = findFailedCase(leadingInvariant?.case) ?? findFailedCase(topFailure?.name);
+  const shorterRuns = publishedFailure ? undefined : lead.wrong?.shorter_runs;
+  const badCases = cases.filter(({ outcome }) => isBad(outcome));
   const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
     name,
@@ -72,11 +79,13 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     status: statusOf(exam),
     failures: examFailures(exam),
     failure,
-    isFailureShown: shorter === undefined,
-    shownCase: shorter ? cases.find((one) => isRunOf(one, shorter.wrong))?.name : failure?.name,
-    trouble: troubled.find((one) => one.name === pattern?.case) ?? troubled[0],
-    isPublished: published !== undefined,
-    isOnlyDigests: bad.length > 0 && bad.every(isDigestsFailure),
+    isFailureShown: shorterRuns === undefined,
+    shownCase: shorterRuns
+      ? cases.find((testCase) => isRunOf(testCase, shorterRuns.wrong))?.name
+      : failure?.name,
+    trouble: troubled.find((testCase) => testCase.name === pattern?.case) ?? troubled[0],
+    isPublished: publishedFailure !== undefined,
+    isOnlyDigests: badCases.length > 0 && badCases.every(isDigestsFailure),
     leadKind: kind,
     layout,
     pattern,
@@ -85,7 +94,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     hasOwnCause,
     broken,
     cross: null,
-    next: nextAfterExam(exam, next, judged, failure),
+    next: nextAfterExam(exam, next, judgedSummary, failure),
   };
   return { ...answer, rows: chooseRows(answer) };
 }
@@ -93,20 +102,23 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
 const NO_DIVERGENCE = { wrong: null, rule: null };
 
 /**
- * Adds the cause that the dump of `failure` shows by itself. Returns the findings that may lead, and those that may not: a mere
- * pattern in the bytes says less than the exam's divergence. In a user's own lab, the cause stays a part of the case's report.
+ * Adds the causes diagnosed from the dump of `failure` alone. Returns two summaries: the findings
+ * that may become the lead, and those kept for --details. A mere byte pattern goes in the second if
+ * the exam found a divergence, which is more useful. In a custom lab, the cause stays in the case's
+ * report.
  */
-function withOwnCause(
+function addCaseCause(
   summary: ReportSummary,
   failure: SummarizedCase | undefined,
 ): [ReportSummary, ReportSummary] {
-  const own = failure ? summaryOf(failure) : EMPTY_SUMMARY;
-  if (own.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
+  const caseSummary = failure ? summaryOf(failure) : EMPTY_SUMMARY;
+  if (caseSummary.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
   if (failure?.report?.files) return [{ ...summary, seen: null }, EMPTY_SUMMARY];
-  const isLead = summary.wrong === null || isExplained(own) || isEncodingOrTransport(own);
+  const isLead =
+    summary.wrong === null || isExplained(caseSummary) || isEncodingOrTransport(caseSummary);
   return isLead
-    ? [{ ...summary, ...NO_DIVERGENCE, causes: own.causes }, EMPTY_SUMMARY]
-    : [summary, own];
+    ? [{ ...summary, ...NO_DIVERGENCE, causes: caseSummary.causes }, EMPTY_SUMMARY]
+    : [summary, caseSummary];
 }
 
 function isRunOf({ command }: Case, run: string): boolean {
@@ -117,14 +129,17 @@ export function chooseAnswers({ programs }: ProgramsExam): Answer[] {
   return programs.map(({ name, exam }) => chooseAnswer(exam, name));
 }
 
-/** A case with the exam's cause if that is known, and without a verdict of its own on whose rule it breaks. */
-function summarized(one: Case, exam: Exam, lead: ReportSummary): SummarizedCase {
-  const { report } = one;
-  if (report === null || report.verdict === "match" || isSingleReport(exam)) return one;
-  const own = summarizeCase(report);
+/**
+ * Attaches a summary to a mismatching case, using the exam-wide cause if there is one. The summary
+ * has no `course` line, because that verdict is given once for the whole exam.
+ */
+function withCaseSummary(testCase: Case, exam: Exam, lead: ReportSummary): SummarizedCase {
+  const { report } = testCase;
+  if (report === null || report.verdict === "match" || isSingleReport(exam)) return testCase;
+  const caseSummary = summarizeCase(report);
   const { mayFollowCourse = false } = lead;
   const causes = hasOneCause(exam.conclusion)
     ? lead.causes
-    : own.causes.map((cause) => ({ ...cause, mayFollowCourse }));
-  return { ...one, summary: withoutCourseLine({ ...own, causes }) };
+    : caseSummary.causes.map((cause) => ({ ...cause, mayFollowCourse }));
+  return { ...testCase, summary: withoutCourseLine({ ...caseSummary, causes }) };
 }

@@ -6,23 +6,26 @@ import { type BrokenInvariant, describeBrokenDump } from "./broken_invariant.ts"
 import { chooseLead, ranksAtLeast } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
 
-/** Collects the findings of a cross exam, and chooses the run for its lead. Both are about one pair of programs, the one that differs most often. */
+/**
+ * Collects a cross exam's findings, and chooses the run that illustrates the lead. Both concern a
+ * single pair of programs, normally the pair that disagrees most often.
+ */
 
-type PlainChoice = (exam: Exam, name: string) => Answer;
+type ChoosePlainAnswer = (exam: Exam, name: string) => Answer;
 
-/** `plain` has the failed case and the case in trouble. */
-export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answer {
+/** Extends `plain`, which already has `failure` and `trouble`, with the cross exam's findings. */
+export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer): Answer {
   const { exam } = plain;
   const { logs = [], splits = [], differing_runs, ignored_flags } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
   const broken = findBrokenPort(exam);
   const published = plain.isPublished ? plain.failure : undefined;
   const pair = published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference;
-  const log = logs.find((one) => pair && one.name === pair.name);
-  const hasLines = log !== undefined && log.line !== null;
-  const pairSplit = splits.find(({ difference }) => pair && isOfPair(difference, pair));
+  const log = logs.find((candidate) => pair && candidate.name === pair.name);
+  const hasDifferingLogs = log !== undefined && log.line !== null;
+  const pairSplit = splits.find(({ difference }) => pair && concernsPair(difference, pair));
   const leadingOdd = odd.find(({ leadKind }) =>
-    ranksAtLeast(leadKind, hasLines ? "event" : "state"),
+    ranksAtLeast(leadKind, hasDifferingLogs ? "event" : "state"),
   );
   const { kind, pattern, next } = chooseLead({
     isNondeterministic: differing_runs !== undefined,
@@ -32,70 +35,82 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: PlainChoice): Answ
     broken,
     cross: {
       hasOddLead: leadingOdd !== undefined,
-      hasDifferingLogs: hasLines,
+      hasDifferingLogs,
       hasSplit: pairSplit !== undefined,
     },
   });
-  const none = { odd, leadingOdd: undefined, log: undefined, split: undefined };
-  const answer = { ...plain, leadKind: kind, pattern, broken, cross: none };
+  const baseCross = { odd, leadingOdd: undefined, log: undefined, split: undefined };
+  const answer = { ...plain, leadKind: kind, pattern, broken, cross: baseCross };
   if (kind === "odd-program" && leadingOdd !== undefined) {
     const { shownCase, next } = leadingOdd;
-    return { ...answer, shownCase, isFailureShown: false, cross: { ...none, leadingOdd }, next };
+    return {
+      ...answer,
+      shownCase,
+      isFailureShown: false,
+      cross: { ...baseCross, leadingOdd },
+      next,
+    };
   }
-  // Such a lead needs neither the logs nor the split of one run.
+  // The lead already tells the user what to do, so omit the event logs and the split.
   if (next !== "investigate") return { ...answer, next: plain.failure ? [] : plain.next };
 
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log !== undefined && log.flags === cross?.flags;
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
-  // The logs of a published case say more than the states of another run.
-  const split = published && hasLines ? undefined : pairSplit;
-  // A step says more than a final state, but a note would be lost.
+  // Differing event logs from a published case are more useful than a split in another run.
+  const split = published && hasDifferingLogs ? undefined : pairSplit;
+  // Prefer the split, which pinpoints a step, unless hiding the failed case would lose its note.
   const isFailureShown =
-    published !== undefined || split === undefined || (!hasLines && failure?.note != null);
+    published !== undefined || split === undefined || (!hasDifferingLogs && failure?.note != null);
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;
   return {
     ...answer,
     failure,
     isFailureShown,
     shownCase: isFailureShown ? failure?.name : exam.cases.find(isSplit)?.name,
-    cross: { ...none, log, split },
+    cross: { ...baseCross, log, split },
   };
 }
 
-function isOfPair(
+function concernsPair(
   difference: GroupDifference,
   { from, name }: Record<"from" | "name", string>,
 ): boolean {
-  return [from, name].every((one) => one === difference.from || one === difference.name);
+  return [from, name].every(
+    (program) => program === difference.from || program === difference.name,
+  );
 }
 
-/** An invariant that one program breaks where another keeps it. */
+/** Finds an invariant that one program breaks and another preserves in the same case. */
 function findBrokenPort(exam: Exam): BrokenInvariant | null {
-  for (const one of exam.cases) {
-    const { broken } = one.cross?.differences.find((other) => other.broken) ?? {};
+  for (const testCase of exam.cases) {
+    const { broken } = testCase.cross?.differences.find((difference) => difference.broken) ?? {};
     if (broken === undefined) continue;
-    const dump = `In ${idOfCase(exam, one)}, the dump of ${broken.name}`;
+    const dump = `In ${idOfCase(exam, testCase)}, the dump of ${broken.name}`;
     const sentence = describeBrokenDump(dump, broken.invariant, broken.detail);
     return { invariant: broken.invariant, sentence, command: null };
   }
   return null;
 }
 
-function chooseOddAnswers({ cross, ...exam }: Exam, choosePlain: PlainChoice): OddAnswer[] {
-  // Any port from the course has the published hashes. It may also match one other case, or random runs that end before its rules act.
-  const computed = exam.cases.filter((one) => one.cross?.baseline?.provenance === "computed");
+function chooseOddAnswers({ cross, ...exam }: Exam, choosePlain: ChoosePlainAnswer): OddAnswer[] {
+  // Matching a few cases doesn't prove that a port follows Assay's rules. Any port of the course
+  // matches the published hashes. It may also match one other case, or random runs that end before
+  // the rules differ.
+  const computed = exam.cases.filter(
+    (testCase) => testCase.cross?.baseline?.provenance === "computed",
+  );
   const hasAssaysRules =
     (computed.length > 1 && !cross?.is_random) ||
-    exam.cases.some((one) =>
-      one.cross?.outputs?.every(({ digests_command }) => digests_command !== null),
+    exam.cases.some((testCase) =>
+      testCase.cross?.outputs?.every(({ digests_command }) => digests_command !== null),
     );
-  return (cross?.odd ?? []).flatMap(({ name, like, conclusion, ...found }) => {
-    const program = cross?.programs.find((one) => one.name === name)?.command ?? "";
-    // The course is no excuse for differing from the other port.
+  return (cross?.odd ?? []).flatMap(({ name, like, conclusion, ...oddResults }) => {
+    const program = cross?.programs.find((candidate) => candidate.name === name)?.command ?? "";
+    // The ports must agree with each other, so the course's rules can't excuse this difference.
     const unmarked = conclusion && { ...conclusion, beyond_course: undefined };
-    const answer = choosePlain({ ...exam, ...found, program, conclusion: unmarked }, name);
+    const answer = choosePlain({ ...exam, ...oddResults, program, conclusion: unmarked }, name);
     const isUseful = answer.failure !== undefined && (hasAssaysRules || isExplained(answer.lead));
-    return isUseful && !found.differing_runs ? { ...answer, like } : [];
+    return isUseful && !oddResults.differing_runs ? { ...answer, like } : [];
   });
 }

@@ -5,11 +5,11 @@ import type { Exam } from "../exam/exam.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
-/** Collects the facts of an exam that the rule in course/whose_rule.ts needs. */
+/** Collects the facts about an exam that {@link mayFollowCourse} needs. */
 export function observationsOf(exam: Exam, facts: LeadFacts): Observations {
   const { cases, conclusion } = exam;
   return {
-    beyond_course: (conclusion ?? marksOfCases(exam)).beyond_course,
+    beyond_course: (conclusion ?? deriveCourseMarks(exam)).beyond_course,
     reports: cases.map(({ report }) => report),
     divergences: [conclusion?.first_fault],
     failures: conclusion?.failures,
@@ -19,20 +19,26 @@ export function observationsOf(exam: Exam, facts: LeadFacts): Observations {
   };
 }
 
-/** The marks of an exam that has no conclusion, because nothing was diagnosed. */
-function marksOfCases({ cases }: Exam): CourseMarks {
-  const wrong = cases.flatMap(({ report }) => (report && report.verdict !== "match" ? report : []));
-  const isBeyond = wrong.length > 0 && wrong.every(({ beyond_course }) => beyond_course);
-  return isBeyond ? { beyond_course: true } : {};
+/** Derives the course marks from the cases, for an undiagnosed exam, which has no conclusion. */
+function deriveCourseMarks({ cases }: Exam): CourseMarks {
+  const mismatches = cases.flatMap(({ report }) =>
+    report && report.verdict !== "match" ? report : [],
+  );
+  const isBeyondCourse =
+    mismatches.length > 0 && mismatches.every(({ beyond_course }) => beyond_course);
+  return isBeyondCourse ? { beyond_course: true } : {};
 }
 
-/** The harm of the cause, if only that shows that the program is wrong by the course. */
+/**
+ * Returns the invariant that the simulated cause breaks, if that is the only evidence that the
+ * program is also wrong under the course's rules.
+ */
 export function findDecidingHarm(
-  seen: Observations,
+  courseFacts: Observations,
   causes: readonly Cause[],
 ): BrokenInvariant | null {
-  const harm = unexcusedHarm(seen, causes);
-  if (harm === undefined || !mayFollowCourse({ ...seen, failures: 0 }, causes)) return null;
+  const harm = unexcusedHarm(courseFacts, causes);
+  if (harm === undefined || !mayFollowCourse({ ...courseFacts, failures: 0 }, causes)) return null;
   const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;
   return { invariant: harm.invariant, sentence, command: null };
 }

@@ -18,7 +18,7 @@ import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
 import { findingParagraphs, patternBlocks } from "./finding_text.ts";
 
-/** Prints the lead and the run of a cross exam, and with --details the findings about all pairs. */
+/** Renders a cross exam's lead and example run. --details adds the findings for all pairs. */
 
 export function crossParagraphs(
   answer: Answer,
@@ -27,22 +27,22 @@ export function crossParagraphs(
 ): string[][] {
   const { exam, failure, trouble } = answer;
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
-  // Without a failure, the counts are the answer.
-  if (!failure && !trouble) return [linesOf([...certainBlocks(exam), ...counts], look)];
-  const shown = cross.leadingOdd
+  // If nothing failed, there is no run to show, so print the counts.
+  if (!failure && !trouble) return [linesOf([...programFaultBlocks(exam), ...counts], look)];
+  const paragraphs = cross.leadingOdd
     ? oddParagraphs(cross.leadingOdd, look)
     : pairParagraphs(answer, cross, look);
-  if (!look.isDetailed) return shown;
+  if (!look.isDetailed) return paragraphs;
   const { logs = [], splits = [] } = exam.cross ?? {};
   return [
-    ...shown,
+    ...paragraphs,
     ...cross.odd
-      .filter((one) => one !== cross.leadingOdd)
-      .flatMap((one) => oddParagraphs(one, look)),
-    ...logs.filter((one) => one !== cross.log).map((one) => linesOf(logBlocks(one), look)),
+      .filter((odd) => odd !== cross.leadingOdd)
+      .flatMap((odd) => oddParagraphs(odd, look)),
+    ...logs.filter((log) => log !== cross.log).map((log) => linesOf(logBlocks(log), look)),
     ...splits
-      .filter((one) => one !== cross.split)
-      .map((one) => linesOf(splitBlocks(one, {}), look)),
+      .filter((split) => split !== cross.split)
+      .map((split) => linesOf(splitBlocks(split, {}), look)),
     linesOf(counts, look),
   ];
 }
@@ -53,12 +53,12 @@ function oddParagraphs(odd: OddAnswer, look: RenderOptions): string[][] {
   return [[...linesOf([block("odd", why)]), ...first], ...rest];
 }
 
-/** The programs that are nondeterministic, or ignore a flag. */
-function certainBlocks(exam: Exam): Block[] {
+/** Reports the programs that are nondeterministic or ignore a flag. */
+function programFaultBlocks(exam: Exam): Block[] {
   return [
-    ...(exam.cross?.differing_runs ?? []).flatMap((one) => [
-      block("cause", describeDifferingRuns(one)),
-      block("run twice", one.command),
+    ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
+      block("cause", describeDifferingRuns(runs)),
+      block("run twice", runs.command),
     ]),
     block("flags", ...describeIgnoringPorts(exam)),
   ];
@@ -71,26 +71,29 @@ function pairParagraphs(
 ): string[][] {
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
   const lines = (...blocks: readonly Block[]) => linesOf(blocks, look);
-  const hasLines = leadKind === "event";
-  const certain = [...certainBlocks(exam), ...patternBlocks(answer.pattern)];
+  const hasDifferingLogs = leadKind === "event";
+  const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log);
   const invariant = block("broken", broken?.sentence);
   const step = split
     ? splitBlocks(split, {
-        hasLines,
+        hasLines: hasDifferingLogs,
         isSecondRun: isFailureShown,
         isBesideLead: hasSuspect(answer),
       })
     : [];
   const failed = failure && isFailureShown ? failureLines(failure, answer, look) : [];
-  // Equal logs are no lead, but they say where not to look.
-  const [lead, equal] = hasLines ? [[...logs, invariant], []] : [[invariant], logs];
-  if (isPublished) return [lines(...certain), failed, lines(...lead, ...equal, ...step)];
-  if (hasLines) return [lines(...certain, ...lead), lines(...step), failed];
-  return [lines(...certain, ...lead, ...step, ...equal), failed];
+  // Identical event logs can't be the lead, but they tell the user where not to look.
+  const [lead, equalLogs] = hasDifferingLogs ? [[...logs, invariant], []] : [[invariant], logs];
+  if (isPublished) return [lines(...faults), failed, lines(...lead, ...equalLogs, ...step)];
+  if (hasDifferingLogs) return [lines(...faults, ...lead), lines(...step), failed];
+  return [lines(...faults, ...lead, ...step, ...equalLogs), failed];
 }
 
-/** A split only says where two programs part, so beside it the runbook's advice is still the best guess. */
+/**
+ * Whether the lead points to a likely culprit. A split only shows where two programs diverge, so
+ * the runbook's advice is then still the best guess.
+ */
 function hasSuspect({ leadKind }: Answer): boolean {
   return leadKind !== null && leadKind !== "state";
 }
@@ -105,33 +108,33 @@ function logBlocks(log: LogDifference): Block[] {
 interface SplitOptions {
   /** Whether the event logs of the same run are shown, with their commands. */
   readonly hasLines?: boolean;
-  /** Whether the log has a failed case too, with its first divergence. */
+  /** Whether the log also shows a failed case with its first divergence. */
   readonly isSecondRun?: boolean;
   readonly isBesideLead?: boolean;
 }
 
-/** The step in which a pair parts. */
+/** Describes the step at which two programs diverge. */
 function splitBlocks(
   split: Split,
-  { hasLines = false, isSecondRun = false, isBesideLead = false }: SplitOptions,
+  { hasLines: hasDifferingLogs = false, isSecondRun = false, isBesideLead = false }: SplitOptions,
 ): Block[] {
   const { difference, step, step_name, is_first, equal_flags, commands } = split;
   const { name, from } = difference;
   const when = step === null ? `Even without any ${step_name}` : `After ${step_name} ${step}`;
-  const healed = `They may also have differed for a while before that ${step_name}.`;
+  const caveat = `They may also have differed for a while before that ${step_name}.`;
   const runs = [block("differ", ...commands), block("agree", equal_flags && `with ${equal_flags}`)];
   return [
     block(
       "split",
       `${when}, ${name} differs from ${from}${describeDifference(difference)}.`,
-      is_first || hasLines ? null : healed,
+      is_first || hasDifferingLogs ? null : caveat,
     ),
     ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead)),
-    ...asDetails(runs, hasLines),
+    ...asDetails(runs, hasDifferingLogs),
   ];
 }
 
-/** The runbook's row, and the fields or elements that the two dumps have in another order. */
+/** Shows the runbook row, and any fields or elements that the two dumps order differently. */
 function dumpBlocks({ report }: GroupDifference, isBesideLead: boolean): Block[] {
   if (report === null) return [];
   const { reordered = [], swapped = [] } = report.alignment ?? {};
@@ -142,7 +145,10 @@ function dumpBlocks({ report }: GroupDifference, isBesideLead: boolean): Block[]
   ];
 }
 
-/** In a built-in lab, the first divergence of one pair stands for the case. Other cases have only their whole report. */
+/**
+ * Renders a failed case. A simple mismatch in a built-in lab is shortened to one pair's first
+ * divergence. Any other case gets its full report.
+ */
 function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptions): string[] {
   const { cross, note } = failure;
   const [difference] = cross?.differences ?? [];

@@ -14,17 +14,18 @@ import {
 import type { LeadFacts } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
 
-/** Everything that all cases of an exam say about a program's mistake. */
+/** The evidence about a program's bug, gathered from all of an exam's cases. */
 export interface ExamFindings extends LeadFacts {
   readonly hasOwnCause: boolean;
-  /** What only the details say, because it rests on too little. */
+  /** Findings with weak evidence, which are shown only with --details. */
   readonly doubtful: ReportSummary;
 }
 
 export function collectFindings(exam: Exam, failure: Case | undefined): ExamFindings {
   const { conclusion, differing_runs, ignored_flags, folder } = exam;
   const { summary, doubtful } = summarizeExam(exam, failure);
-  // A simulated cause may fit one dump of such a program by chance. In a custom lab, a cause is visible in the bytes.
+  // If a program is nondeterministic or ignores a flag, a simulated cause may match one of its
+  // dumps by chance. Custom labs are exempt, because their causes are read from the bytes.
   const mayFitByChance = folder === undefined && (differing_runs ?? ignored_flags) !== undefined;
   return {
     isNondeterministic: differing_runs !== undefined,
@@ -43,74 +44,80 @@ function summarizeExam(
   failure: Case | undefined,
 ): Pick<ExamFindings, "summary" | "doubtful"> {
   const { conclusion, differing_runs } = exam;
-  const ofDump = findDumpCause(exam, failure);
+  const dumpCause = findDumpCause(exam, failure);
   if (conclusion === null)
-    return { summary: (differing_runs && ofDump) ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
+    return { summary: (differing_runs && dumpCause) ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
-  // A published exam doesn't know whether the program should have Assay's hashes in shorter runs.
-  // A hash that isn't the dump's is a bug by any rules, so a mere difference from Assay's must not hide it.
+  // Two kinds of divergence are doubtful. In a published exam, the program may follow the course,
+  // so its shorter runs needn't match Assay's. And a mere difference from Assay's rules must not
+  // hide a hash that doesn't match the program's own dump, which is always a bug.
   const isDoubtful = first_fault?.shorter_runs ? is_published_exam : hasOtherHash && beyond_course;
-  const other = (isDoubtful && first_fault) || null;
-  // Shorter runs compare hashes. If those aren't of the dump, they show nothing.
+  const doubtfulFault = (isDoubtful && first_fault) || null;
+  // Shorter runs are compared by hash, so they prove nothing if the program hashes incorrectly.
   const trusted =
-    other || (hasOtherHash && first_fault?.shorter_runs)
+    doubtfulFault || (hasOtherHash && first_fault?.shorter_runs)
       ? { ...conclusion, first_fault: undefined }
       : conclusion;
-  const found = withDumpCause(summarizeConclusion(trusted, exam), ofDump);
+  const summary = withDumpCause(summarizeConclusion(trusted, exam), dumpCause);
   const causes = weakCauses(diagnosis);
   return {
-    summary: causes.length > 0 ? { ...found, seen: null } : found,
-    doubtful: { ...EMPTY_SUMMARY, causes, wrong: other },
+    summary: causes.length > 0 ? { ...summary, seen: null } : summary,
+    doubtful: { ...EMPTY_SUMMARY, causes, wrong: doubtfulFault },
   };
 }
 
-/** The cause that a dump itself shows; null if there is none, or the exam has found a better one. */
+/** Finds a cause that is visible in a dump; null if there is none, or the exam has a better one. */
 export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): ReportSummary | null {
   if (conclusion?.first_fault?.is_foundation || conclusion?.in_common.length) return null;
-  for (const one of [failure, ...cases]) {
-    const found = summarizeDumpCause(one?.report);
-    if (found !== null) return found;
+  for (const testCase of [failure, ...cases]) {
+    const dumpCause = summarizeDumpCause(testCase?.report);
+    if (dumpCause !== null) return dumpCause;
   }
-  // Without --dump, a shorter run's hash may have given its dump away.
+  // Even without --dump, Assay may have inferred a shorter run's dump from its hash.
   const guessed = conclusion?.first_fault?.shorter_runs?.report;
   return hasOneCause(conclusion) ? null : summarizeDumpCause(guessed);
 }
 
-/** What goes wrong first, and the cause of all failures. */
+/** Summarizes the first divergence, and the causes that fit all failures. */
 function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary {
   const { diagnosis, in_common, first_fault: wrong = null } = conclusion;
-  const isSingle = countScenarios(exam) === 1;
-  const found = summarizeDiagnosis(
+  const isSingleScenario = countScenarios(exam) === 1;
+  const diagnosed = summarizeDiagnosis(
     diagnosis,
-    describeSeen(conclusion, exam),
+    describeEvidence(conclusion, exam),
     exam.program !== "",
     (causes) =>
-      isSingle ? fromOneScenario(causes, exam.cases.find(({ report }) => report)?.report) : causes,
+      isSingleScenario
+        ? fromOneScenario(causes, exam.cases.find(({ report }) => report)?.report)
+        : causes,
   );
-  const summary = { ...found, wrong, rule: wrong?.rule ?? null };
-  // A rule below the protocol changes everything, so a cause of only a part fits by chance.
+  const summary = { ...diagnosed, wrong, rule: wrong?.rule ?? null };
+  // A bug below the protocol, such as wrong random numbers, affects all output. A cause that
+  // explains only part of the output is then a coincidence.
   if (wrong?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
-  // The divergence may show in another rule than the one that the cause breaks.
+  // Don't quote the rule where the divergence appears: the cause may break a different one.
   if (isExplained(summary)) return { ...summary, rule: null };
-  const common = in_common.map((one) => ({
-    ...plainCause(bugOf(one) ?? one.bug, one.title),
-    bug: bugOf(one),
+  const common = in_common.map((finding) => ({
+    ...plainCause(bugOf(finding) ?? finding.bug, finding.title),
+    bug: bugOf(finding),
     evidence: "This fits every failure that was diagnosed",
-    fix: one.fix,
+    fix: finding.fix,
   }));
   return { ...summary, causes: [...common, ...summary.causes] };
 }
 
-/** The scenarios whose output was compared. The score of hashes has no cases. */
+/**
+ * Counts the scenarios that were compared. An exam of submitted hashes has a score but no cases.
+ */
 function countScenarios({ totals, score }: Exam): number {
   const { passed, failed, known_failing, unexpectedly_passed } = totals;
   const scored = score === null ? 0 : score.scenarios.passed + score.scenarios.failed;
   return Math.max(passed + failed + known_failing + unexpectedly_passed, scored);
 }
 
-/** `all 5 failures and the passes` */
-function describeSeen({ failures }: Conclusion, exam: Exam): string {
+/** Describes what a cause must explain, such as `all 5 failures and the passes`. */
+function describeEvidence({ failures }: Conclusion, exam: Exam): string {
   const passes = countScenarios(exam) > failures ? " and the passes" : "";
   return `${failures === 1 ? "the failure" : `all ${failures} failures`}${passes}`;
 }

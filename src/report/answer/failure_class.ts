@@ -6,7 +6,10 @@ import type { Case, Exam } from "../exam/exam.ts";
 import { isDigestsFailure, shownName } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
 
-/** What several failures have in common: the bugs that reproduce them, or else a runbook row. SARIF calls it a rule. */
+/**
+ * A category of failures, based on the bugs that reproduce them, or else on a runbook row. SARIF
+ * calls this a rule.
+ */
 export interface FailureClass {
   readonly id: string;
   readonly short: string;
@@ -15,13 +18,13 @@ export interface FailureClass {
 
 const RUNBOOK_RULE_TEXT = "The first wrong byte falls into this row of the lab's runbook.";
 
-/** `reproducing` has the case's causes that give its whole output. */
+/** Classifies a failing case. `reproducing` lists the causes that reproduce its entire output. */
 export function classifyFailure(
   exam: Exam,
-  one: Case,
+  testCase: Case,
   reproducing: readonly Cause[],
 ): FailureClass {
-  const { outcome, report, trouble } = one;
+  const { outcome, report, trouble } = testCase;
   const lab = shownName(report?.lab ?? exam.lab);
   if (outcome === "unexpectedly-passed") {
     return {
@@ -37,11 +40,16 @@ export function classifyFailure(
       full: "A program must end with exit code 0 for a valid input, and with an error for an invalid one.",
     };
   }
-  if (one.cross && outcome === "failed") {
-    const [own] = one.cross.differences.length === 0 ? (one.cross.own_failures ?? []) : [];
-    if (own !== undefined) {
-      const short = `A program ${OWN_FAILURES[own.kind]}`;
-      return { id: `${lab}/${own.kind}`, short, full: "It fails whatever the others print." };
+  if (testCase.cross && outcome === "failed") {
+    const [programFailure] =
+      testCase.cross.differences.length === 0 ? (testCase.cross.own_failures ?? []) : [];
+    if (programFailure !== undefined) {
+      const short = `A program ${OWN_FAILURES[programFailure.kind]}`;
+      return {
+        id: `${lab}/${programFailure.kind}`,
+        short,
+        full: "It fails whatever the others print.",
+      };
     }
     const full = "The outputs differ from each other. Any of them may be the wrong one.";
     return { id: `${lab}/cross`, short: "The programs disagree", full };
@@ -53,7 +61,7 @@ export function classifyFailure(
       full: "The program could not be run, crashed, timed out, or printed something other than a hash.",
     };
   }
-  if (isDigestsFailure(one)) {
+  if (isDigestsFailure(testCase)) {
     return {
       id: `${lab}/listing`,
       short: "The final dump is correct, but states before it are wrong",
@@ -64,7 +72,7 @@ export function classifyFailure(
   const [first] = causes;
   if (first !== undefined && (report.diagnosis?.shared.classes ?? 0) > 1) {
     return {
-      id: `${lab}/one-of/${causes.map(nameOf).join(",")}`,
+      id: `${lab}/one-of/${causes.map(stableIdOf).join(",")}`,
       short: "One of several possible causes",
       full: `Each of these reproduces exactly what was submitted; other scenarios tell them apart: ${causes.map(({ title }) => title).join("; ")}.`,
     };
@@ -72,7 +80,7 @@ export function classifyFailure(
   if (first !== undefined) {
     const kind = first.bug === null ? "change" : "bug";
     const [finding] = first.findings;
-    const name = finding?.with ? `${finding.bug}+${finding.with}` : nameOf(first);
+    const name = finding?.with ? `${finding.bug}+${finding.with}` : stableIdOf(first);
     const advice =
       first.difference && report.beyond_course ? describeDifference(first.difference) : first.fix;
     return {
@@ -91,7 +99,7 @@ export function classifyFailure(
     return { id: `${lab}/shift`, short: "The dump has another layout", full };
   }
   if (culprit !== null) {
-    // A runbook's advice may depend on the field, so each result has its own.
+    // A built-in runbook's advice may vary by field, so it goes in each result, not in the class.
     const full = report.files === undefined ? RUNBOOK_RULE_TEXT : culprit.text;
     return { id: `${lab}/${shownName(culprit.id)}`, short: culprit.where, full };
   }
@@ -102,7 +110,7 @@ export function classifyFailure(
   };
 }
 
-/** The id of a cause's bug or mutation. If it changes, a new alert replaces the old one. */
-function nameOf({ id, bug, findings }: Cause): string {
+/** The id of a cause's bug or mutation. Keep it stable, or code scanning opens a new alert. */
+function stableIdOf({ id, bug, findings }: Cause): string {
   return bug ?? findings[0]?.changes[0]?.id ?? id;
 }

@@ -10,9 +10,9 @@ import type { Answer } from "./answer.ts";
 import { titledCaseLines } from "./case_text.ts";
 import type { LeadPart } from "./leads.ts";
 
-/** Prints the lead and the run of a plain exam, and with --details the other findings. */
+/** Renders a plain exam's lead and example run. --details adds the other findings. */
 
-const ALSO = block(
+const OTHER_RUN_NOTICE = block(
   "also",
   "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
 );
@@ -23,35 +23,38 @@ export function findingParagraphs(answer: Answer, look: RenderOptions): string[]
   const details = look.isDetailed ? detailParagraphs(answer, look) : [];
   // Without a lead, these blocks say what was and wasn't tried.
   if (leadKind === null) return [run, linesOf(causeListBlocks(lead), look), ...details];
-  const parts = leadParts(answer, look);
+  const parts = buildLeadParts(answer, look);
   const first = layout.first.flatMap((part) => parts[part]);
   const later = layout.later.flatMap((part) => parts[part]);
   if (!isPublished) return [linesOf([...first, ...later], look), run, ...details];
   return [linesOf(first, look), run, linesOf(later, look), ...details];
 }
 
-/** The blocks of each part that a lead may print. */
-function leadParts(answer: Answer, look: RenderOptions): Record<LeadPart, Block[]> {
+/** Builds the blocks for every part that a lead's layout can include. */
+function buildLeadParts(answer: Answer, look: RenderOptions): Record<LeadPart, Block[]> {
   const { leadKind, layout, pattern, lead, failure, isPublished } = answer;
   const { wrong } = lead;
   const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, look);
-  // Without a wrong published hash, the log shows the run of the divergence.
+  // Unless a published hash is wrong, the log shows the run in which the divergence was found.
   const isSameRun = wrong?.case === failure?.name || (!isPublished && leadKind !== "foundation");
-  // Only a lead of its own gets the commands of a second run.
+  // The short log gives a second run's commands only if its divergence is the lead.
   const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
-  const isOfOtherRun = layout.later.includes("causes") || (wrong !== null && !isSameRun);
+  const isFromOtherRun = layout.later.includes("causes") || (wrong !== null && !isSameRun);
   return {
     observation: observationBlocks(answer),
     causes,
     pattern: patternBlocks(pattern),
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
-    also: isPublished && isOfOtherRun ? [ALSO] : [],
+    also: isPublished && isFromOtherRun ? [OTHER_RUN_NOTICE] : [],
     runs: isPublished && hasCommands ? runBlocks(lead) : [],
   };
 }
 
-/** The ignored flags, or the nondeterminism, which counts as the cause unless a dump shows its source. */
+/**
+ * Reports ignored flags or nondeterminism. Nondeterminism is labelled as the cause, unless a dump
+ * reveals its source.
+ */
 function observationBlocks({ exam, lead, failure, hasOwnCause }: Answer): Block[] {
   if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
   const { message, command } = exam.differing_runs;
@@ -68,30 +71,35 @@ export function patternBlocks(pattern: Answer["pattern"]): Block[] {
   return pattern ? [block("wrong", ...pattern.sentences), block("check", pattern.fix)] : [];
 }
 
-/** The effect and the harm of a cause must belong to the run that is shown. */
+/**
+ * Lists the causes. The short log omits a cause's effect and harm if they come from another run.
+ */
 function shownCauseBlocks(
   { pattern, lead, failure, isFailureShown }: Answer,
   { isDetailed }: RenderOptions,
 ): Block[] {
-  const causes = lead.causes.map((one) => {
-    const isSameRun = isFailureShown && one.departure?.scenario === failure?.report?.scenario;
-    // A pattern has chosen the run, and says what goes wrong in it.
+  const causes = lead.causes.map((cause) => {
+    const isSameRun = isFailureShown && cause.departure?.scenario === failure?.report?.scenario;
+    // If there is a pattern, it chose the run and already describes what goes wrong there.
     const isShown = pattern === null && (!failure || isSameRun);
-    return isShown || isDetailed ? one : { ...one, departure: undefined, harm: undefined };
+    return isShown || isDetailed ? cause : { ...cause, departure: undefined, harm: undefined };
   });
   return causeListBlocks({ ...lead, causes });
 }
 
-/** A broken invariant has one line, which may be the harm of the cause. As the lead, it names a run that isn't shown. */
+/**
+ * Reports a broken invariant, which moves to --details if the cause's `harm` line already covers
+ * it. If the invariant is the lead and its run isn't shown, adds that run's command.
+ */
 function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readonly Block[]): Block {
   const hasHarm = causes.some(({ label, lines }) => label === "harm" && lines.length > 0);
   const isShown = broken?.case === failure?.name || broken?.command === lead.wrong?.command;
   const command = leadKind === "invariant" && !isShown ? broken?.command : null;
-  const isSaid = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
-  return { ...block("broken", broken?.sentence, command), isDetail: isSaid };
+  const isRedundant = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
+  return { ...block("broken", broken?.sentence, command), isDetail: isRedundant };
 }
 
-/** What goes wrong first, the command that shows it, and where to look. */
+/** Describes the first divergence, the command that shows it, and where to look for the bug. */
 function divergenceBlocks(
   summary: ReportSummary,
   { failure }: Answer,
@@ -99,30 +107,33 @@ function divergenceBlocks(
 ): Block[] {
   const { wrong } = summary;
   const isRerun = [failure?.command, `${failure?.command} --dump`].includes(wrong?.command);
-  const isSaid =
+  const isRedundant =
     wrong?.shorter_runs || isRerun || (wrong?.case === failure?.name && isExplained(summary));
-  const shownBy = block("shown by", hasCommands && !isSaid ? wrong?.command : null);
+  const shownBy = block("shown by", hasCommands && !isRedundant ? wrong?.command : null);
   return [wrongBlock(summary), shownBy, ...leadBlocks(summary)];
 }
 
-/** The log's one run, with its first divergence, its runbook row and its commands. */
+/** Renders the log's example run: its first divergence, runbook row and commands. */
 function runLines(answer: Answer, look: RenderOptions): string[] {
   const { leadKind, lead, failure, isFailureShown } = answer;
   if (!isFailureShown) return shorterRunLines(lead, look);
   if (failure === undefined) return [];
-  // The case in trouble is the run of that pattern, and follows anyway.
+  // The `trouble` case, which is printed next, already illustrates the hashing bug.
   if (answer.trouble && answer.pattern?.kind === "hash" && isDigestsFailure(failure)) return [];
-  // In a user's own lab, the report on a case is all that Assay has.
+  // A custom lab has no exam-wide diagnosis, so print the case's full report.
   if (failure.report?.files) return titledCaseLines(failure, answer, look);
   const summary = failure.summary && { ...failure.summary, causes: lead.causes };
   const isDetail = failure.note === failure.detail_notes?.join("; ");
   const note = isDetail && !look.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
-  const beside = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
-  return titledCaseLines(failure, answer, look, caseLines(shown, beside));
+  const caseOptions = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
+  return titledCaseLines(failure, answer, look, caseLines(shown, caseOptions));
 }
 
-/** The first wrong byte after the wrong step, its runbook row, and the two commands. */
+/**
+ * Renders the first wrong byte of a shorter run, its runbook row, and the commands that pass and
+ * fail.
+ */
 function shorterRunLines(summary: ReportSummary, look: RenderOptions): string[] {
   const report = summary.wrong?.shorter_runs?.report;
   if (report === undefined) return linesOf(runBlocks(summary), look);
@@ -135,9 +146,9 @@ function detailParagraphs(answer: Answer, look: RenderOptions): string[][] {
   const { lead, details, failure, isPublished } = answer;
   const causes = linesOf(causeListBlocks(details), look);
   if (details.wrong === null) return [causes];
-  // A cause of all output has its own rule, so the divergence gets none.
+  // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
-  const also = isPublished && details.wrong.case !== failure?.name ? [ALSO] : [];
+  const also = isPublished && details.wrong.case !== failure?.name ? [OTHER_RUN_NOTICE] : [];
   return [
     causes,
     linesOf([...also, ...divergenceBlocks(summary, answer)], look),

@@ -5,7 +5,10 @@ import { FOUNDATIONS } from "../runs/event_cause_words.ts";
 import type { BrokenInvariant } from "./broken_invariant.ts";
 import type { Pattern, Patterns } from "./pattern.ts";
 
-/** The findings that a log can lead with, in order of preference. An exam, a cross exam and `explain` share this table. */
+/**
+ * Chooses the lead: the main finding of a log. `LEADS` lists the candidates in order of preference.
+ * Exams, cross exams and `explain` all use this table.
+ */
 
 export type LeadKind =
   | "nondeterminism"
@@ -32,46 +35,62 @@ export interface LeadFacts {
   readonly hasOneCause?: boolean;
   /** Whether the causes come from the dump of the case that the log shows. */
   readonly hasOwnCause?: boolean;
-  /** Whether the first divergence is in the random numbers or the order of delivery, or no run has begun. */
+  /**
+   * Whether the first divergence is in the random numbers, in the delivery order, or before the run
+   * begins.
+   */
   readonly isBelowProtocol?: boolean | undefined;
   readonly broken?: BrokenInvariant | null;
-  /** The name of the case with a wrong published hash that the log shows. */
+  /** The name of the case that the log shows, if it has a wrong published hash. */
   readonly publishedCase?: string | undefined;
   readonly cross?: Readonly<Record<"hasOddLead" | "hasDifferingLogs" | "hasSplit", boolean>>;
 }
 
-/** `observation` is the nondeterminism or the ignored flag. `also` and `runs` frame a finding from a second run. */
+/**
+ * A section of the log. `observation` reports nondeterminism or an ignored flag. For a finding from
+ * a second run, `also` introduces it and `runs` gives its commands.
+ */
 export type LeadPart =
   "observation" | "causes" | "pattern" | "divergence" | "broken" | "also" | "runs";
 
-/** The parts of the short log. A case with a wrong published hash goes between the two lists. Other findings need --details. */
+/**
+ * The parts of the short log, in order. A case with a wrong published hash is printed between
+ * `first` and `later`. Other findings are shown only with --details.
+ */
 export type LeadLayout = Readonly<Record<"first" | "later", readonly LeadPart[]>>;
 
 /**
- * Each command words the step itself. `fix`: the lead says what to check. `fix-first`: everything else depends on it.
- * `find-variation`: look for what changes between runs. `investigate`: give Assay more output, or search longer.
+ * The kind of next step to suggest. Each command supplies its own wording.
+ * - `fix`: the lead already says what to check.
+ * - `fix-first`: fix the lead before anything else, since all other output depends on it.
+ * - `find-variation`: look for what changes between runs.
+ * - `investigate`: give Assay more output, or search longer.
  */
 export type LeadStep = "fix" | "fix-first" | "find-variation" | "investigate";
 
 interface LeadRow {
   readonly kind: LeadKind;
   applies(facts: LeadFacts): boolean;
-  /** Whether a later row says more, although this one applies. */
+  /** Whether to skip this row even though it applies, because a later row is more useful. */
   yields?(facts: LeadFacts): boolean;
   prints(facts: LeadFacts): LeadLayout;
   next(facts: LeadFacts): LeadStep;
-  /** False if the finding is a bug by any rules. Otherwise course/whose_rule.ts looks at the dumps and the cause. */
+  /**
+   * False if the finding is a bug under both Assay's rules and the course's. Otherwise
+   * `mayFollowCourse` decides from the dumps and the cause.
+   */
   readonly isExcusable: boolean;
 }
 
-const NOTHING: LeadLayout = { first: [], later: [] };
-const DIVERGENCE: readonly LeadPart[] = ["also", "divergence", "runs"];
+const EMPTY_LAYOUT: LeadLayout = { first: [], later: [] };
+const DIVERGENCE_PARTS: readonly LeadPart[] = ["also", "divergence", "runs"];
 
 const LEADS: readonly LeadRow[] = [
   {
     kind: "nondeterminism",
     applies: ({ isNondeterministic }) => isNondeterministic,
-    // Its only causes are those visible in a dump, such as unsorted keys, which explain the variation.
+    // The only causes kept are those visible in a dump, such as unsorted keys. They explain why the
+    // output varies.
     prints: () => ({ first: ["observation", "causes"], later: ["broken"] }),
     next: () => "find-variation",
     isExcusable: false,
@@ -87,25 +106,25 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "odd-program",
     applies: ({ cross }) => cross?.hasOddLead === true,
-    // That program's plain exam has chosen a row too, which supplies the log and the step.
-    prints: () => NOTHING,
+    // The odd program's own answer supplies the layout and the next step.
+    prints: () => EMPTY_LAYOUT,
     next: () => "investigate",
     isExcusable: false,
   },
   {
     kind: "foundation",
-    // The course has other orders of delivery, so a wrong order only counts as an event.
+    // The course delivers messages in a different order, so a wrong order only ranks as `event`.
     applies: ({ summary: { wrong } }) =>
       wrong?.is_foundation === true && wrong.section !== FOUNDATIONS.order,
     prints: () => ({ first: ["divergence"], later: ["pattern", "broken"] }),
-    next: chooseOpenStep,
+    next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "sure-cause",
     applies: ({ summary: { causes } }) => causes[0] !== undefined && isSure(causes[0]),
     prints: () => ({ first: ["causes", "pattern"], later: ["broken"] }),
-    next: chooseOpenStep,
+    next: chooseDefaultStep,
     isExcusable: true,
   },
   {
@@ -118,7 +137,7 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "catch-up",
     applies: ({ patterns }) => patterns["catch-up"] !== undefined,
-    // A mutation would only lead away from the catch-up.
+    // Show only known bugs. A matching mutation would distract from the catch-up problem.
     prints: (facts) => layOutPattern(facts, facts.summary.causes[0]?.bug !== null),
     next: () => "fix",
     isExcusable: false,
@@ -126,7 +145,7 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "property",
     applies: ({ patterns }) => patterns.property !== undefined,
-    // Even a mutation may say how a large number is misread.
+    // Show mutations too, since one may reveal how a large number is misread.
     prints: (facts) => layOutPattern(facts, true),
     next: () => "fix",
     isExcusable: false,
@@ -135,15 +154,15 @@ const LEADS: readonly LeadRow[] = [
     kind: "likely-cause",
     applies: ({ summary }) => summary.causes.length > 0,
     prints: layOutLikelyCause,
-    next: chooseOpenStep,
+    next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "event",
     applies: ({ summary: { wrong }, cross }) =>
       cross?.hasDifferingLogs ?? (wrong !== null && hasRule(wrong)),
-    prints: () => ({ first: [], later: [...DIVERGENCE, "broken"] }),
-    next: chooseOpenStep,
+    prints: () => ({ first: [], later: [...DIVERGENCE_PARTS, "broken"] }),
+    next: chooseDefaultStep,
     isExcusable: true,
   },
   {
@@ -151,16 +170,16 @@ const LEADS: readonly LeadRow[] = [
     applies: ({ broken }) => broken != null,
     prints: (facts) => ({
       first: [],
-      later: isStateOfBrokenRun(facts) ? ["broken", ...DIVERGENCE] : ["broken"],
+      later: isStateOfBrokenRun(facts) ? ["broken", ...DIVERGENCE_PARTS] : ["broken"],
     }),
-    next: chooseOpenStep,
+    next: chooseDefaultStep,
     isExcusable: false,
   },
   {
     kind: "state",
     applies: (facts) => facts.cross?.hasSplit ?? findWrongState(facts) !== null,
-    prints: () => ({ first: [], later: DIVERGENCE }),
-    next: chooseOpenStep,
+    prints: () => ({ first: [], later: DIVERGENCE_PARTS }),
+    next: chooseDefaultStep,
     isExcusable: true,
   },
 ];
@@ -177,18 +196,18 @@ export interface Lead {
 export function chooseLead(facts: LeadFacts): Lead {
   const row = LEADS.find(({ applies, yields }) => applies(facts) && !yields?.(facts));
   if (row === undefined)
-    return { kind: null, layout: NOTHING, pattern: null, next: chooseOpenStep(facts) };
+    return { kind: null, layout: EMPTY_LAYOUT, pattern: null, next: chooseDefaultStep(facts) };
   const layout = row.prints(facts);
   const pattern = hasPart(layout, "pattern") ? findBestPattern(facts) : null;
   return { kind: row.kind, layout, pattern, next: row.next(facts) };
 }
 
-/** Whether any finding rules out the course as an excuse, even one that doesn't lead. */
+/** Whether any finding, lead or not, is a bug under the course's rules too. */
 export function hasInexcusableFinding(facts: LeadFacts): boolean {
   return LEADS.some(({ applies, isExcusable }) => !isExcusable && applies(facts));
 }
 
-/** Whether a lead is in the row `lowest`, or above it. */
+/** Whether `lead` ranks at least as high as `lowest` in the table. */
 export function ranksAtLeast(lead: LeadKind | null, lowest: LeadKind): boolean {
   const kinds = LEADS.map(({ kind }) => kind);
   return lead !== null && kinds.indexOf(lead) <= kinds.indexOf(lowest);
@@ -203,13 +222,16 @@ function findBestPattern(facts: LeadFacts): Pattern | null {
   return LEADS.flatMap(({ kind }) => patterns[kind] ?? [])[0] ?? null;
 }
 
-/** The step after a lead that may leave questions open. More runs or events wouldn't say more than a pattern does. */
-function chooseOpenStep(facts: LeadFacts): LeadStep {
+/**
+ * Chooses the next step for a lead that may be inconclusive. If there is a pattern, it already says
+ * what to fix, and more runs or events wouldn't help.
+ */
+function chooseDefaultStep(facts: LeadFacts): LeadStep {
   if (findBestPattern(facts) !== null) return "fix";
   return facts.isBelowProtocol ? "fix-first" : "investigate";
 }
 
-/** An uncertain cause follows a pattern only if it is relevant, and reproduces all output. */
+/** Puts the pattern first, then an uncertain cause if it is relevant and reproduces all output. */
 function layOutPattern(facts: LeadFacts, isCauseRelevant: boolean): LeadLayout {
   const hasCauses = isCauseRelevant && isExplained(facts.summary);
   const hasState = findBestPattern(facts)?.needsDivergence && findWrongState(facts) !== null;
@@ -222,24 +244,28 @@ function layOutPattern(facts: LeadFacts, isCauseRelevant: boolean): LeadLayout {
 function layOutLikelyCause(facts: LeadFacts): LeadLayout {
   const { summary, publishedCase, hasOwnCause } = facts;
   const state = findWrongState(facts);
-  // A cause of all output reproduces that state too, so it isn't worth a second run.
+  // A cause that reproduces all output explains the wrong state too, so don't show a second run.
   const isOtherRun =
     publishedCase !== undefined && isExplained(summary) && state?.case !== publishedCase;
   const hasState = state !== null && !isEncodingOrTransport(summary) && !isOtherRun;
   const rest: LeadPart[] = hasState ? ["divergence", "runs", "broken"] : ["broken"];
-  // Without the published hashes, only shorter runs speak for a partial cause.
+  // A partial cause that doesn't reproduce the published hashes is supported only by shorter runs,
+  // so print it after the failed case.
   const finding = summary.causes[0]?.findings[0];
   return finding?.gives === "part" && !finding.gives_published && !hasOwnCause
     ? { first: [], later: ["also", "causes", ...rest] }
     : { first: ["causes"], later: ["also", ...rest] };
 }
 
-/** A wrong event, or a wrong state whose rule is quoted because correct events or the bytes leave no other suspect. */
+/**
+ * Whether the divergence points to a specific rule. A wrong event always does. A wrong state does
+ * if the correct events or the bytes eliminate every other rule.
+ */
 function hasRule({ section, rule, state_only }: RunDivergence): boolean {
   return section !== null || (rule !== null && state_only === undefined);
 }
 
-/** The first wrong state, unless it is a final dump, which would only repeat the first line of a case. */
+/** Returns the first wrong state, unless it is a final dump, which the case already reports. */
 function findWrongState({ summary: { wrong } }: LeadFacts): RunDivergence | null {
   return wrong === null || wrong.section !== null || wrong.is_final ? null : wrong;
 }

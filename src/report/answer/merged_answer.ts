@@ -7,14 +7,14 @@ import { nameInProgram } from "../exam/programs_exam.ts";
 import { totalsLine } from "../exam/summary.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 
-/** The answers of all programs in one, for formats that can't group by program. */
+/** All programs' answers combined, for formats that can't group results by program. */
 export interface MergedAnswer {
   /** The status in words: `2 of 6 cases did not pass`. */
   readonly heading: string;
   readonly totals: string;
-  /** Ordered by case, with the program in each name. */
+  /** The rows, ordered by case. Each name includes the program's name. */
   readonly rows: readonly CaseRow[];
-  /** The failing row that stands for each program's answer. */
+  /** The representative failing row of each program. */
   readonly leading: readonly CaseRow[];
   /** All failing rows, the leading ones first, for formats that have room for only a few. */
   readonly failing: readonly CaseRow[];
@@ -22,20 +22,21 @@ export interface MergedAnswer {
 }
 
 export function mergeAnswers(answers: readonly Answer[]): MergedAnswer {
-  const all = answers.flatMap((answer) =>
+  const taggedRows = answers.flatMap((answer) =>
     answer.rows.map((row) => ({
       id: row.name,
-      isLeading: row.isFailing && row.name === leadingName(answer),
+      isLeading: row.isFailing && row.name === findLeadingCaseName(answer),
       row: { ...row, name: nameInProgram(answer.name, row) },
     })),
   );
-  const byCase = answers.length > 1 ? [...Map.groupBy(all, ({ id }) => id).values()].flat() : all;
+  const byCase =
+    answers.length > 1 ? [...Map.groupBy(taggedRows, ({ id }) => id).values()].flat() : taggedRows;
   const rows = byCase.map(({ row }) => row);
-  const leading = all.filter(({ isLeading }) => isLeading).map(({ row }) => row);
+  const leading = taggedRows.filter(({ isLeading }) => isLeading).map(({ row }) => row);
   const failures = answers.flatMap((_, i) => failuresOfProgram(answers, i));
   return {
     heading: describeStatus(answers, rows, failures),
-    totals: totalsLine(mergedExam(answers, rows)),
+    totals: totalsLine(mergeExams(answers, rows)),
     rows,
     leading,
     failing: [...new Set([...leading, ...rows.filter(({ isFailing }) => isFailing)])],
@@ -43,24 +44,27 @@ export function mergeAnswers(answers: readonly Answer[]): MergedAnswer {
   };
 }
 
-function leadingName({ failure, trouble, rows }: Answer): string | undefined {
+function findLeadingCaseName({ failure, trouble, rows }: Answer): string | undefined {
   return (failure ?? trouble ?? rows.find(({ isFailing }) => isFailing))?.name;
 }
 
-/** The exam's own failures, with the program's name. A stale entry concerns all programs, so only the first has it. */
+/**
+ * Returns a program's exam-level failures, prefixed with its name. A stale known-failing entry
+ * applies to all programs, so it is reported only for the first.
+ */
 export function failuresOfProgram(answers: readonly Answer[], index: number): ExamFailure[] {
   const { name, failures } = answers[index] as Answer;
-  return failures.flatMap((one) => {
-    if (one.kind === "stale-entry") return index === 0 ? one : [];
-    if (name === "") return one;
-    return { ...one, name: `${name}:${one.name}`, message: `${name}: ${one.message}` };
+  return failures.flatMap((failure) => {
+    if (failure.kind === "stale-entry") return index === 0 ? failure : [];
+    if (name === "") return failure;
+    return { ...failure, name: `${name}:${failure.name}`, message: `${name}: ${failure.message}` };
   });
 }
 
-function mergedExam(answers: readonly Answer[], rows: readonly CaseRow[]): Exam {
+function mergeExams(answers: readonly Answer[], rows: readonly CaseRow[]): Exam {
   const { exam } = answers[0] as Answer;
   const { stale_entries, left_out, interrupted } = exam;
-  const not_run = answers.reduce((sum, one) => sum + one.exam.not_run, 0);
+  const not_run = answers.reduce((sum, answer) => sum + answer.exam.not_run, 0);
   return examOf(exam, rows, stale_entries, { not_run, left_out, interrupted });
 }
 
@@ -69,12 +73,13 @@ function describeStatus(
   rows: readonly CaseRow[],
   failures: readonly ExamFailure[],
 ): string {
-  const has = (status: ExamStatus) => answers.some((one) => one.status === status);
+  const hasStatus = (status: ExamStatus) => answers.some((answer) => answer.status === status);
   const failing = describeFailing(answers);
-  if (has("unfinished")) return `the exam is unfinished${failing && `, and ${failing}`}`;
-  if (has("failed")) return failing || FAILURE_HEADINGS[(failures[0] as ExamFailure).kind];
-  const known = rows.filter(({ outcome }) => outcome === "known-failing").length;
-  if (known > 0) return `passed, except for ${plural(known, "known failure")}`;
+  if (hasStatus("unfinished")) return `the exam is unfinished${failing && `, and ${failing}`}`;
+  if (hasStatus("failed")) return failing || FAILURE_HEADINGS[(failures[0] as ExamFailure).kind];
+  const knownFailureCount = rows.filter(({ outcome }) => outcome === "known-failing").length;
+  if (knownFailureCount > 0)
+    return `passed, except for ${plural(knownFailureCount, "known failure")}`;
   if (answers.length > 1) return `all ${answers.length} programs passed`;
   return rows.length === 1 ? "the case passed" : `all ${rows.length} cases passed`;
 }
@@ -86,7 +91,7 @@ const FAILURE_HEADINGS: Readonly<Record<ExamFailure["kind"], string>> = {
   "random-runs": "random runs differed",
 };
 
-/** Empty if no case is failing. */
+/** Says which programs, or how many cases, did not pass. Empty if no case is failing. */
 function describeFailing(answers: readonly Answer[]): string {
   const failed = answers.filter(({ rows }) => rows.some(({ isFailing }) => isFailing));
   const [first] = failed;

@@ -29,7 +29,7 @@ import { findDumpCause } from "./exam_findings.ts";
 import type { LeadStep } from "./leads.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
-/** The one next step after an exam. `failure` is the case that its answer shows. */
+/** Suggests a single next step after an exam. `failure` is the case that the answer shows. */
 export function nextAfterExam(
   exam: Exam,
   step: LeadStep,
@@ -45,44 +45,45 @@ export function nextAfterExam(
       ...largerSuiteBlocks([exam]),
     ];
   if (step === "find-variation" && differing_runs !== undefined) {
-    // In a user's own lab, a timestamp is as likely a cause as a hash map's order.
-    const isOpen = folder === undefined && lead.causes.length === 0;
+    // Skip the advice for a custom lab, where a timestamp is as likely a cause as hash map order.
+    const needsAdvice = folder === undefined && lead.causes.length === 0;
     const dumps = cases.map(({ report }) => report);
-    return isOpen ? [nondeterminismAdvice(differing_runs, dumps, lacksDump(exam))] : [];
+    return needsAdvice ? [nondeterminismAdvice(differing_runs, dumps, lacksDump(exam))] : [];
   }
-  if (folder !== undefined && program !== "") return nextBlocks(nextForRecordedLab(exam, folder));
-  if (totals.failed === 0 && conclusion === null) return nextAfterPass(exam);
-  return nextAfterFailure(exam, lead, failure) ?? largerSuiteBlocks([exam]);
+  if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
+  if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
+  return suggestAfterFailure(exam, lead, failure) ?? largerSuiteBlocks([exam]);
 }
 
-/** Suggests more evidence for the cause, or a way to find one; null if there is nothing to suggest. */
-function nextAfterFailure(
+/** Suggests how to confirm or find the cause; null if there is nothing to suggest. */
+function suggestAfterFailure(
   exam: Exam,
   lead: ReportSummary,
   failure: Case | undefined,
 ): Block[] | null {
   const { conclusion, program, without } = exam;
-  const blocksOf = (step: SuggestedStep | null) => step && nextBlocks(step);
-  // Every further run of this program alone is compared by Assay's rules.
-  const ways = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
+  const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
+  // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
+  // not follow. So after a published exam, offer an option for each specification.
+  const courseSteps = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead.next);
-    return step && (ways ?? nextBlocks(step));
+    return step && (courseSteps ?? nextBlocks(step));
   }
   if (conclusion?.in_common.length || findDumpCause(exam)) return null;
   if (lead.causes[0]?.findings[0]?.gives_published) return null;
-  const dump = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
-  if (dump && failure && hasWrongPublishedHash(failure)) return nextBlocks(dump);
-  if (ways !== null) return ways;
-  const output = suggestNextOutput(lead, dump !== null, without);
-  if (output !== null || failure === undefined) return blocksOf(output);
-  if (dump !== null || program === "") return blocksOf(dump);
-  // A scenario that no suite has is named by its parameters.
+  const addDumpStep = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
+  if (addDumpStep && failure && hasWrongPublishedHash(failure)) return nextBlocks(addDumpStep);
+  if (courseSteps !== null) return courseSteps;
+  const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
+  if (addOutputStep !== null || failure === undefined) return toBlocks(addOutputStep);
+  if (addDumpStep !== null || program === "") return toBlocks(addDumpStep);
+  // A scenario outside the suites has no id, so pass its parameters.
   const { report } = failure;
   return nextBlocks(suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []));
 }
 
-/** Adapts the step that the diagnosis suggests, since that doesn't know which flags the program has. */
+/** Adapts the diagnosis's suggested step to the flags that the program supports. */
 function suggestMoreEvidence(exam: Exam, step: SuggestedStep | null): SuggestedStep | null {
   if (step === null || exam.cases.length === 0) return step;
   const ask = exam.conclusion?.diagnosis?.next?.ask;
@@ -91,12 +92,12 @@ function suggestMoreEvidence(exam: Exam, step: SuggestedStep | null): SuggestedS
 }
 
 /** Suggests how to look for the bugs that this suite misses. */
-function nextAfterPass(exam: Exam): Block[] {
+function suggestAfterPass(exam: Exam): Block[] {
   const { program, score, totals, cases, not_run, auto, lacks } = exam;
-  const unseen = suggestUnseen(exam);
-  if (unseen !== null) return nextBlocks(unseen);
-  const larger = largerSuiteBlocks([exam]);
-  if (larger.length > 0 || program === "" || score === null) return larger;
+  const nextScenario = suggestNextScenario(exam);
+  if (nextScenario !== null) return nextBlocks(nextScenario);
+  const largerSuite = largerSuiteBlocks([exam]);
+  if (largerSuite.length > 0 || program === "" || score === null) return largerSuite;
   if (cases.length < 2 || totals.passed < cases.length || not_run > 0) return [];
   const hasAllFlags = auto
     ? auto.next_flag === null
@@ -104,15 +105,26 @@ function nextAfterPass(exam: Exam): Block[] {
   return hasAllFlags ? nextBlocks(suggestRandomRuns(exam)) : [];
 }
 
-/** The scenario that catches most after a single dump. A program that was run may lack its flags, so it gets none. */
-function suggestUnseen({ cases: [one, ...others], compared }: Exam): SuggestedStep | null {
-  return others.length === 0 && !compared && one?.report ? nextStepAfterMatch(one.report) : null;
+/**
+ * After a single submitted dump, suggests the scenario that catches the most remaining bugs.
+ * Returns null if Assay ran the program, which may lack the flags for that scenario.
+ */
+function suggestNextScenario({
+  cases: [firstCase, ...others],
+  compared,
+}: Exam): SuggestedStep | null {
+  return others.length === 0 && !compared && firstCase?.report
+    ? nextStepAfterMatch(firstCase.report)
+    : null;
 }
 
-/** A command that finds the first wrong step, for which a reference program is needed. */
-function nextForRecordedLab(exam: Exam, folder: NonNullable<Exam["folder"]>): SuggestedStep | null {
+/**
+ * Suggests `assay bisect` to find the first wrong step in a custom lab, if a reference program is
+ * available.
+ */
+function suggestBisect(exam: Exam, folder: NonNullable<Exam["folder"]>): SuggestedStep | null {
   const { cases, differing_runs } = exam;
-  // A known cause needs no search.
+  // Skip cases whose cause is already known.
   const failed = cases.find(
     ({ outcome, report }) =>
       outcome === "failed" && !report?.files?.cause && !report?.files?.damage,

@@ -3,15 +3,18 @@ import type { CatchUpFinding, Exam, SharedProperty } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 
-/** What the failing cases of an exam share. It is a fact about them, whatever the cause and whose rules the program has. */
+/**
+ * Something that an exam's failing cases have in common. It is observed directly, so it holds
+ * whatever the cause is, and whichever rules the program follows.
+ */
 export interface Pattern {
   readonly kind: "hash" | "catch-up" | "property";
   readonly sentences: readonly string[];
   /** What to check. */
   readonly fix: string;
-  /** The case that shows it best, if one does. */
+  /** The case that best illustrates the pattern, if any. */
   readonly case?: string | undefined;
-  /** Whether only the first wrong state says who is wrong, and in which field. */
+  /** Whether the log also needs the first wrong state, to identify the node and the field. */
   readonly needsDivergence?: boolean;
 }
 
@@ -27,17 +30,17 @@ export function findPatterns(exam: Exam): Patterns {
   };
 }
 
-/** A hash that isn't that of the program's correct dump. */
+/** Detects a program that writes the correct dump, but prints a hash that doesn't match it. */
 function findWrongHash(exam: Exam): Pattern | undefined {
-  const unhashed = exam.cases.find(
+  const wrongHashCase = exam.cases.find(
     ({ trouble, dump_fault }) => trouble !== null && dump_fault === "other-hash",
   );
-  if (unhashed === undefined) return undefined;
-  const sentence = `The dump of ${idOfCase(exam, unhashed)} is correct, but the printed hash isn't its hash.`;
-  return { ...describeWrongHash(sentence, exam.shared_property), case: unhashed.name };
+  if (wrongHashCase === undefined) return undefined;
+  const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash isn't its hash.`;
+  return { ...describeWrongHash(sentence, exam.shared_property), case: wrongHashCase.name };
 }
 
-/** A digest that isn't that of the program's correct dump. */
+/** Detects a program that writes the correct dump, but prints a digest that doesn't match it. */
 export function findWrongDigest(
   divergence: RunDivergence | undefined,
   property?: SharedProperty,

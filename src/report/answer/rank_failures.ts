@@ -3,25 +3,26 @@ import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { isDigestsFailure } from "../exam/summary.ts";
 
-export function hasWrongPublishedHash(one: Case): boolean {
-  const { report } = one;
+export function hasWrongPublishedHash(testCase: Case): boolean {
+  const { report } = testCase;
   return (
-    (report?.provenance === "published" && report.verdict !== "match") || differInPublished(one)
+    (report?.provenance === "published" && report.verdict !== "match") ||
+    differInPublished(testCase)
   );
 }
 
 /**
- * The failed cases, with the one to show first. A job asks before it has fetched any dump, so it says in `hasDump` which cases would
- * get a first divergence.
+ * Returns the failed cases, best example first. A job ranks its cases before fetching any dumps, so
+ * it passes `hasDump` to say which ones would get a first divergence.
  */
 export function rankFailures(
   cases: readonly Case[],
   { conclusion, ignored_flags = [] }: Pick<Exam, "conclusion" | "ignored_flags">,
   hasDump = ({ report }: Case): boolean => report?.first_divergence != null,
 ): Case[] {
-  const affected = conclusion?.diagnosis?.findings[0]?.departure?.scenario;
-  // In order of weight.
-  const merits: ((one: Case) => boolean)[] = [
+  const affectedScenario = conclusion?.diagnosis?.findings[0]?.departure?.scenario;
+  // Each criterion outweighs all later ones combined.
+  const criteria: ((testCase: Case) => boolean)[] = [
     hasWrongPublishedHash,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === conclusion?.catch_up?.case,
@@ -30,14 +31,15 @@ export function rankFailures(
     ({ name }) => name === conclusion?.first_fault?.case,
     ({ dump_fault }) => dump_fault === "other-hash",
     hasDump,
-    (one) => !isDigestsFailure(one),
-    ({ report }) => affected !== undefined && report?.scenario === affected,
+    (testCase) => !isDigestsFailure(testCase),
+    ({ report }) => affectedScenario !== undefined && report?.scenario === affectedScenario,
     ({ listing }) => listing?.first_step != null,
   ];
-  const weightOf = (one: Case) => merits.reduce((sum, has) => 2 * sum + Number(has(one)), 0);
+  const computeWeight = (testCase: Case) =>
+    criteria.reduce((sum, criterion) => 2 * sum + Number(criterion(testCase)), 0);
   return cases
     .filter(({ outcome }) => outcome === "failed")
-    .map((one) => ({ one, weight: weightOf(one) }))
+    .map((testCase) => ({ testCase, weight: computeWeight(testCase) }))
     .sort((a, b) => b.weight - a.weight)
-    .map(({ one }) => one);
+    .map(({ testCase }) => testCase);
 }

@@ -11,7 +11,8 @@ export interface NeededFlags {
 
 /** The member of a report for the scenario with this id; none if the published flags suffice. */
 export function neededFlagsOf(lab: Lab, id: string | undefined): NeededFlags {
-  const listed = id === undefined ? id : offeredScenarios(lab).find((one) => one.id === id);
+  const listed =
+    id === undefined ? id : offeredScenarios(lab).find((scenario) => scenario.id === id);
   const names = listed ? ownFlagsOf(scenarioOfSuite(lab, listed)) : [];
   return names.length === 0 ? {} : { needs_flags: names.map((name) => `--${name}`) };
 }

@@ -30,21 +30,24 @@ export interface Observations extends CourseMarks {
  * Whether the program may be correct by the course, so that no report may say that it has a bug. It can't be if the course fixes the
  * expected output, if it does something that no rules excuse, or if a bug that the course forbids was found.
  */
-export function mayFollowCourse(seen: Observations, causes: readonly Cause[]): boolean {
-  if (!seen.beyond_course || isWrongByAnyRules(seen) || unexcusedHarm(seen, causes)) return false;
+export function mayFollowCourse(facts: Observations, causes: readonly Cause[]): boolean {
+  if (!facts.beyond_course || isWrongByAnyRules(facts) || unexcusedHarm(facts, causes))
+    return false;
   const [first] = causes;
   if (first === undefined || first.difference || OTHER_RUNS.includes(first.id)) return true;
   if (isEncodingOrTransport({ causes })) return false;
   // So many pairs are tried that one may fit a small dump by chance.
-  const isPair = first.findings.some((one) => one.with !== null);
+  const isPair = first.findings.some((finding) => finding.with !== null);
   return isPair || first.bug === null || !isSure(first);
 }
 
-function isWrongByAnyRules(seen: Observations): boolean {
-  const { reports = [], divergences = [] } = seen;
-  if (seen.hasCrashed || seen.hasOtherHash || seen.hasInexcusableFinding) return true;
-  const isImpossible = divergences.some((one) => one?.broken || one?.is_digest);
-  return isImpossible || reports.some((one) => one && isWrongDump(one));
+function isWrongByAnyRules(facts: Observations): boolean {
+  const { reports = [], divergences = [] } = facts;
+  if (facts.hasCrashed || facts.hasOtherHash || facts.hasInexcusableFinding) return true;
+  const isImpossible = divergences.some(
+    (divergence) => divergence?.broken || divergence?.is_digest,
+  );
+  return isImpossible || reports.some((report) => report && isWrongDump(report));
 }
 
 function isWrongDump(report: Report): boolean {
@@ -85,9 +88,13 @@ export function unexcusedHarm(
 /** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */
 export function withWhoseRule<Summary extends { readonly causes: readonly Cause[] }>(
   summary: Summary,
-  seen: Observations,
+  facts: Observations,
   causes = summary.causes,
 ): Summary & { readonly mayFollowCourse: boolean } {
-  const answer = { mayFollowCourse: mayFollowCourse(seen, causes) };
-  return { ...summary, ...answer, causes: summary.causes.map((one) => ({ ...one, ...answer })) };
+  const answer = { mayFollowCourse: mayFollowCourse(facts, causes) };
+  return {
+    ...summary,
+    ...answer,
+    causes: summary.causes.map((cause) => ({ ...cause, ...answer })),
+  };
 }

@@ -184,13 +184,13 @@ function describeFinding(
   if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
   const text = describeBugsOrMutations(lab, { bugs, changes }, program);
   if (support.kind !== "other-steps") return text;
-  const { found, asked } = support;
-  if (found.includes(-1) && asked > 1)
+  const { found: matchingSteps, asked } = support;
+  if (matchingSteps.includes(-1) && asked > 1)
     return {
       ...text,
       fix: `Nothing happens in your run. Check that it makes its ${lab.step_name}s, and that the first change of state takes place.`,
     };
-  if (found.some((step) => step === asked - 1 || step === asked + 1)) return text;
+  if (matchingSteps.some((step) => step === asked - 1 || step === asked + 1)) return text;
   return { ...text, fix: "Check whether your run ends there, or stops making progress." };
 }
 
@@ -200,8 +200,8 @@ export function describeBugsOrMutations(
   { bugs, changes }: Pick<Finding, "bugs" | "changes">,
   program?: string,
 ): FindingText {
-  const [own] = changes;
-  if (bugs.length > 0 || own === undefined) {
+  const [firstChange] = changes;
+  if (bugs.length > 0 || firstChange === undefined) {
     const of = (text: (bug: Bug) => string, between = " Also: "): string =>
       bugs.map(text).join(between);
     const difference = differenceOf(lab, ...bugs);
@@ -213,9 +213,9 @@ export function describeBugsOrMutations(
       fix: of((bug) => fixOf(bug, program)),
     };
   }
-  const { title, sentence, detail, fix } = describeEquivalentMutations(lab, own, changes);
+  const { title, sentence, detail, fix } = describeEquivalentMutations(lab, firstChange, changes);
   return {
-    kind: own.of === "layout" ? "encoding" : "protocol",
+    kind: firstChange.of === "layout" ? "encoding" : "protocol",
     title,
     explanation: sentence,
     detail,
@@ -323,8 +323,8 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
       return `it begins like every dump of ${other.id}${like ?? ""}`;
     }
     case "other-scenarios": {
-      const found = support.found.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
-      return `it is correct for ${found.join("; and for ")}`;
+      const matches = support.found.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
+      return `it is correct for ${matches.join("; and for ")}`;
     }
     case "other-steps":
       return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
@@ -360,7 +360,7 @@ type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
 /** `reproduces your final dumps in 6 scenarios, 5 of them failing`. A program may print more than was compared, such as another hash. */
 function describeExtent(
-  { extent, seen, hasShorterRuns }: EvidenceSupport,
+  { extent, seen: observedCount, hasShorterRuns }: EvidenceSupport,
   stepName: string,
 ): string {
   const { scenarios, wrong_scenarios, whole, states, wrong_states } = extent;
@@ -368,8 +368,8 @@ function describeExtent(
   const what = `reproduces your ${whole + states > 0 ? "states" : dumps}`;
   const failing = `${wrong_scenarios} of them failing`;
   const unit = hasShorterRuns ? "runs" : "scenarios";
-  if (scenarios < seen)
-    return `${what} in the ${scenarios} of ${seen} ${unit} it was tried in, ${failing}`;
+  if (scenarios < observedCount)
+    return `${what} in the ${scenarios} of ${observedCount} ${unit} it was tried in, ${failing}`;
   if (scenarios > 1) return `${what} in ${scenarios} ${unit}, ${failing}`;
   return states > 1
     ? `${what} after each of ${states} ${stepName}s, ${wrong_states} of them wrong`
@@ -388,14 +388,14 @@ function describeExplanation({ differing, first }: PartialMatch): string {
  * `after tick 998`, `after ticks 839 to 999`, `after one tick too many`; -1 stands for the state before the first step,
  * and `total` for the one after a step more than the run has.
  */
-function describeSteps(found: readonly number[], name: string, total: number): string {
-  const within = found.filter((step) => step >= 0 && step < total);
+function describeSteps(matchingSteps: readonly number[], name: string, total: number): string {
+  const within = matchingSteps.filter((step) => step >= 0 && step < total);
   const [first, last] = [within[0], within.at(-1)];
-  const parts = found.includes(-1) ? [`before the first ${name}`] : [];
+  const parts = matchingSteps.includes(-1) ? [`before the first ${name}`] : [];
   if (first !== undefined && last !== undefined) {
     const range = first === last ? `${name} ${first}` : `${name}s ${first} to ${last}`;
     parts.push(`after ${range}${last - first + 1 === within.length ? "" : ", with gaps"}`);
-  } else if (found.includes(total)) parts.push(`after one ${name} too many`);
+  } else if (matchingSteps.includes(total)) parts.push(`after one ${name} too many`);
   return parts.join(" and ");
 }
 

@@ -28,8 +28,9 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
     return { title, sentence, detail: withoutFullStop(sentence), fix: fixOf(change, where) };
   }
   const about = describeAffectedPart(lab, change);
-  const [own, right] = rule.values ?? [];
-  const wrongValue = own === undefined ? null : `a value that should be ${right} is ${own}`;
+  const [actual, expected] = rule.values ?? [];
+  const wrongValue =
+    actual === undefined ? null : `a value that should be ${expected} is ${actual}`;
   return {
     title,
     sentence: `The mistake is in ${about}${wrongValue === null ? "" : `: ${wrongValue}`}.`,
@@ -44,14 +45,16 @@ const MAX_OTHER_PLACES = 2;
 /** Describes the first of several mutations that no suite tells apart, and names the other sections that may be wrong instead. */
 export function describeEquivalentMutations(
   lab: Lab,
-  own: MutationDescription,
+  mainMutation: MutationDescription,
   all: readonly MutationDescription[],
 ) {
-  const words = describeMutation(lab, own);
-  const elsewhere = all.filter(({ section }) => section !== null && section !== own.section);
-  const others = [...new Set(elsewhere.map((one) => describeAffectedPart(lab, one)))].filter(
-    (about) => about !== describeAffectedPart(lab, own),
+  const words = describeMutation(lab, mainMutation);
+  const elsewhere = all.filter(
+    ({ section }) => section !== null && section !== mainMutation.section,
   );
+  const others = [
+    ...new Set(elsewhere.map((mutation) => describeAffectedPart(lab, mutation))),
+  ].filter((about) => about !== describeAffectedPart(lab, mainMutation));
   if (others.length === 0) return words;
   const named = others.slice(0, MAX_OTHER_PLACES).map((about) => `in ${about}`);
   const places = [...named, ...(others.length > MAX_OTHER_PLACES ? ["elsewhere"] : [])].join(
@@ -80,7 +83,7 @@ export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): str
   const broken = changes.map(({ rule, where }) =>
     rule === null ? where : describeSymptom(lab, rule),
   );
-  return broken.find((one) => one !== null) ?? null;
+  return broken.find((description) => description !== null) ?? null;
 }
 
 /** The id of what {@link brokenBy} names. */
@@ -100,7 +103,7 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
 /** Says what to check. Mentions `name` only if it can't be mistaken for a plain word. */
 function fixOf({ of, section }: MutationDescription, name: string): string {
   const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);
-  const own = name === ALL_FIELDS ? name : `your ${name}`;
-  const what = isNamed ? own : "your program";
+  const fieldPhrase = name === ALL_FIELDS ? name : `your ${name}`;
+  const what = isNamed ? fieldPhrase : "your program";
   return `Check ${what} against ${section ?? "the specification"}.`;
 }

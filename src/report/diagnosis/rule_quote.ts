@@ -39,8 +39,8 @@ export function pathOfCause(
   const marked = bug === null ? [] : stepsOfBug(lab, bug);
   const steps =
     marked.length > 0 ? marked : stepsOfChange(lab, change?.section ?? "", change?.word ?? "");
-  const own = steps.filter((id) => ruleOfStep(id) === ruleOfStep(steps[0] as RuleId));
-  return pathOf(own)[0] ?? null;
+  const firstRuleSteps = steps.filter((id) => ruleOfStep(id) === ruleOfStep(steps[0] as RuleId));
+  return pathOf(firstRuleSteps)[0] ?? null;
 }
 
 export function quoteOfCause(lab: string, cause: QuotableCause): QuotedRule | null {
@@ -58,15 +58,15 @@ export function quoteOf(
   const names = rules.filter((rule, i) => i > 0 || rule.kind === "procedure").map(nameOf);
   const calling = callingSteps(path);
   const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as Step)));
-  const own = shownSteps(path, Math.max(max - before.length, CAUSE_LINES));
+  const mainSteps = shownSteps(path, Math.max(max - before.length, CAUSE_LINES));
   const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
-  const unseen = inputsOf(path, [...calling, ...own.map(({ id }) => id), ...others]);
+  const unseen = inputsOf(path, [...calling, ...mainSteps.map(({ id }) => id), ...others]);
   return {
     id: last.id,
     section: last.section,
     place: names.length === 0 ? first.section : `${first.section}: ${names.join(" -> ")}`,
     path: [first.section, ...names],
-    lines: [...before, ...own.flatMap(linesOf), ...namedLines(others)],
+    lines: [...before, ...mainSteps.flatMap(linesOf), ...namedLines(others)],
     ...(unseen.names.length === 0 ? {} : { unseen }),
   };
 }
@@ -93,7 +93,8 @@ export function shownSteps(path: RulePath, max: number): Step[] {
     all.slice(all.indexOf(hit)),
   ];
   const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
-  const withParts = ({ id }: Step): Step[] => all.filter((one) => withParents(one.id).includes(id));
+  const withParts = ({ id }: Step): Step[] =>
+    all.filter((step) => withParents(step.id).includes(id));
   // Without the items that it is listed under, a step would seem to belong to the one before.
   const withHeadings = (steps: readonly Step[]): Step[] =>
     all.filter(({ id }) => steps.some((step) => withParents(step.id).includes(id)));
@@ -132,15 +133,15 @@ function callingSteps({ rules, steps }: RulePath): RuleId[] {
 /** The hidden values that a path reads, and the steps that set them, unless already quoted. Values that don't fit are left out. */
 function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
   const { sets = {} } = ruleStepsOf({ id: rules[0]?.split("#")[0] ?? "" });
-  const found = inputs
+  const unquotedInputs = inputs
     .map((name) => ({ name, steps: sets[name]?.filter((id) => !quoted.includes(id)) ?? [] }))
     .filter(({ steps }) => steps.length > 0)
     .toSorted((a, b) => a.steps.length - b.steps.length);
   const [names, steps] = [[] as string[], new Set<RuleId>()];
-  for (const one of found) {
-    if (names.length > 0 && namedLines([...steps, ...one.steps]).length > INPUT_LINES) continue;
-    names.push(one.name);
-    for (const id of one.steps) steps.add(id);
+  for (const input of unquotedInputs) {
+    if (names.length > 0 && namedLines([...steps, ...input.steps]).length > INPUT_LINES) continue;
+    names.push(input.name);
+    for (const id of input.steps) steps.add(id);
   }
   return { names, lines: namedLines([...steps]), set_by: namesOfRules([...steps]) };
 }

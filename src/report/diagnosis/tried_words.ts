@@ -7,7 +7,9 @@ import { isReproduced } from "./findings.ts";
 /** `58 known bugs: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
 export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): string {
   const { findings, tried, shared, foretold, left_out } = diagnosis;
-  const pairs = findings.filter((one) => isReproducing(one) && one.with !== null).length;
+  const pairs = findings.filter(
+    (finding) => isReproducing(finding) && finding.with !== null,
+  ).length;
   const all = [
     { fit: shared.bugs, of: tried.bugs, words: ["known bug"] },
     { fit: shared.changes, of: tried.changes, words: ["mutation"] },
@@ -18,9 +20,9 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
   const isFound = isReproduced(diagnosis);
   const counts = all
     .filter(({ fit, of }, i) => of > 0 && (!isFound || i < 2 || fit > 0))
-    .map(({ fit, of, words: [one, many] }) => {
+    .map(({ fit, of, words: [singular, pluralForm] }) => {
       const fits = isFound && isCounted ? `: ${fit} ${fit === 1 ? "fits" : "fit"}` : "";
-      return `${plural(of, one, many)}${fits}`;
+      return `${plural(of, singular, pluralForm)}${fits}`;
     });
   return [
     ...(isFound ? counts : [`${joinList(counts) || "nothing"}: none fits`]),

@@ -8,55 +8,63 @@ import type { Report } from "../schema.ts";
 import { givenParameters } from "../words/local_commands.ts";
 import { describePlaceholder, flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
-/** The one next step after a wrong dump or hash. Assay hasn't seen the program's flags, so the step needs only the published ones. */
+/**
+ * Suggests a single next step after a wrong dump or hash. Assay doesn't know which flags the
+ * program supports, so the step relies only on the published ones.
+ */
 
-/** Says where the report is shown. If neither member is set, the report's own commands tell whether the user has `assay` or only curl. */
+/**
+ * Where the report is shown. If neither field is set, the report's commands indicate whether the
+ * user has `assay` or only curl.
+ */
 export interface Reader {
   readonly isWeb?: boolean;
   /** The program, if the report is the result of `assay bisect`. */
   readonly bisected?: ProgramUnderTest | undefined;
 }
 
-/** null after a match, and if the cause's fix is the step. */
+/** Returns null if there is nothing to add, e.g. after a match or if the cause has a clear fix. */
 export function nextStepAfterDump(
   report: Report,
   summary: ReportSummary,
   reader: Reader = {},
 ): SuggestedStep | null {
-  const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
+  const { verdict, first_divergence: divergence, diagnosis, files, provenance } = report;
   const [cause, ...others] = summary.causes;
   if (verdict === "match") return null;
   if (mayBeOtherRun(report)) return suggestCheckingRun(report);
-  // Only in a lab is the dump a program's standard output.
-  const isOfLab = files === undefined || provenance !== "given";
-  const isStray = !isExplained(summary) && !files?.elements && !files?.finding;
-  if (verdict === "trailing-bytes" && isOfLab && isStray)
+  // The advice about stderr applies only to labs, where the dump is a program's stdout.
+  const isLabDump = files === undefined || provenance !== "given";
+  const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
+  if (verdict === "trailing-bytes" && isLabDump && isUnexplained)
     return textStep("Write the dump alone: all other output belongs on standard error.");
   if (!isOfBuiltInLab(report)) {
-    const mayLocate = first === null && report.expected.size_bytes !== null && !reader.bisected;
+    const mayLocate =
+      divergence === null && report.expected.size_bytes !== null && !reader.bisected;
     return mayLocate ? textStep("Submit the dump itself to see the first wrong field.") : null;
   }
 
   // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
-  const isMiswritten = !isExplained(summary) && cause?.kind === "encoding";
-  if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || isMiswritten) return null;
-  if (!isExplained(summary) && (first?.field_offset === 0 || cause?.id === "other-parameter"))
+  const hasEncodingBug = !isExplained(summary) && cause?.kind === "encoding";
+  if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || hasEncodingBug) return null;
+  if (!isExplained(summary) && (divergence?.field_offset === 0 || cause?.id === "other-parameter"))
     return suggestCheckingRun(report);
-  // Nobody asked for a cause. And the published scenarios have only the leader's dumps.
-  if (diagnosis === null || first?.culprit?.id === CATCH_UP_ROW) return null;
+  // Don't suggest an exam if no diagnosis was requested. Nor would it help with a follower's
+  // catch-up, because the published scenarios dump only the leader.
+  if (diagnosis === null || divergence?.culprit?.id === CATCH_UP_ROW) return null;
   const scenario = diagnosis.decided_by_published;
   if (scenario !== undefined && isExplained(summary) && others.length > 0)
     return { ...textStep(describeDecidingScenario(scenario, {})), scenario };
   return reader.bisected
-    ? suggestExplain(reader.bisected, runOf(report))
+    ? suggestExplain(reader.bisected, scenarioOptions(report))
     : suggestDefaultExam(report, reader);
 }
 
-function runOf(report: Report): [string, string][] {
+function scenarioOptions(report: Report): [string, string][] {
   return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
 }
 
-/** For a file that may not be a dump of this run at all. */
+/** Asks the user to check the scenario, since the file may not be a dump of this run at all. */
 function suggestCheckingRun(report: Report): SuggestedStep {
   const flags = flagsOf(report);
   return textStep(
@@ -65,14 +73,15 @@ function suggestCheckingRun(report: Report): SuggestedStep {
 }
 
 function suggestDefaultExam({ lab, reproduce }: Report, { isWeb }: Reader): SuggestedStep {
-  const what = "It compares all published scenarios, and uses whatever else your program offers:";
+  const benefit =
+    "It compares all published scenarios, and uses whatever else your program offers:";
   const origin = isWeb ? undefined : reproduce.origin;
   const { assay, course_command } = reproduce.arguments ?? {};
   const note = describePlaceholder(course_command);
   if (origin !== undefined) {
     const command = `ORACLE=${origin} LAB=${lab} PROGRAM=${YOUR_PROGRAM} bash post_dumps.sh`;
-    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${what}`, command, note };
+    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${benefit}`, command, note };
   }
   const command = commandOf("exam", { assay, lab, program: YOUR_PROGRAM }, []);
-  return { text: `Run an exam. ${what}`, command, note };
+  return { text: `Run an exam. ${benefit}`, command, note };
 }

@@ -1,16 +1,16 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Report } from "../schema.ts";
 
-/** Facts about a wrong dump that its first line doesn't have. */
+/** Messages about a wrong dump that supplement the report's first line. */
 
-/** `290 bytes, expected 494`; null if the sizes are equal, or one is unknown. */
+/** For example, `290 bytes, expected 494`; null if the sizes are equal or either is unknown. */
 export function describeSizes({ expected, actual }: Report): string | null {
   const [size, expectedSize] = [actual.size_bytes, expected.size_bytes];
   if (size === null || expectedSize === null || size === expectedSize) return null;
   return `${plural(size, "byte")}, expected ${expectedSize}`;
 }
 
-/** null unless the dump differs only in which node leads. */
+/** Describes a dump that differs only in which node is the leader; null for any other dump. */
 export function describeOtherLeader({ first_divergence: first }: Report): string | null {
   if (first?.other_leader === undefined) return null;
   const { actual, expected } = first.other_leader;

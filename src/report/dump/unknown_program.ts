@@ -2,11 +2,14 @@ import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import type { Report } from "../schema.ts";
 import { curlVerifyCommand, localVerifyCommand } from "../words/dump_commands.ts";
 
-/** A submitted dump doesn't say which program wrote it. `reproduce` has the lab's usual name, which a report must not pass off as the user's. */
+/**
+ * Assay can't tell which program wrote a submitted dump, so printed commands use a placeholder. The
+ * name in `reproduce` is only the lab's default, and may not be the user's.
+ */
 
 export const YOUR_PROGRAM = "./YOUR_PROGRAM";
 
-/** Whether Assay has simulated the expected dump. */
+/** Whether the report is for a built-in lab, whose expected dump Assay simulates. */
 export function isOfBuiltInLab({ provenance }: Pick<Report, "provenance">): boolean {
   return provenance === "published" || provenance === "computed";
 }
@@ -16,14 +19,17 @@ export function flagsOf({ reproduce }: Report): string | null {
   return reproduce.arguments?.flags.join(" ") ?? null;
 }
 
-/** The line below a command with the placeholder; null unless the course's program takes a subcommand. */
+/** Explains how to fill in the placeholder; null unless the course's program takes a subcommand. */
 export function describePlaceholder(courseCommand: string | undefined): string | null {
   return courseCommand === undefined
     ? null
     : `${YOUR_PROGRAM} includes any subcommand, such as ./${courseCommand}. Quote it unless it starts the command.`;
 }
 
-/** The command that checks a new dump. It is a pipe, so that pasting it with the placeholder empties no file. */
+/**
+ * Builds the command that checks a new dump. It uses a pipe instead of a redirect, so that running
+ * it with the placeholder still in place doesn't truncate a file.
+ */
 export function rerunWithPlaceholder({ lab, after, reproduce }: Report): string | null {
   if (reproduce.arguments === undefined) return null;
   const { flags, query, assay = "assay" } = reproduce.arguments;

@@ -200,18 +200,18 @@ export function summarizeDumpCause(report: Report | null = null): ReportSummary 
   const summary = summarizeReport(report);
   const [first] = summary.causes;
   if (first?.findings[0]?.certainty !== "likely") return null;
-  const seen = { ...summary, causes: [first] };
-  return isEncodingOrTransport(seen) || first.id === "other-parameter" ? seen : null;
+  const dumpSummary = { ...summary, causes: [first] };
+  return isEncodingOrTransport(dumpSummary) || first.id === "other-parameter" ? dumpSummary : null;
 }
 
 /** Puts the cause that a dump shows before the search's partial causes. Drops the first wrong event, which is only a consequence. */
 export function withDumpCause(
-  found: ReportSummary,
+  summary: ReportSummary,
   dumpSummary: ReportSummary | null,
 ): ReportSummary {
   return dumpSummary === null
-    ? found
-    : { ...dumpSummary, causes: [...dumpSummary.causes, ...found.causes] };
+    ? summary
+    : { ...dumpSummary, causes: [...dumpSummary.causes, ...summary.causes] };
 }
 
 /** The next step for a nondeterministic program whose dumps don't show the cause. */
@@ -221,8 +221,8 @@ export function nondeterminismAdvice(
   isHashOnly = false,
 ): Block {
   const shift = dumps
-    .map((one) => one?.first_divergence?.shift)
-    .find((one) => one?.kind === "inserted");
+    .map((report) => report?.first_divergence?.shift)
+    .find((candidate) => candidate?.kind === "inserted");
   if (shift !== undefined)
     return block(
       "next",

@@ -124,7 +124,9 @@ function findWrongFollower(
 ): CatchUpFinding | null {
   const leaders = healed.filter(({ follower }) => follower === null);
   const wrong = healed.filter(({ follower, isWrong }) => follower !== null && isWrong);
-  const paired = wrong.find(({ run }) => leaders.some((one) => one.run === run && !one.isWrong));
+  const paired = wrong.find(({ run }) =>
+    leaders.some((leader) => leader.run === run && !leader.isWrong),
+  );
   const areLeadersCorrect = leaders.length > 0 && !leaders.some(({ isWrong }) => isWrong);
   const first = paired ?? (areLeadersCorrect ? wrong[0] : undefined);
   if (first === undefined) return null;

@@ -14,7 +14,7 @@ export function crossCase(name: string, command: string, cross: Cross): Case {
       trouble: failure.trouble,
     };
   }
-  const report = differences.find((one) => one.report !== null)?.report ?? null;
+  const report = differences.find((difference) => difference.report !== null)?.report ?? null;
   const isPassed = differences.length + own_failures.length === 0;
   return { ...common, outcome: isPassed ? "passed" : "failed", report };
 }

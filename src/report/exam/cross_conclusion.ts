@@ -11,7 +11,7 @@ import type { Case, Cross, Exam } from "./exam.ts";
 export function groupBlock(exam: Exam): Block {
   const passes = (cases: readonly Case[]) =>
     Number(cases.every(({ outcome }) => outcome === "passed"));
-  const groups = [...Map.groupBy(exam.cases, (one) => describeCase(exam, one))]
+  const groups = [...Map.groupBy(exam.cases, (testCase) => describeCase(exam, testCase))]
     .sort(([, a], [, b]) => passes(a) - passes(b) || b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
   return block("groups", ...groups);
@@ -27,14 +27,14 @@ function describeCase(exam: Exam, { cross }: Case): string {
 /** The clauses for the count of a failing exam: which programs differ, and which miss a published hash. None without --cross. */
 export function describeDisagreement(exam: Exam): string[] {
   const failed = exam.cases.filter(({ cross, outcome }) => cross && outcome === "failed");
-  const sentences = new Set(failed.map((one) => describeCase(exam, one)));
+  const sentences = new Set(failed.map((testCase) => describeCase(exam, testCase)));
   const names = exam.cross?.programs.map(({ name }) => name) ?? [];
   const counts = names.flatMap((name) => {
     const differing = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
-    const own = failed.flatMap(({ cross }) =>
-      (cross?.own_failures ?? []).filter((one) => one.name === name),
+    const programFailures = failed.flatMap(({ cross }) =>
+      (cross?.own_failures ?? []).filter((failure) => failure.name === name),
     );
-    const byWords = Map.groupBy(own, ({ kind }) => OWN_FAILURES[kind]);
+    const byWords = Map.groupBy(programFailures, ({ kind }) => OWN_FAILURES[kind]);
     return [["differs", differing] as const, ...byWords]
       .filter(([, { length }]) => length > 0)
       .map(([words, { length }]) => `${name} ${words} in ${plural(length, "case")}`);
@@ -51,7 +51,7 @@ export function describeDisagreement(exam: Exam): string[] {
 /** The ids of the published scenarios in which a program answered with another hash. */
 function missedPublishedHashes({ lab, cases }: Exam, program: string): string[] {
   return cases.flatMap(({ name, cross }) => {
-    const output = cross?.outputs?.find((one) => one.name === program);
+    const output = cross?.outputs?.find((candidate) => candidate.name === program);
     const isMissed =
       cross && output && isPublished(cross) && output.sha256 !== cross.baseline?.sha256;
     return isMissed ? name.slice(lab.length + 1) : [];
@@ -96,7 +96,10 @@ function hashesOf({ outputs = [] }: Cross): string[] {
 }
 
 /** The cases that get a row. In a user's own lab, the hashes are the result. In a built-in one, only those that replace published ones are. */
-export function notableCases<One extends Case>(exam: Exam, cases: readonly One[]): readonly One[] {
+export function notableCases<TCase extends Case>(
+  exam: Exam,
+  cases: readonly TCase[],
+): readonly TCase[] {
   if (!isOfBuiltInLab(exam)) return cases;
   const others = cases.filter(({ outcome }) => outcome !== "passed");
   if (others.length > 0) return others;
@@ -106,7 +109,7 @@ export function notableCases<One extends Case>(exam: Exam, cases: readonly One[]
 function isOfBuiltInLab({ cross, cases }: Exam): boolean {
   return (
     cross !== undefined &&
-    cases.some((one) => (one.cross?.baseline?.provenance ?? "recorded") !== "recorded")
+    cases.some((testCase) => (testCase.cross?.baseline?.provenance ?? "recorded") !== "recorded")
   );
 }
 
@@ -125,7 +128,7 @@ function hashBlock(exam: Exam): Block {
     );
   /** Only a case in which the program answered shows whether it has that hash. */
   const answeredBy = (name: string, some: typeof all) =>
-    some.filter(({ outputs }) => outputs?.some((one) => one.name === name));
+    some.filter(({ outputs }) => outputs?.some((output) => output.name === name));
   const withRest = (count: string, answered: number, total: number): string => {
     if (answered === total) return count;
     const rest = `no answer in ${plural(total - answered, answered === 0 ? "case" : "more case")}`;

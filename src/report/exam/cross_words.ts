@@ -52,8 +52,8 @@ export function describeGroups(
   );
   if (must_reject && largest.length > 0)
     return [`${joinList(largest)} rejected the input`, ...failed].join("; ");
-  const own = own_failures.map(({ name, kind }) => `${name} ${OWN_FAILURES[kind]}`);
-  return [...describeLargest(groups), ...differing, ...own, ...failed].join("; ");
+  const programFailures = own_failures.map(({ name, kind }) => `${name} ${OWN_FAILURES[kind]}`);
+  return [...describeLargest(groups), ...differing, ...programFailures, ...failed].join("; ");
 }
 
 function describeLargest(groups: Cross["groups"]): string[] {
@@ -98,8 +98,8 @@ export function describeDifference(difference: GroupDifference): string {
   const at = ` at ${hexOffset(offsetInFiles(report, first))}: `;
   const shift = describeShift(report, { isReversed: is_swapped, hasFullPath: true });
   if (shift !== null) return at + shift;
-  const found = files && describeFilesFinding(report, first);
-  if (found) return `${at}${is_swapped ? `in ${actual}, ` : ""}${found}`;
+  const finding = files && describeFilesFinding(report, first);
+  if (finding) return `${at}${is_swapped ? `in ${actual}, ` : ""}${finding}`;
 
   const both = (inActual: string, inExpected: string): string => {
     const parts = [`${inActual} in ${actual}`, `${inExpected} in ${expected}`];

@@ -175,9 +175,10 @@ function describeUnexpectedChange(
   first: EventDifferenceDocument,
   interval: SendInterval | null,
 ): string {
-  const own = contentRuleOf(lab, first);
-  if (!own || interval?.since == null || settersIn(interval, own).length > 0) return "";
-  return ` It sent the correct value in ${lab.step_name} ${interval.since}, and no rule changes ${own.column} in between.`;
+  const contentRule = contentRuleOf(lab, first);
+  if (!contentRule || interval?.since == null || settersIn(interval, contentRule).length > 0)
+    return "";
+  return ` It sent the correct value in ${lab.step_name} ${interval.since}, and no rule changes ${contentRule.column} in between.`;
 }
 
 /** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
@@ -207,16 +208,17 @@ function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
 
 function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
-  const describe = (one: EventRecord | null): string =>
-    one === null ? "" : describeEventBriefly(lab, one);
+  const describe = (event: EventRecord | null): string =>
+    event === null ? "" : describeEventBriefly(lab, event);
   // Two messages may differ only in their contents or sequence number.
   const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
-  const contentsOf = (one: EventRecord | null): string => formatContents(one?.["contents"] ?? {});
+  const contentsOf = (event: EventRecord | null): string =>
+    formatContents(event?.["contents"] ?? {});
   const isSame = contentsOf(expected) === contentsOf(actual);
-  const numbered = (one: EventRecord | null): string =>
+  const numbered = (event: EventRecord | null): string =>
     isAlike
-      ? `${describe(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})`
-      : describe(one);
+      ? `${describe(event)} (${isSame ? `seq ${event?.["seq"]}` : contentsOf(event)})`
+      : describe(event);
   const wrong = wrongEvent(first);
   if (timer !== null) {
     return timerDivergence(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
@@ -332,7 +334,7 @@ export function stateDivergence(
   const rule = isTruncated ? ruleOfLayout(lab, field) : isUnplaced ? { paths: [] } : ofValue;
   const stateOnly = {
     causes: after === null ? null : causes.map(({ cause }) => cause),
-    procedures: procedures.filter((one) => one !== silent),
+    procedures: procedures.filter((procedure) => procedure !== silent),
     deadline,
     isGuessed: timer !== null,
     hasEvents,

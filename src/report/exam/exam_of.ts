@@ -9,7 +9,8 @@ export function examOf(
   staleEntries: readonly string[] = [],
   more: Partial<Omit<Exam, keyof typeof facts | "cases" | "totals" | "stale_entries">> = {},
 ): Exam {
-  const count = (outcome: Outcome): number => cases.filter((one) => one.outcome === outcome).length;
+  const count = (outcome: Outcome): number =>
+    cases.filter((testCase) => testCase.outcome === outcome).length;
   const { versions, ...subject } = facts;
   return {
     ...subject,
@@ -47,11 +48,11 @@ export function isSingleReport({ suite, program }: Exam): boolean {
 /** The report of an exam's single case, if the exam says nothing else; otherwise null. */
 export function onlyReportOf(exam: Exam): { name: string; report: Report } | null {
   const { cases, program, conclusion, notes } = exam;
-  const [one] = cases;
-  if (!one?.report || one.cross || cases.length > 1) return null;
-  const hasOtherStatus = (statusOf(exam) === "passed") !== (one.report.verdict === "match");
+  const [firstCase] = cases;
+  if (!firstCase?.report || firstCase.cross || cases.length > 1) return null;
+  const hasOtherStatus = (statusOf(exam) === "passed") !== (firstCase.report.verdict === "match");
   const saysMore = program !== "" || conclusion !== null || notes || hasOtherStatus;
-  return saysMore ? null : { name: one.name, report: one.report };
+  return saysMore ? null : { name: firstCase.name, report: firstCase.report };
 }
 
 /** A single report as an exam of one case, so that every format can render it. */
@@ -62,7 +63,17 @@ export function examOfReport(
   artifact: string | null = null,
 ): Exam {
   const outcome = report.verdict === "match" ? "passed" : "failed";
-  const one = { name, outcome, command, report, trouble: null, note: null, seconds: null } as const;
+  const testCase = {
+    name,
+    outcome,
+    command,
+    report,
+    trouble: null,
+    note: null,
+    seconds: null,
+  } as const;
   const { lab, versions } = report;
-  return examOf({ program: "", lab, suite: ONE_SUBMISSION, versions }, [one], [], { artifact });
+  return examOf({ program: "", lab, suite: ONE_SUBMISSION, versions }, [testCase], [], {
+    artifact,
+  });
 }

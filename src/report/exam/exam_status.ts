@@ -3,16 +3,19 @@ import { plural } from "../../base/text/plural.ts";
 import type { Exam } from "./exam.ts";
 import { shownName } from "./summary.ts";
 
-/** Decides whether an exam passed. Every format prints this status, and the exit code must agree with it. */
+/**
+ * Decides whether an exam passed. Every format prints this status, and the exit code must agree
+ * with it.
+ */
 
 export type ExamStatus = NonNullable<Exam["status"]>;
 
-/** A reason why the exam doesn't pass that belongs to none of its cases. */
+/** A failure of the exam as a whole, rather than of one case. */
 export interface ExamFailure {
   readonly kind: "stale-entry" | "empty-exam" | "unfinished" | "random-runs";
   readonly name: string;
   readonly message: string;
-  /** Whether a signal has left the exam unfinished. */
+  /** Whether the exam was interrupted by a signal. */
   readonly isInterruption?: true;
 }
 
@@ -26,7 +29,10 @@ export function countBadCases({ totals }: { readonly totals: Partial<Exam["total
   return failed + trouble + unexpectedly_passed;
 }
 
-/** An exam that doesn't pass has a bad case or one of these, so that formats which only list results fail too. */
+/**
+ * Lists the exam-level failures. Every exam that doesn't pass has either one of these or a bad
+ * case, so formats that only list results still show a failure.
+ */
 export function examFailures(exam: Exam): ExamFailure[] {
   const stale = exam.stale_entries.map(
     (entry): ExamFailure => ({
@@ -35,8 +41,11 @@ export function examFailures(exam: Exam): ExamFailure[] {
       message: `the known-failing list has ${shownName(entry)}, which matches no case: remove it`,
     }),
   );
-  const own = [findMissingVerdict(exam), findRandomDifference(exam)];
-  return [...own.flatMap((one) => (one === null ? [] : { ...one, name: "exam" })), ...stale];
+  const examWide = [findMissingVerdict(exam), findRandomDifference(exam)];
+  return [
+    ...examWide.flatMap((failure) => (failure === null ? [] : { ...failure, name: "exam" })),
+    ...stale,
+  ];
 }
 
 function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
@@ -45,14 +54,17 @@ function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
     const message = describeInterruption(interrupted.running);
     return { kind: "unfinished", message, isInterruption: true };
   }
-  // After --fail-fast or too many timeouts, the cases say why the exam ended.
+  // After --fail-fast or too many timeouts, the bad cases already explain why the exam stopped.
   if (countBadCases(exam) > 0) return null;
   if (not_run > 0) return { kind: "unfinished", message: `${plural(not_run, "case")} did not run` };
   const compared = random ? random.agreed + random.differed : totals.passed + totals.known_failing;
   return compared > 0 ? null : { kind: "empty-exam", message: "no case was examined" };
 }
 
-/** Random runs of a user's own lab get a case only for a failure that can be repeated. */
+/**
+ * Reports random runs that differed without producing a case. In a custom lab, only a reproducible
+ * failure becomes a case.
+ */
 function findRandomDifference(exam: Exam): Omit<ExamFailure, "name"> | null {
   const { random, differing_runs } = exam;
   if (!random?.differed || countBadCases(exam) > 0) return null;

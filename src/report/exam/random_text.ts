@@ -40,17 +40,17 @@ export function renderRandomText(
         ],
       ];
     }
-    return exam.cases.map((one, i) => {
+    return exam.cases.map((testCase, i) => {
       const { flags = "", runs = 0 } = random?.found[i] ?? {};
       const name = savedCases?.get(flags);
       const rows = [
         ...labelled("flags", flags === "" ? "none" : visible(flags)),
-        ...caseDetailLines(one),
+        ...caseDetailLines(testCase),
         ...labelled("runs", `${runs} of ${random?.runs} went wrong in this way`),
         ...labelled("rerun", commandOf(exam, flags)),
         ...(name === undefined ? [] : labelled("kept", `as the case ${name}`)),
       ];
-      return [failedLine(prefixOf(program) + describeFailure(one), paint), ...indented(rows)];
+      return [failedLine(prefixOf(program) + describeFailure(testCase), paint), ...indented(rows)];
     });
   });
   const totals = programs.map((program) => {
@@ -73,9 +73,9 @@ export function renderRandomText(
 }
 
 /** What goes wrong, in one line. */
-function describeFailure(one: Case): string {
-  const { report, trouble, note } = one;
-  if (isDigestsFailure(one)) return caseSummary(one);
+function describeFailure(testCase: Case): string {
+  const { report, trouble, note } = testCase;
+  if (isDigestsFailure(testCase)) return caseSummary(testCase);
   if (trouble !== null) return visible(trouble.message);
   if (report === null) return visible(note ?? "");
   const first = report.first_divergence;
@@ -102,7 +102,17 @@ function commandOf(exam: Exam, flags: string): string {
 }
 
 function totalsOf(
-  { seed, runs, is_whole, agreed, both_failed, failure, differed, ways, found }: RandomExam,
+  {
+    seed,
+    runs,
+    is_whole,
+    agreed,
+    both_failed,
+    failure,
+    differed,
+    ways,
+    found: failingRuns,
+  }: RandomExam,
   paint: Paint,
 ): string {
   if (agreed + differed === 0) {
@@ -112,7 +122,10 @@ function totalsOf(
       paint,
     );
   }
-  const shown = found.length > 0 && found.length < ways ? `, ${found.length} of them above` : "";
+  const shown =
+    failingRuns.length > 0 && failingRuns.length < ways
+      ? `, ${failingRuns.length} of them above`
+      : "";
   const parts = [
     `${agreed} of ${plural(runs, "random run")} agree`,
     ...(differed === 0 ? [] : [`${differed} differ, in ${plural(ways, "way")}${shown}`]),

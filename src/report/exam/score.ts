@@ -60,7 +60,7 @@ const VERDICTS: Readonly<Record<Case["outcome"], ScenarioVerdict>> = {
 export function countKnownBugs({ bugs }: Score): { ruledOut: number; hidden: number; all: number } {
   const allowed = bugs.flatMap(({ not_forbidden = [] }) => not_forbidden);
   const count = (list: "ruled_out" | "possible" | "unobservable") =>
-    bugs.flatMap((one) => one[list] ?? []).filter((id) => !allowed.includes(id)).length;
+    bugs.flatMap((group) => group[list] ?? []).filter((id) => !allowed.includes(id)).length;
   const [ruledOut, hidden] = [count("ruled_out"), count("unobservable")];
   return { ruledOut, hidden, all: ruledOut + count("possible") + hidden };
 }

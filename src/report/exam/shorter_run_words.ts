@@ -62,7 +62,9 @@ export function describeActions(
     actions.toSorted((a, b) => isOwn(b) - isOwn(a)),
     ({ section }) => section,
   );
-  const silent = procedures.map((one) => `${one.name}: ${sectionOfProcedure(lab, one)}`);
+  const silent = procedures.map(
+    (procedure) => `${procedure.name}: ${sectionOfProcedure(lab, procedure)}`,
+  );
   const lines = [...groups].map(([section, [first, ...others]]) => {
     const more = others.length === 0 ? "" : `, and ${others.length} more`;
     return `${describeEventBriefly(lab, (first as StepAction).event)}${more}: ${section}`;

@@ -64,7 +64,7 @@ export function describeStateOnly(
     rule && rivals.length > 0
       ? { text: `${joinList(rivals, "or")}, in the same ${lab.step_name}` }
       : null,
-    ...procedures.map((one) => describeProcedure(lab, one)),
+    ...procedures.map((procedure) => describeProcedure(lab, procedure)),
     deadline && { text: describeDeadline(lab, deadline) },
     hidden && { text: describeHidden(hidden) },
     ...(isOfTimer ? [] : inputs),

@@ -14,8 +14,10 @@ export function withExamAnswer(exam: Exam): Exam & { answer: string } {
   return { program, lab, suite, answer: answerOf(exam), status: statusOf(exam), ...rest, cases };
 }
 
-function withCause(one: Case): Case {
-  return one.report ? { ...one, report: { ...one.report, cause: causeDocument(one.report) } } : one;
+function withCause(testCase: Case): Case {
+  return testCase.report
+    ? { ...testCase, report: { ...testCase.report, cause: causeDocument(testCase.report) } }
+    : testCase;
 }
 
 function answerOf(exam: Exam): string {

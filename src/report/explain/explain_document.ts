@@ -26,13 +26,13 @@ type ExplanationDocument = ExplainResponse["explanations"][number];
 
 /** Builds the response of `explain`. `origin` is the oracle's address; null for a local run. */
 export function explainResponse(
-  found: ProgramExplanation,
+  analysis: ProgramExplanation,
   versions: Versions,
   origin: string | null,
 ): ExplainResponse {
-  const { lab, extent, first_wrong, diagnosis, several, next } = found;
-  const explanations = explanationsOf(found);
-  const similar = similarDocument(found);
+  const { lab, extent, first_wrong, diagnosis, several, next } = analysis;
+  const explanations = explanationsOf(analysis);
+  const similar = similarDocument(analysis);
   const { scenarios, wrong_scenarios, whole } = extent;
   const status =
     explanations.length > 0
@@ -45,14 +45,14 @@ export function explainResponse(
   return {
     schema_version: SCHEMA_VERSION,
     status,
-    message: messageOf(status, explanations, found, similar !== null),
+    message: messageOf(status, explanations, analysis, similar !== null),
     lab: lab.id,
-    ...found.course,
+    ...analysis.course,
     seen: { scenarios, wrong_scenarios, whole },
     first_wrong: first_wrong && firstWrongDocument(first_wrong),
     explanations: explanations.slice(0, LIMITS.listed_classes),
     explanations_total: explanations.length,
-    closest: similar ?? (several?.closest ? closestDocument(found, several.closest) : null),
+    closest: similar ?? (several?.closest ? closestDocument(analysis, several.closest) : null),
     tried: {
       bugs: diagnosis?.tried.bugs ?? 0,
       changes: diagnosis?.tried.changes ?? 0,
@@ -71,16 +71,16 @@ function messageOf(
   { extent, lab, diagnosis }: ProgramExplanation,
   isSimilar: boolean,
 ): string {
-  const seen = `${plural(extent.scenarios, "scenario")} of ${lab.id}`;
+  const scope = `${plural(extent.scenarios, "scenario")} of ${lab.id}`;
   switch (status) {
     case "right":
-      return `nothing is wrong in ${seen}`;
+      return `nothing is wrong in ${scope}`;
     case "ask":
       return "more output of the program is needed: run it on the scenarios in `next`";
     case "unexplained":
       return isSimilar
-        ? `no cause found: a known bug reproduces every state seen in ${seen}, but not the messages`
-        : `no cause found for everything seen in ${seen}`;
+        ? `no cause found: a known bug reproduces every state seen in ${scope}, but not the messages`
+        : `no cause found for everything seen in ${scope}`;
     case "explained": {
       const [first] = explanations;
       const count = first?.changes.length ?? 1;
@@ -92,7 +92,7 @@ function messageOf(
           : `; ${plural(total - 1, "other explanation")} ${total === 2 ? "fits" : "fit"} as well`;
       const support = diagnosis?.findings[0]?.support;
       const tried = support?.kind === "evidence" ? support.extent.scenarios : extent.scenarios;
-      const where = tried < extent.scenarios ? `the ${tried} it was tried in, of ${seen}` : seen;
+      const where = tried < extent.scenarios ? `the ${tried} it was tried in, of ${scope}` : scope;
       return `${what} everything seen in ${where}${others}`;
     }
   }
@@ -122,36 +122,36 @@ function firstWrongDocument({
 }
 
 /** The single bugs and mutations that reproduce all output, followed by the combinations that do. */
-function explanationsOf(found: ProgramExplanation): ExplanationDocument[] {
-  const predicted = found.diagnosis?.foretold ?? null;
-  const singles = (found.diagnosis?.findings ?? []).flatMap((finding, index) =>
+function explanationsOf(analysis: ProgramExplanation): ExplanationDocument[] {
+  const predicted = analysis.diagnosis?.foretold ?? null;
+  const singles = (analysis.diagnosis?.findings ?? []).flatMap((finding, index) =>
     isReproducing(finding)
       ? [
           {
             certainty: finding.certainty as ExplanationDocument["certainty"],
             foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
-            changes: [explainedChange(found, finding)],
+            changes: [explainedChange(analysis, finding)],
             ...(finding.effects &&
-              effectsDocument(found.lab, finding.effects, finding.bugs, found.course)),
+              effectsDocument(analysis.lab, finding.effects, finding.bugs, analysis.course)),
           },
         ]
       : [],
   );
-  const sets = (found.several?.sets ?? [])
+  const sets = (analysis.several?.sets ?? [])
     .filter(isReproducing)
     .map(({ certainty, foretold, members }) => ({
       certainty: certainty as ExplanationDocument["certainty"],
       foretold: { ...foretold },
-      changes: members.map((one) => explainedChange(found, one)),
+      changes: members.map((hypothesis) => explainedChange(analysis, hypothesis)),
     }));
   return [...singles, ...sets];
 }
 
 function explainedChange(
   { lab, named }: ProgramExplanation,
-  one: Finding | Hypothesis,
+  cause: Finding | Hypothesis,
 ): ExplainedChange {
-  const { bugs = [], changes = [], changes_total = 0 } = named.get(one) ?? {};
+  const { bugs = [], changes = [], changes_total = 0 } = named.get(cause) ?? {};
   const { title, explanation, fix, difference } = describeBugsOrMutations(lab, { bugs, changes });
   const ruled = bugs.length === 0 ? changes[0] : changes.find(({ section }) => section !== null);
   return {
@@ -167,24 +167,24 @@ function explainedChange(
 }
 
 /** Known bugs that give every state of the program, but other messages; null if there are none. */
-function similarDocument(found: ProgramExplanation): ExplainResponse["closest"] {
-  const finding = found.diagnosis?.findings.find((one) => !isReproducing(one));
-  const set = found.several?.sets.find((one) => !isReproducing(one));
-  const isExplained = explanationsOf(found).length > 0;
+function similarDocument(analysis: ProgramExplanation): ExplainResponse["closest"] {
+  const finding = analysis.diagnosis?.findings.find((candidate) => !isReproducing(candidate));
+  const set = analysis.several?.sets.find((candidate) => !isReproducing(candidate));
+  const isExplained = explanationsOf(analysis).length > 0;
   if (isExplained || (finding === undefined && set === undefined)) return null;
   return {
     changes:
       finding === undefined
-        ? (set?.members ?? []).map((one) => explainedChange(found, one))
-        : [explainedChange(found, finding)],
+        ? (set?.members ?? []).map((hypothesis) => explainedChange(analysis, hypothesis))
+        : [explainedChange(analysis, finding)],
     sentence: `This ${SIMILAR_BUG_EVIDENCE}.`,
     has_other_events: true,
   };
 }
 
 function closestDocument(
-  found: ProgramExplanation,
-  { members, scenario, agreement, given, of }: ClosestSet,
+  analysis: ProgramExplanation,
+  { members, scenario, agreement, given: reproducedCount, of }: ClosestSet,
 ): NonNullable<ExplainResponse["closest"]> {
   const { step_name } = scenario.lab;
   const name = scenario.listed === null ? scenario.flags : `scenario ${scenario.listed.id}`;
@@ -194,8 +194,8 @@ function closestDocument(
       ? `${name} stays wrong`
       : `${name} is explained up to ${step_name} ${step - 1} (${agreeing} of ${total} states)`;
   return {
-    changes: members.map((one) => explainedChange(found, one)),
-    sentence: `Explains ${given} of ${plural(of, "failing scenario")}; ${there}.`,
+    changes: members.map((hypothesis) => explainedChange(analysis, hypothesis)),
+    sentence: `Explains ${reproducedCount} of ${plural(of, "failing scenario")}; ${there}.`,
     has_other_events: false,
   };
 }

@@ -12,17 +12,17 @@ import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_
 
 /** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
 export function summarizeExplanation(
-  found: ExplainResponse,
+  response: ExplainResponse,
   report: ExplainReport | null,
 ): ReportSummary {
-  const { status, explanations, explanations_total, closest, seen } = found;
+  const { status, explanations, explanations_total, closest, seen: observed } = response;
   const isOnly = explanations_total === 1;
-  const evidence = `This reproduces everything your program printed in ${plural(seen.scenarios, "scenario")}`;
+  const evidence = `This reproduces everything your program printed in ${plural(observed.scenarios, "scenario")}`;
   const fitting = explanations.map(({ certainty, changes, departure, harm }) => ({
     ...causeOfSet(changes),
     ...{ certainty, isOnly, evidence, departure, harm },
   }));
-  const causes = seen.scenarios === 1 ? fromOneScenario(fitting, report?.dump) : fitting;
+  const causes = observed.scenarios === 1 ? fromOneScenario(fitting, report?.dump) : fitting;
   const partial = closest && {
     ...causeOfSet(closest.changes),
     certainty: "consistent" as const,
@@ -54,7 +54,7 @@ export function collectLeadFacts(report: ExplainReport): LeadFacts {
 /** Collects the facts of `explain` that the rule in course/whose_rule.ts needs. */
 export function observationsOfExplain(
   lab: Lab,
-  { beyond_course, first_wrong: first, seen }: ExplainResponse,
+  { beyond_course, first_wrong: first, seen: observed }: ExplainResponse,
   report: ExplainReport | null,
 ): Observations {
   const divergences = report?.faults ?? [];
@@ -65,7 +65,7 @@ export function observationsOfExplain(
     beyond_course: isAfterHeal ? undefined : beyond_course,
     reports: [report?.dump],
     divergences,
-    failures: seen.wrong_scenarios,
+    failures: observed.wrong_scenarios,
     hasCrashed: report?.crash != null,
     hasOtherHash: report?.contract.broken.some(({ id }) => id === "dump") === true,
     hasInexcusableFinding: report !== null && hasInexcusableFinding(collectLeadFacts(report)),
@@ -78,8 +78,8 @@ function causeOfSet(
 ): Omit<Cause, "certainty" | "isOnly" | "evidence"> {
   const bugs = changes.map(({ bug }) => bug);
   const differences = changes.map(({ difference }) => difference);
-  const title = changes.map((one) => withoutFullStop(one.title)).join(" + ");
-  const explanation = changes.map((one) => one.explanation).join(" Also: ");
+  const title = changes.map((change) => withoutFullStop(change.title)).join(" + ");
+  const explanation = changes.map((change) => change.explanation).join(" Also: ");
   const isOfLayout = changes.every(({ changes: [first] }) => first?.of === "layout");
   return {
     id: changes.map(({ bug, changes: [first] }) => bug ?? first?.id).join("+"),

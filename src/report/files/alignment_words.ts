@@ -221,8 +221,8 @@ function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): stri
   return `${side(actual)} instead of ${side(expected)}`;
 }
 
-function reorderingDocument(found: Reordering): AlignmentDocument["reordered"][number] {
-  const { kind, path, order, names, places } = found;
+function reorderingDocument(reordering: Reordering): AlignmentDocument["reordered"][number] {
+  const { kind, path, order, names, places } = reordering;
   const count = order.length;
   const others = places > 1 ? ` (and so in ${places - 1} more ${kind})` : "";
   const isReverse = order.every((index, i) => index === count - 1 - i);

@@ -11,8 +11,8 @@ import { describeNote } from "./format_words.ts";
 
 type Files = NonNullable<Report["files"]>;
 
-export function binaryDocument(found: BinaryDiff): Partial<Files> {
-  const { format, sign, inner, diff, parseErrors, isSame } = found;
+export function binaryDocument(binaryDiff: BinaryDiff): Partial<Files> {
+  const { format, sign, inner, diff, parseErrors, isSame } = binaryDiff;
   const read = {
     format,
     recognised_by: sign,
@@ -20,7 +20,10 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
     ...(parseErrors.length > 0 && { faults: parseErrors.map(parseErrorDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
-  return { ...read, ...diffDocument(diff, 0, describeBinary(found), damageIn(found).length) };
+  return {
+    ...read,
+    ...diffDocument(diff, 0, describeBinary(binaryDiff), damageIn(binaryDiff).length),
+  };
 }
 
 /** The parse errors that indicate a damaged file. An exceeded limit only gets a note. */
@@ -29,16 +32,16 @@ function damageIn({ parseErrors }: BinaryDiff): FileParseError[] {
 }
 
 /** A sentence for each damaged file and each difference. */
-export function describeBinary(found: BinaryDiff): string[] {
-  const { diff, parseErrors, sameContent, hasSameEntries, format } = found;
-  const damage = damageIn(found);
+export function describeBinary(binaryDiff: BinaryDiff): string[] {
+  const { diff, parseErrors, sameContent, hasSameEntries, format } = binaryDiff;
+  const damage = damageIn(binaryDiff);
   // Omit the offset if the verdict line already has it, or if the difference is in an embedded file and so has no outer offset.
-  const describe = (one: Difference) => {
+  const describe = (difference: Difference) => {
     const isPlaced =
-      (one === diff.differences[0] && damage.length === 0) ||
-      one.innerOffsets ||
-      one.path.length === 0;
-    return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + describeDifference(one);
+      (difference === diff.differences[0] && damage.length === 0) ||
+      difference.innerOffsets ||
+      difference.path.length === 0;
+    return (isPlaced ? "" : `byte ${difference.offsets[1]}: `) + describeDifference(difference);
   };
   const each = diff.differences.map(describe);
   if (parseErrors.length > 0 && damage.length + each.length === 0) {

@@ -19,7 +19,7 @@ export function diffDocument(
   const besides_total = Math.max(0, diff.wrong + diff.orderOrFormCount + more - 1);
   return {
     ...(finding !== undefined && { finding, besides, besides_total }),
-    differences: diff.differences.map((one) => differenceDocument(one, before)),
+    differences: diff.differences.map((difference) => differenceDocument(difference, before)),
     unlisted: diff.total - diff.differences.length,
     ...(diff.floats !== null && { floats: floatsDocument(diff.floats) }),
   };

@@ -34,26 +34,32 @@ export interface DifferenceRows {
 }
 
 export function differenceRows(diff: Diff): DifferenceRows {
-  const rows = diff.differences.map((one) => rowOf(one, diff.differences));
+  const rows = diff.differences.map((difference) => rowOf(difference, diff.differences));
   return { rows, more: diff.total - rows.length, sentences: describeDiff(diff).length };
 }
 
 /** For each difference, the name for --ignore that hides it; null if that would hide more. */
 export function ignorableNames({ differences, total }: Diff): (string | null)[] {
-  return differences.map((one) => {
-    if (one.form !== null) return one.form;
-    const kind = wildcardPath(one.path);
+  return differences.map((difference) => {
+    if (difference.form !== null) return difference.form;
+    const kind = wildcardPath(difference.path);
     const member = kind.slice(0, kind.findLastIndex((step) => "name" in step) + 1);
     // --ignore can't name a list's order, or just the elements that one file lacks.
     const isElement = member.length < kind.length;
-    if (kind.length === 0 || one.what === "moved" || (isElement && one.what !== "changed"))
+    if (
+      kind.length === 0 ||
+      difference.what === "moved" ||
+      (isElement && difference.what !== "changed")
+    )
       return null;
     // In a list, a name covers many places, and these may have differences that are only counted.
     if (kind.some((step) => "any" in step) && total > differences.length) return null;
     const isHidden = ({ path }: Difference) =>
       path.length >= member.length &&
       wildcardPath(path).every((step, i) => isSameStep(step, member[i] ?? step));
-    return differences.some((other) => other !== one && isHidden(other)) ? null : pathText(kind);
+    return differences.some((other) => other !== difference && isHidden(other))
+      ? null
+      : pathText(kind);
   });
 }
 
@@ -76,7 +82,7 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
     ]),
     describeLookAlike(difference, all) ?? "",
   ];
-  const remark = remarks.filter((one) => one !== "").join(", ");
+  const remark = remarks.filter((text) => text !== "").join(", ");
   return {
     path: isAllLines(path) ? "the lines" : describePlace(path),
     expected: difference.expected && right + first,

@@ -34,15 +34,21 @@ export function describeDiff(
   if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
     const subject = `the spelling of ${first.region === "lead" ? "the name " : ""}${describePlace(first.path)}`;
     const form = first.order ? describeReordering(first, false) : describeSpelling(first, subject);
-    return [`the values are the same, but ${form}`, ...rest.map((one) => describe(one))];
+    return [
+      `the values are the same, but ${form}`,
+      ...rest.map((difference) => describe(difference)),
+    ];
   }
   const advised = differences.find(({ what }) => what === "moved");
   const advice = advised?.order ? adviceOn(advised.order) : "";
-  return differences.flatMap((one) => [
-    [describe(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
+  return differences.flatMap((difference) => [
+    [
+      describe(difference) + (difference === advised ? advice : ""),
+      describeLookAlike(difference, differences),
+    ]
       .filter(Boolean)
       .join("; "),
-    ...(describeOthers(one) ?? []),
+    ...(describeOthers(difference) ?? []),
   ]);
 }
 
@@ -207,12 +213,12 @@ function describeMetadata(difference: Difference): string {
 
 /** Shortens comma-separated values, such as three timestamps, to their first item and the first item that differs. */
 function firstPhrases(texts: readonly [string, string]): [string, string] {
-  const [one = [], other = []] = texts.map((text) =>
+  const [partsA = [], partsB = []] = texts.map((text) =>
     /^["…]/.test(text) ? [text] : text.split(", "),
   );
-  const at = [...one, ""].findIndex((phrase, i) => phrase !== other[i]);
+  const at = [...partsA, ""].findIndex((phrase, i) => phrase !== partsB[i]);
   const shown = (all: string[]) => all.filter((_, i) => i === 0 || i === at).join(", ");
-  return [shown(one), shown(other)];
+  return [shown(partsA), shown(partsB)];
 }
 
 function isEntry(step: Step | undefined): boolean {

@@ -33,12 +33,12 @@ export function describeAlikeNames(
 }
 
 /** Prepares two texts for printing side by side. If they look alike, differing non-ASCII characters are shown as code points. */
-export function disambiguate([one = "", other = ""]: readonly string[]): [string, string] {
-  return appearanceOf(one) === appearanceOf(other) ? withCodePoints(one, other) : [one, other];
+export function disambiguate([a = "", b = ""]: readonly string[]): [string, string] {
+  return appearanceOf(a) === appearanceOf(b) ? withCodePoints(a, b) : [a, b];
 }
 
-function withCodePoints(one: string, other: string): [string, string] {
-  const [before, after] = commonAffixLengths([...one], [...other]);
+function withCodePoints(a: string, b: string): [string, string] {
+  const [before, after] = commonAffixLengths([...a], [...b]);
   const spelled = (text: string) =>
     [...text]
       .map((character, i, { length }) => {
@@ -47,7 +47,7 @@ function withCodePoints(one: string, other: string): [string, string] {
         return `‹U+${digits.padStart(4, "0")}›`;
       })
       .join("");
-  return [spelled(one), spelled(other)];
+  return [spelled(a), spelled(b)];
 }
 
 /** The lengths of two lists' common prefix and common suffix, which don't overlap. */

@@ -160,9 +160,9 @@ function elementsOf(
   return {
     total: keyed.total,
     first: first && firstKeyedPath(keyed, first),
-    differences: keyed.differences.map((one) => {
-      const { what, path, expected, actual } = one;
-      return { what, path, expected, actual, description: describeDifference(one) };
+    differences: keyed.differences.map((difference) => {
+      const { what, path, expected, actual } = difference;
+      return { what, path, expected, actual, description: describeDifference(difference) };
     }),
     reordered: [...keyed.reordered],
   };
@@ -204,7 +204,7 @@ function firstDivergence({
     offset,
     offset_hex: hexOffset(offset),
     field_offset: first.field_offset + base,
-    context: first.context.map((one) => ({ ...one, offset: one.offset + base })),
+    context: first.context.map((hexRow) => ({ ...hexRow, offset: hexRow.offset + base })),
   };
   if (wrong !== null) return { ...moved, type: wrong.type };
   if (text?.hasOtherEncoding && text.contents[0].encoding !== text.contents[1].encoding) {
@@ -224,12 +224,12 @@ function firstDivergence({
     : moved;
 }
 
-function movedDifferences(found: Report["differences"], base: number): Report["differences"] {
-  if (found === null || base === 0) return found;
-  const groups = found.groups.map((group) => ({
+function movedDifferences(differences: Report["differences"], base: number): Report["differences"] {
+  if (differences === null || base === 0) return differences;
+  const groups = differences.groups.map((group) => ({
     ...group,
     first_offset: group.first_offset + base,
     fields: group.fields.map((field) => ({ ...field, offset: field.offset + base })),
   }));
-  return { ...found, groups };
+  return { ...differences, groups };
 }

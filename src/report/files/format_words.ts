@@ -15,33 +15,33 @@ type Files = NonNullable<Report["files"]>;
 
 /** The report members for the first difference and the remaining ones. */
 export function formatDocument(
-  found: FormatDiff | null,
+  formatDiff: FormatDiff | null,
   verdict: Report["verdict"],
 ): Partial<Files> {
-  if (found === null) return {};
-  const { format, diff, contents, hasOtherEncoding, start } = found;
-  if (found.isSame) return { format, finding: "everything that is compared agrees" };
+  if (formatDiff === null) return {};
+  const { format, diff, contents, hasOtherEncoding, start } = formatDiff;
+  if (formatDiff.isSame) return { format, finding: "everything that is compared agrees" };
   if (verdict === "truncated" || verdict === "trailing-bytes") {
     // The sizes alone describe these cases.
     const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
-    const isUnreported = found.places !== null && (start !== null || isEmpty);
+    const isUnreported = formatDiff.places !== null && (start !== null || isEmpty);
     if (diff.total === 0 || isUnreported) return { format, besides: [] };
   }
   if (diff.total === 0 && !hasOtherEncoding) {
     const finding = "only white space between the values of the JSON differs";
     return { format, finding, besides: [], besides_total: 0, only_space: true };
   }
-  const broken = leadingParseError(found);
+  const broken = leadingParseError(formatDiff);
   const reported = [
     ...(broken === null ? [] : [describeInvalidJson(broken)]),
-    ...describeDiff(reportedDifferences(found)),
+    ...describeDiff(reportedDifferences(formatDiff)),
     ...(hasOtherEncoding ? [describeEncoding(...contents)] : []),
   ];
   const more = Number(broken !== null) + Number(hasOtherEncoding);
   return {
     format,
     ...diffDocument(diff, start?.offset, reported, more),
-    ...varyingDocument(found),
+    ...varyingDocument(formatDiff),
   };
 }
 
@@ -51,9 +51,9 @@ export function formatDocument(
  */
 export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
   const areRuns = format === "text" && diff.differences.every(({ order }) => order === null);
-  const differences = diff.differences.map((one) => {
-    if (start !== null) return { ...one, count: 1, others: [] };
-    return areRuns ? { ...one, others: [] } : one;
+  const differences = diff.differences.map((difference) => {
+    if (start !== null) return { ...difference, count: 1, others: [] };
+    return areRuns ? { ...difference, others: [] } : difference;
   });
   return { ...diff, differences };
 }
@@ -70,24 +70,30 @@ function describeEncoding(expected: Content, actual: Content): string {
 }
 
 /** Reports what would still differ if the user ignored varying parts such as timestamps. */
-function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
-  const { places, start } = found;
+function varyingDocument(formatDiff: FormatDiff): Pick<Files, "varying"> {
+  const { places, start } = formatDiff;
   if (!places?.varying) return {};
   const { grouped, varying, firstOther } = places;
   return {
     varying: {
       names: [...grouped],
       lines: start === null ? varying : null,
-      first_other_line: start === null && firstOther ? lineNumberAt(found, firstOther) : null,
+      first_other_line: start === null && firstOther ? lineNumberAt(formatDiff, firstOther) : null,
     },
   };
 }
 
-function describeInvalidJson({ file, found, before, line, column }: BrokenJson): string {
+function describeInvalidJson({
+  file,
+  found: unexpected,
+  before,
+  line,
+  column,
+}: BrokenJson): string {
   const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
-  if (found === null) return `${invalid}: it ends too early`;
+  if (unexpected === null) return `${invalid}: it ends too early`;
   const after = before === null ? "" : ` after ${quoted(before)}`;
-  return `${invalid}: unexpected ${quoted(found)}${after} in line ${line}, column ${column}`;
+  return `${invalid}: unexpected ${quoted(unexpected)}${after} in line ${line}, column ${column}`;
 }
 
 /** Describes the first difference if it is a reordering; otherwise null. */
@@ -99,11 +105,11 @@ export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["or
 }
 
 /** Notes and caveats on how the files were compared. */
-export function formatNotes(found: FormatDiff | null): string[] {
-  if (found === null) return [];
-  const { format, diff, notes, broken } = found;
+export function formatNotes(formatDiff: FormatDiff | null): string[] {
+  if (formatDiff === null) return [];
+  const { format, diff, notes, broken } = formatDiff;
   const isJson = format === "json";
-  const isNoted = broken !== null && leadingParseError(found) === null;
+  const isNoted = broken !== null && leadingParseError(formatDiff) === null;
   return [
     ...formNotes(diff),
     ...floatNotes(diff),
@@ -136,7 +142,7 @@ export function describeNote(note: FormatNote): string {
         ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
         : `neither file has ${note.name}`;
     case "ambiguous-table":
-      return `compared by lines: the table's separator may be ${note.separators.map((one) => quoted(one)).join(" or ")}; a header of plain names would tell`;
+      return `compared by lines: the table's separator may be ${note.separators.map((separator) => quoted(separator)).join(" or ")}; a header of plain names would tell`;
     case "too-deep":
       return "compared as text: the JSON is nested too deep to compare its values";
     case "given-up":

@@ -21,7 +21,7 @@ export function layoutDocument({ reported, resized, distances }: LayoutFindings)
   const [finding = "", ...besides] = reported.differences.map(describeField);
   return {
     ...(reported.isReordered && { finding, besides, besides_total: reported.total - 1 }),
-    differences: reported.differences.map((one) => differenceDocument(one, 0)),
+    differences: reported.differences.map((difference) => differenceDocument(difference, 0)),
     ...(distances?.floats && { floats: floatsDocument(distances.floats) }),
   };
 }

@@ -77,14 +77,16 @@ function* rowsOfNode(
     // A container's own bytes are those before its first child.
     const end = Math.max(row.start, tree.lead(parts[0] as number));
     if (style) yield { ...row, end, kind: "value", value };
-    const seen = new Map<string, number>();
+    const nameCounts = new Map<string, number>();
     const wrapped =
       node === tree.root && wrappedContentKind([tree]) !== null
         ? memberOf(tree, node, CONTENT)
         : NONE;
     for (const [i, part] of parts.entries()) {
       const step =
-        shape === "list" ? stepToElement(tree, node, part, i) : stepToMember(tree.name(part), seen);
+        shape === "list"
+          ? stepToElement(tree, node, part, i)
+          : stepToMember(tree.name(part), nameCounts);
       const isWrapped = part === wrapped;
       yield* rowsOfNode(file, inside, tree, part, isWrapped ? path : [...path, step]);
     }
@@ -97,9 +99,9 @@ function stepToElement(tree: BinaryTree, list: number, part: number, index: numb
   return key === undefined || member === NONE ? { index } : { key, value: tree.show(member) };
 }
 
-function stepToMember(name: string, seen: Map<string, number>): Step {
-  const repeat = seen.get(name) ?? 0;
-  seen.set(name, repeat + 1);
+function stepToMember(name: string, nameCounts: Map<string, number>): Step {
+  const repeat = nameCounts.get(name) ?? 0;
+  nameCounts.set(name, repeat + 1);
   return { name, repeat };
 }
 
@@ -156,7 +158,9 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
 export function listParseErrors(file: OpenedFile): string[] {
   const hasParseError = ({ read, packed }: OpenedFile): boolean =>
     read?.tree.parseError != null ||
-    [...packed.values()].some((one) => one instanceof DecodeError || hasParseError(one));
+    [...packed.values()].some(
+      (innerFile) => innerFile instanceof DecodeError || hasParseError(innerFile),
+    );
   const parseErrors: string[] = [];
   for (const row of hasParseError(file) ? rowsOf(file) : [])
     if (row.kind === "fault") parseErrors.push(describeRow(row));

@@ -126,10 +126,10 @@ function evidenceOf(
   // After inserted or lost bytes, values mean nothing.
   if (alignment !== null || !/^[usi]\d/.test(first.type ?? "")) return null;
   const list = differences.groups.flatMap(({ kind, fields }) =>
-    fields.map((one) => ({
+    fields.map((field) => ({
       name: kind,
-      expected: `${one.expected_value}`,
-      actual: `${one.actual_value}`,
+      expected: `${field.expected_value}`,
+      actual: `${field.actual_value}`,
     })),
   );
   return { list, isAll: list.length === differences.fields };
@@ -145,7 +145,8 @@ function isOffByOne({ expected, actual }: WrongValue): boolean {
 export function describeOffByOne(report: Report, text: FormatDiff | null): string | null {
   const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
   const name = list.every(isOffByOne) ? null : list[0]?.name;
-  const values = name === null ? list : list.filter((one) => name && one.name === name);
+  const values =
+    name === null ? list : list.filter((wrongValue) => name && wrongValue.name === name);
   const count = values.length;
   // Among other differences, a single number is too likely to be off by one by chance.
   if (count < (name === null ? 1 : 2) || !values.every(isOffByOne)) return null;

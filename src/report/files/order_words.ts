@@ -36,7 +36,9 @@ export function orderDocument(
     }
     case "elements": {
       const { path, key, count, isSame, isSorted, sortedBy } = moved;
-      const wrong = keyed?.differences.find((one) => one.path.endsWith(`].${sortedBy}`));
+      const wrong = keyed?.differences.find((difference) =>
+        difference.path.endsWith(`].${sortedBy}`),
+      );
       if (wrong !== undefined) {
         const description = `${describeDifference(wrong)}, which changes the order of ${path}`;
         return { of: path, count, wrong: wrong.path, description };

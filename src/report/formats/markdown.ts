@@ -77,7 +77,7 @@ function table(
   isFirst = (_index: number) => true,
 ): string {
   if (cells.length === 0) return "";
-  const line = (one: readonly string[]): string => `| ${one.join(" | ")} |`;
+  const line = (rowCells: readonly string[]): string => `| ${rowCells.join(" | ")} |`;
   const rows = cells.map(line);
   const order = [...rows.keys()].sort((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
   let left = TABLE_BYTES;
@@ -98,13 +98,13 @@ function table(
   return lines.join("\n");
 }
 
-function row(one: CaseRow): string[] {
-  const place = shownDivergence(one.report);
-  const cells = [code(shownName(one.name)), describeOutcome(one), place?.offset ?? ""];
+function row(testCase: CaseRow): string[] {
+  const place = shownDivergence(testCase.report);
+  const cells = [code(shownName(testCase.name)), describeOutcome(testCase), place?.offset ?? ""];
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
-  cells.push(code(one.cause));
+  cells.push(code(testCase.cause));
   return cells;
 }
 
@@ -124,8 +124,8 @@ function details(bad: readonly CaseRow[], bytes: number): string[] {
   const blocks: string[] = [];
   let left = bytes;
   let tooLong = 0;
-  for (const one of bad.slice(0, FULL_REPORTS)) {
-    const block = report(one);
+  for (const testCase of bad.slice(0, FULL_REPORTS)) {
+    const block = report(testCase);
     const size = utf8Length(block) + 2;
     if (size > left) {
       tooLong++;
@@ -154,12 +154,12 @@ export function fenced(text: string, language = "text"): string {
 }
 
 /** A collapsible report. Everything between `<details>` and the blank line is parsed as HTML (CommonMark 4.6, condition 6). */
-function report(one: CaseRow): string {
+function report(testCase: CaseRow): string {
   return [
     "<details>",
-    `<summary><code>${escapeHtml(`${shownName(one.name)}: ${one.reason}`)}</code></summary>`,
+    `<summary><code>${escapeHtml(`${shownName(testCase.name)}: ${testCase.reason}`)}</code></summary>`,
     "",
-    fenced(detailedRowLines(one).join("\n")),
+    fenced(detailedRowLines(testCase).join("\n")),
     "",
     "</details>",
   ].join("\n");

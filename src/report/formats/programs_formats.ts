@@ -16,7 +16,10 @@ export const PROGRAMS_FORMATS: Readonly<
 > = {
   text: (value) => renderProgramsText(value),
   json(value) {
-    const programs = value.programs.map((one) => ({ ...one, exam: withExamAnswer(one.exam) }));
+    const programs = value.programs.map((program) => ({
+      ...program,
+      exam: withExamAnswer(program.exam),
+    }));
     return `${JSON.stringify({ ...value, programs }, null, 2)}\n`;
   },
   markdown: (value) => renderMarkdown(chooseAnswers(value)),

@@ -45,7 +45,7 @@ export function renderProgramsHtml(programs: readonly Answer[]): string {
       filter,
       `<div class="matrix">${table(
         heads,
-        cases.map((one) => row(one, programs)),
+        cases.map((sharedCase) => row(sharedCase, programs)),
       )}</div>`,
       ...programs.map(
         (answer) =>
@@ -57,7 +57,7 @@ export function renderProgramsHtml(programs: readonly Answer[]): string {
 }
 
 function allPassed({ results }: SharedCase): boolean {
-  return results.every((one) => one?.outcome === "passed");
+  return results.every((testCase) => testCase?.outcome === "passed");
 }
 
 function totals(answer: Answer): string {
@@ -67,22 +67,22 @@ function totals(answer: Answer): string {
 }
 
 function row(shared: SharedCase<CaseRow>, programs: readonly Answer[]): string {
-  const cells = shared.results.map((one, i) => cell(one, (programs[i] as Answer).exam));
+  const cells = shared.results.map((testCase, i) => cell(testCase, (programs[i] as Answer).exam));
   const state = allPassed(shared) ? ' class="right"' : "";
   return `<tr${state}><th scope="row">${escapeHtml(shownName(shared.name))}</th>${cells.join("")}</tr>`;
 }
 
-function cell(one: CaseRow | null, exam: Exam): string {
-  if (one === null) return "<td>not run</td>";
-  if (!one.isFailing) {
-    return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escapeHtml(describeOutcome(one))}</td>`;
+function cell(testCase: CaseRow | null, exam: Exam): string {
+  if (testCase === null) return "<td>not run</td>";
+  if (!testCase.isFailing) {
+    return `<td${testCase.outcome === "passed" ? ' class="ok"' : ""}>${escapeHtml(describeOutcome(testCase))}</td>`;
   }
-  const command = one.report === null ? one.rerun : commandOfCase(exam, one);
+  const command = testCase.report === null ? testCase.rerun : commandOfCase(exam, testCase);
   const parts = [
-    `<p>${escapeHtml(one.reason)}</p>`,
-    ...rowHints(one).map((hint) => `<p>${escapeHtml(hint)}</p>`),
+    `<p>${escapeHtml(testCase.reason)}</p>`,
+    ...rowHints(testCase).map((hint) => `<p>${escapeHtml(hint)}</p>`),
     `<pre>${escapeHtml(command)}</pre>`,
   ];
-  const field = shownDivergence(one.report)?.field ?? describeOutcome(one);
+  const field = shownDivergence(testCase.report)?.field ?? describeOutcome(testCase);
   return `<td class="bad"><details><summary>${escapeHtml(field)}</summary>${parts.join("")}</details></td>`;
 }

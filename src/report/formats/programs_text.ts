@@ -44,7 +44,7 @@ export function programsTable(programs: Programs): string[][] {
   const cases = sharedCases(programs.map(({ exam }) => exam.cases));
   const listed =
     cases.length > LISTED_CASES
-      ? cases.filter(({ results }) => results.some((one) => one?.outcome !== "passed"))
+      ? cases.filter(({ results }) => results.some((testCase) => testCase?.outcome !== "passed"))
       : cases;
   if (listed.length === 0) return [];
   return [
@@ -53,11 +53,11 @@ export function programsTable(programs: Programs): string[][] {
   ];
 }
 
-function cell(one: Case | null): string {
-  if (one === null) return "not run";
-  const { report } = one;
+function cell(testCase: Case | null): string {
+  if (testCase === null) return "not run";
+  const { report } = testCase;
   const offset = report?.first_divergence
     ? offsetInFiles(report, report.first_divergence)
     : undefined;
-  return `${describeOutcome(one)}${offset === undefined ? "" : `, byte ${offset}`}`;
+  return `${describeOutcome(testCase)}${offset === undefined ? "" : `, byte ${offset}`}`;
 }

@@ -15,11 +15,11 @@ type Diagnostic = Readonly<Record<string, string | number | readonly string[] | 
 export function renderTap(answers: readonly Answer[]): string {
   const { rows, failures, totals } = mergeAnswers(answers);
   const points = [
-    ...rows.map((one) => ({
-      isOk: one.outcome === "passed",
-      name: shownName(one.name),
-      directive: one.outcome === "known-failing" ? " # TODO known failing" : "",
-      diagnostic: one.outcome === "passed" ? null : diagnostic(one),
+    ...rows.map((row) => ({
+      isOk: row.outcome === "passed",
+      name: shownName(row.name),
+      directive: row.outcome === "known-failing" ? " # TODO known failing" : "",
+      diagnostic: row.outcome === "passed" ? null : diagnostic(row),
     })),
     ...failures.map(({ kind, name, message }) => ({
       isOk: false,
@@ -46,21 +46,21 @@ function description(name: string): string {
   return name.replaceAll("\\", "\\\\").replaceAll("#", "\\#");
 }
 
-function diagnostic(one: CaseRow): Diagnostic {
-  const { outcome, report, trouble } = one;
+function diagnostic(row: CaseRow): Diagnostic {
+  const { outcome, report, trouble } = row;
   const place = shownDivergence(report);
   return {
-    message: one.reason,
+    message: row.reason,
     outcome,
     trouble: trouble?.kind ?? null,
-    verdict: one.verdict,
+    verdict: row.verdict,
     offset: report?.first_divergence?.offset ?? null,
     field: place?.field ?? null,
     expected: place?.expected ?? null,
     actual: place?.actual ?? null,
-    reproduced_by: one.cause || null,
-    command: one.rerun,
-    text: outcome === "failed" || outcome === "trouble" ? rowLines(one) : null,
+    reproduced_by: row.cause || null,
+    command: row.rerun,
+    text: outcome === "failed" || outcome === "trouble" ? rowLines(row) : null,
   };
 }
 

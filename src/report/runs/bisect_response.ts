@@ -105,8 +105,8 @@ export function bisectResponse(
   versions: Versions,
   origin: string | null,
 ): BisectResponse {
-  const found = finding.kind === "divergence" ? finding : null;
-  const marks = found ? courseMarkOfState(scenario, found.step) : {};
+  const divergence = finding.kind === "divergence" ? finding : null;
+  const marks = divergence ? courseMarkOfState(scenario, divergence.step) : {};
   return {
     schema_version: SCHEMA_VERSION,
     status: finding.kind === "agreement" ? "match" : finding.kind,
@@ -124,25 +124,25 @@ export function bisectResponse(
             command: hashCommand(scenario, finding.step, of),
           }
         : null,
-    first_divergence: found &&
+    first_divergence: divergence &&
       divergent && {
-        step: found.step,
+        step: divergence.step,
         expected_sha256: divergent.state.expected,
         actual_sha256: divergent.state.sha256,
-        agrees_again: found.agrees_again,
-        is_first: found.is_first,
+        agrees_again: divergence.agrees_again,
+        is_first: divergence.is_first,
       },
     account: divergent && stepSummaryDocument(divergent.account),
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
     versions,
     reproduce: {
       ...(origin !== null && { origin }),
-      program: found && stateCommand(scenario, found.step, of),
+      program: divergence && stateCommand(scenario, divergence.step, of),
       curl:
-        found && of === "dump" && origin !== null
+        divergence && of === "dump" && origin !== null
           ? postCommand(
               "dump.bin",
-              `${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: found.step })}`,
+              `${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: divergence.step })}`,
             )
           : null,
     },
@@ -173,9 +173,9 @@ function describeFinding(
         ? `the states after all ${steps} ${step_name}s are correct`
         : `the state after the last ${step_name} is correct, and so is every other that was sent`;
     case "divergence": {
-      const found = `the first state that is wrong is the one after ${step_name} ${finding.step}`;
+      const sentence = `the first state that is wrong is the one after ${step_name} ${finding.step}`;
       // Each question halves what is left, assuming that a wrong state stays wrong.
-      const first = finding.is_first ? found : `${found}, if a wrong state stays wrong`;
+      const first = finding.is_first ? sentence : `${sentence}, if a wrong state stays wrong`;
       if (finding.agrees_again === null) return first;
       const doubt = finding.is_first ? "" : `, so an earlier ${step_name} may be wrong too`;
       return `${first}; ${step_name} ${finding.agrees_again} is correct again${doubt}`;
@@ -186,13 +186,13 @@ function describeFinding(
 /** Renders the response as text that ends with a newline. */
 export function renderBisectResponse(
   { lab }: Scenario,
-  found: BisectResponse,
+  response: BisectResponse,
   isDetailed = false,
 ): string {
-  const { status, message, known, next, diagnosis, account, reproduce } = found;
-  const { first_divergence: first, versions } = found;
+  const { status, message, known, next, diagnosis, account, reproduce } = response;
+  const { first_divergence: first, versions } = response;
   const right = known.filter(({ agrees }) => agrees).length;
-  const summary = withWhoseRule(summarizeDiagnosis(diagnosis, "these states", false), found);
+  const summary = withWhoseRule(summarizeDiagnosis(diagnosis, "these states", false), response);
   const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
   const groups = [
     [
@@ -218,5 +218,5 @@ export function renderBisectResponse(
     ]),
   ];
   const below = textOf(groups, { isDetailed, origin: reproduce.origin });
-  return `${status.toUpperCase()}  ${describeSubject(found)}: ${message}\n${below}`;
+  return `${status.toUpperCase()}  ${describeSubject(response)}: ${message}\n${below}`;
 }

@@ -280,10 +280,12 @@ function legendOf({ lab }: Scenario, window: TraceWindow, mark: number | null): 
   const { columns, state, message_types } = lab.scope;
   const column = columns.findIndex(({ name }) => name === state);
   const values = columns[column]?.values ?? [];
-  const seen = new Set(window.states.flatMap((rows) => rows.map((row) => String(row[column]))));
+  const drawnStates = new Set(
+    window.states.flatMap((rows) => rows.map((row) => String(row[column]))),
+  );
   const items: LegendItem[] = [];
   for (const value of values) {
-    if (!seen.has(value)) continue;
+    if (!drawnStates.has(value)) continue;
     const colour = colourOfState(lab.scope, value);
     items.push({ swatch: `<path class="s${colour}" d="M0 0H24"/>`, text: value });
   }
@@ -303,8 +305,8 @@ function legendOf({ lab }: Scenario, window: TraceWindow, mark: number | null): 
   for (const [number, timer] of timerNames(window.events).entries()) {
     items.push({ swatch: timerShape(number, 16, 11), text: `${timer} timer` });
   }
-  for (const one of legendMarks(lab, window)) {
-    items.push({ swatch: markShape(16, -12, one), text: one.legend });
+  for (const eventMark of legendMarks(lab, window)) {
+    items.push({ swatch: markShape(16, -12, eventMark), text: eventMark.legend });
   }
   items.push({ swatch: '<circle class="change" cx="16" cy="0" r="3"/>', text: "state changes" });
   if (mark !== null) {

@@ -25,7 +25,9 @@ function describeEventDifference(
   right: EventRecord | null,
   wrong: EventRecord | null,
 ): string {
-  const [expected, actual] = [right, wrong].map((one) => one && describeEventBriefly(lab, one));
+  const [expected, actual] = [right, wrong].map(
+    (event) => event && describeEventBriefly(lab, event),
+  );
   if (wrong === null) return `An event is missing: ${expected}.`;
   if (right === null) return `It has an extra event: ${actual}.`;
   const member = expected === actual ? firstDifferingMember(right, wrong) : null;

@@ -71,15 +71,17 @@ export function describeClues(
 ): string[] {
   const member = members[0]?.member.replace(/^contents\./, "");
   const equal = (kind: "message" | "state", whose: string): string[] => {
-    const places = clues.flatMap((one) => (one.kind === kind ? [one] : []));
+    const places = clues.flatMap((clue) => (clue.kind === kind ? [clue] : []));
     const names = places.map(({ name }) => name).join(" and ");
     return places
       .slice(0, 1)
       .map(({ value }) => `you sent ${value}, the same as ${names} of ${whose}`);
   };
   return [
-    ...clues.flatMap((one) =>
-      one.kind === "off" ? `your value for ${member} is 1 too ${one.by > 0 ? "high" : "low"}` : [],
+    ...clues.flatMap((clue) =>
+      clue.kind === "off"
+        ? `your value for ${member} is 1 too ${clue.by > 0 ? "high" : "low"}`
+        : [],
     ),
     ...equal("message", `the incoming ${cause.event?.["type"]}`),
     ...equal("state", `a correct ${scope.row_name} ${when}`),

@@ -13,10 +13,10 @@ const schemas = new WeakMap<Lab, z.ZodType>();
 export function eventLineSchema(lab: Lab): z.ZodType {
   const known = schemas.get(lab);
   if (known !== undefined) return known;
-  const own = ownEventSchemas(lab, tick, node);
+  const labEventSchemas = ownEventSchemas(lab, tick, node);
   const timer = z.strictObject({ kind: z.literal("timer"), tick, node, timer: z.string() });
   const schema = z
-    .union([...(lab.messages ?? []).map(messageSchema), timer, ...own])
+    .union([...(lab.messages ?? []).map(messageSchema), timer, ...labEventSchemas])
     .meta({ id: `EventLine_${lab.id}` });
   schemas.set(lab, schema);
   return schema;

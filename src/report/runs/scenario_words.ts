@@ -50,7 +50,9 @@ export function shownFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): 
   return Object.entries(lab.parameters)
     .filter(([, { required }]) => required)
     .map(([name, { flag }]) => {
-      const value = shown.find((one) => one.name === name && !one.is_lower_bound)?.value;
+      const value = shown.find(
+        (inferred) => inferred.name === name && !inferred.is_lower_bound,
+      )?.value;
       return `${flag} ${value ?? name.toUpperCase()}`;
     })
     .join(" ");

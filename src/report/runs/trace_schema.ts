@@ -42,8 +42,12 @@ function eventSchemaOf(lab: Lab): z.ZodType {
 /** The schemas of the events that a lab declares. */
 export function ownEventSchemas({ events }: Lab, tick: z.ZodType, node: z.ZodType) {
   return events.map(({ kind, description, members }) => {
-    const own = Object.fromEntries(members.map((member) => [member.name, memberSchema(member)]));
-    return z.strictObject({ kind: z.literal(kind), tick, node, ...own }).describe(description);
+    const fieldSchemas = Object.fromEntries(
+      members.map((member) => [member.name, memberSchema(member)]),
+    );
+    return z
+      .strictObject({ kind: z.literal(kind), tick, node, ...fieldSchemas })
+      .describe(description);
   });
 }
 

@@ -36,7 +36,7 @@ export function block(label: string, ...lines: readonly (string | null | undefin
 }
 
 export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
-  return blocks.map((one) => (isDetail ? { ...one, isDetail } : one));
+  return blocks.map((source) => (isDetail ? { ...source, isDetail } : source));
 }
 
 /** A list that is cut to `max` lines, except with `--details`. */
@@ -53,7 +53,8 @@ export function truncatedBlocks(label: string, lines: readonly string[], max: nu
 /** The blocks of a short report, or of one with details. */
 export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block[] {
   return blocks.filter(
-    (one) => one.lines.length > 0 && !(isDetailed ? one.isSummary : one.isDetail),
+    (candidate) =>
+      candidate.lines.length > 0 && !(isDetailed ? candidate.isSummary : candidate.isDetail),
   );
 }
 

@@ -107,7 +107,7 @@ export function folderCommand(
     ...(reference === null ? [] : [["reference", reference]]),
     ["program", program],
     ...(steps === null ? [] : [["steps", steps]]),
-    ...ignored.map((one) => ["ignore", one]),
+    ...ignored.map((field) => ["ignore", field]),
     ...others.map(({ name, value }) => [name, value]),
   ].map(([option = "", value = ""]) => quotedOption(option, value));
   const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();

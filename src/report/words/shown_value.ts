@@ -29,8 +29,8 @@ export function describePair(actual: string, expected: string, verb = "is"): str
 }
 
 /** Two values, cut around their first difference if one has more than `max` characters. */
-export function partsThatDiffer(one: string, other: string, max: number): [string, string] {
-  const [first, second] = [[...one], [...other]];
+export function partsThatDiffer(a: string, b: string, max: number): [string, string] {
+  const [first, second] = [[...a], [...b]];
   const differing = first.findIndex((character, i) => character !== second[i]);
   const isLong = first.length > max || second.length > max;
   // If one value is a prefix of the other, they differ at its end.
