@@ -27,7 +27,7 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
   const options = { sha256, max: Number.POSITIVE_INFINITY };
   const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
   const { name, kind, simulated } = changed;
-  const cutsOf = (one: Scenario) => lab.cuts?.cutsIn(one) ?? [];
+  const cutsOf = (variant: Scenario) => lab.cuts?.cutsIn(variant) ?? [];
   const hasOwnLength = simulated.steps !== scenario.steps;
   return {
     bug: name,
@@ -47,11 +47,11 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
   };
 }
 
-function shownHarm(lab: Lab, own: Subject, harm: Harm): BugComparison["harm"] {
+function shownHarm(lab: Lab, currentSubject: Subject, harm: Harm): BugComparison["harm"] {
   const { scenario, query, isHere, step } = harm;
   const parameters = scenario === null ? Object.fromEntries(query) : {};
   const subject = isHere
-    ? { ...own, after: null }
+    ? { ...currentSubject, after: null }
     : { ...defaultSubject(lab.id), scenario, parameters };
   return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
 }

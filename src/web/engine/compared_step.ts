@@ -36,16 +36,16 @@ export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownSt
   const { lab } = correct;
   const { step, difference } = shown;
   const stops = shown.isWithin ? difference?.reactions : undefined;
-  const own = snapshotIn(correct, step, stops?.right);
-  const twin = snapshotIn(other, step, stops?.wrong);
+  const correctSnapshot = snapshotIn(correct, step, stops?.right);
+  const otherSnapshot = snapshotIn(other, step, stops?.wrong);
   const trigger = difference?.cause.event ?? null;
   const [handled = null] = messagesIn(trigger);
   const entries = (handled && lab.tracking?.idsInMessage(handled)) ?? [];
-  const sideOf = (one: Snapshot, beside: Snapshot, name: "right" | "wrong"): ComparedSide => ({
+  const sideOf = (snapshot: Snapshot, beside: Snapshot, name: "right" | "wrong"): ComparedSide => ({
     ...eventOf(lab, difference, name),
-    ...pictureOf(lab, one, beside, entries.slice(-1)),
+    ...pictureOf(lab, snapshot, beside, entries.slice(-1)),
     // Hidden values differ in too many ways, so only those that begin to differ here are marked.
-    values: differingValues(one.values, beside.values)
+    values: differingValues(snapshot.values, beside.values)
       .filter(
         ({ node, name }) =>
           lab.scope.columns.some((column) => column.name === name) ||
@@ -58,7 +58,10 @@ export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownSt
     cause: trigger && describeEvent(lab, trigger),
     handled,
     section: difference?.cause.section ?? null,
-    sides: [sideOf(own, twin, "right"), sideOf(twin, own, "wrong")],
+    sides: [
+      sideOf(correctSnapshot, otherSnapshot, "right"),
+      sideOf(otherSnapshot, correctSnapshot, "wrong"),
+    ],
     isWithin: stops !== undefined && lab.scope.message_types.length > 0,
   };
 }
@@ -74,12 +77,12 @@ function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
   };
   try {
     finished(advance(run, Math.min(step, run.steps)));
-    let found: Snapshot | undefined;
+    let snapshot: Snapshot | undefined;
     const onEnd = (_: unknown, index: number) => {
-      if (index === reactions - 1) found = takeSnapshot();
+      if (index === reactions - 1) snapshot = takeSnapshot();
     };
     if (step < run.steps) reactionsOfStep(run, lab, { withHidden: false, onEnd });
-    return found ?? takeSnapshot();
+    return snapshot ?? takeSnapshot();
   } finally {
     run.release?.();
   }
@@ -112,25 +115,27 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
 }
 
 /** `entries` are the ids of log entries to show, besides the first one that differs. */
-function pictureOf(lab: Lab, own: Snapshot, other: Snapshot, entries: readonly string[]) {
+function pictureOf(lab: Lab, snapshot: Snapshot, other: Snapshot, entries: readonly string[]) {
   const { scope, votes, tracking } = lab;
   const deadline = electionDeadlineColumn(lab);
   const constantTrack = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
-  const all = [...own.logs, ...other.logs].flat();
-  const places = entries.flatMap((id) => all.find((one) => one.id === id)?.place ?? []);
+  const all = [...snapshot.logs, ...other.logs].flat();
+  const places = entries.flatMap((id) => all.find((entry) => entry.id === id)?.place ?? []);
   return {
-    tracks: own.values.map((values) =>
+    tracks: snapshot.values.map((values) =>
       scope.columns.map(({ name }) => constantTrack(values[name])),
     ),
     timers:
-      deadline === undefined ? [] : own.values.map((values) => constantTrack(values[deadline])),
+      deadline === undefined
+        ? []
+        : snapshot.values.map((values) => constantTrack(values[deadline])),
     support: votes && {
       word: votes.word,
-      tracks: own.values.map((values, node) => constantTrack(votes.of(node, values))),
+      tracks: snapshot.values.map((values, node) => constantTrack(votes.of(node, values))),
     },
-    logs: comparedLogs(own.logs, other.logs, places).map((log) => ({
+    logs: comparedLogs(snapshot.logs, other.logs, places).map((log) => ({
       ...log,
-      committed: own.values[log.node]?.[tracking?.committed ?? ""] ?? "",
+      committed: snapshot.values[log.node]?.[tracking?.committed ?? ""] ?? "",
     })),
   };
 }

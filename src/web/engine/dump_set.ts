@@ -13,7 +13,7 @@ export async function recogniseDumpSet(input: {
 }): Promise<SetDump[] | null> {
   const lab = await labOf(input.lab);
   const listed = offeredScenarios(lab);
-  const found: (SetDump & { readonly possible: readonly string[] })[] = [];
+  const dumps: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {
     const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
     const submission = { dump: bytes, sha256: null, runLog: null, likely: null };
@@ -22,10 +22,12 @@ export async function recogniseDumpSet(input: {
     const scenario =
       named ?? (run?.is_guess && !run.is_fitting ? null : run?.subject.scenario) ?? null;
     const sha256 = await sha256Hex(bytes);
-    const isCorrect = listed.some((one) => one.id === scenario && one.sha256 === sha256);
+    const isCorrect = listed.some(
+      (candidate) => candidate.id === scenario && candidate.sha256 === sha256,
+    );
     const isNamed = named !== undefined;
     const isSure = isNamed || isCorrect;
-    found.push({
+    dumps.push({
       name,
       scenario,
       sha256,
@@ -35,16 +37,19 @@ export async function recogniseDumpSet(input: {
       possible: run?.possible ?? [],
     });
   }
-  const ids = found.flatMap(({ scenario }) => scenario ?? []);
+  const ids = dumps.flatMap(({ scenario }) => scenario ?? []);
   // Two dumps that may be from one run are meant to be compared with each other.
   const isPair =
-    found.length === 2 && found.some((one, i) => one.possible.includes(ids[1 - i] ?? ""));
+    dumps.length === 2 && dumps.some((dump, i) => dump.possible.includes(ids[1 - i] ?? ""));
   if (isPair || ids.length < 2 || new Set(ids).size < ids.length) return null;
   const flagsOf = ({ scenario }: SetDump) =>
     scenario === null ? [] : ownFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
-  const written = found.filter((_, i) => input.files[i]?.bytes.length !== 0);
+  const written = dumps.filter((_, i) => input.files[i]?.bytes.length !== 0);
   // A program that writes nothing at all has another problem.
-  if (written.length === 0) return found;
+  if (written.length === 0) return dumps;
   const taken = new Set(written.flatMap(flagsOf));
-  return found.map((one) => ({ ...one, lacks: flagsOf(one).filter((flag) => !taken.has(flag)) }));
+  return dumps.map((dump) => ({
+    ...dump,
+    lacks: flagsOf(dump).filter((flag) => !taken.has(flag)),
+  }));
 }

@@ -21,30 +21,33 @@ let last: { readonly key: string; readonly exam: SetDiagnosis } | null = null;
  * comma-separated `ID` (correct) or `ID:HASH`. Returns null if it names no other scenario of the lab.
  */
 export async function diagnoseDumpSet(
-  own: Scenario,
+  currentScenario: Scenario,
   sha256: string,
   beside: string,
 ): Promise<SetDiagnosis | null> {
-  const { lab } = own;
+  const { lab } = currentScenario;
   const hashes = new Map(
-    beside.split(",").map((one) => one.split(":") as [string, string | undefined]),
+    beside.split(",").map((pair) => pair.split(":") as [string, string | undefined]),
   );
   const others = offeredScenarios(lab)
-    .filter(({ id }) => hashes.has(id) && id !== own.listed?.id)
+    .filter(({ id }) => hashes.has(id) && id !== currentScenario.listed?.id)
     .map((listed) => {
       const hash = hashes.get(listed.id) ?? listed.sha256;
       return caseEvidence(scenarioOfSuite(lab, listed), hash, hash === listed.sha256);
     });
-  if (others.length === 0 || own.after !== null) return null;
-  const cases = [caseEvidence(own, sha256, false), ...others];
+  if (others.length === 0 || currentScenario.after !== null) return null;
+  const cases = [caseEvidence(currentScenario, sha256, false), ...others];
   const key = String(cases.map(({ scenario, final }) => scenario.command + final?.sha256).sort());
   if (last?.key === key) return last.exam;
-  const found = await diagnoseSuite({ lab, cases }, { work: LIMITS.exam_work });
-  const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
-  const diagnosis = isFound ? diagnosisDocument(lab, found) : null;
+  const suiteDiagnosis = await diagnoseSuite({ lab, cases }, { work: LIMITS.exam_work });
+  const isFound =
+    suiteDiagnosis !== null &&
+    suiteDiagnosis.findings.length > 0 &&
+    suiteDiagnosis.left_out.length === 0;
+  const diagnosis = isFound ? diagnosisDocument(lab, suiteDiagnosis) : null;
   // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
-  for (const one of diagnosis?.findings ?? [])
-    one.evidence = `reproduces your ${cases.length} dumps exactly`;
+  for (const finding of diagnosis?.findings ?? [])
+    finding.evidence = `reproduces your ${cases.length} dumps exactly`;
   const exam = { dumps: cases.length, diagnosis };
   last = { key, exam };
   return exam;

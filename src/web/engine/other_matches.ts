@@ -27,13 +27,13 @@ export async function findOtherMatches(
   const findings = diagnosis?.findings ?? [];
   // If the top finding is a mutation, that is likelier than a wrong scenario.
   const isMutation = findings[0]?.changes.length && findings[0].bugs.length === 0;
-  const found = isMutation
+  const matches = isMutation
     ? []
     : findings.flatMap((finding) => matchesOfFinding(scenario, finding));
   const hasOtherParameters = findings.some(
     ({ support }) => support.kind === "shape" && support.shape.kind === "other-parameter",
   );
-  if (found.length > 0 || dump === null || !hasOtherParameters) return found;
+  if (matches.length > 0 || dump === null || !hasOtherParameters) return matches;
   const closest = await recognise(dump, REGISTRY);
   if (closest === null || closest.scenario === null || closest.scenario.id === scenario.listed?.id)
     return [];
@@ -65,7 +65,7 @@ function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): 
         bug: nameOfScenario(other),
       }));
     case "other-steps": {
-      const step = support.found.find((one) => one >= 0 && one < scenario.steps);
+      const step = support.found.find((candidate) => candidate >= 0 && candidate < scenario.steps);
       if (step === undefined) return [];
       const title = `the state after ${scenario.lab.step_name} ${step}`;
       return [{ subject: subjectOf({ ...scenario, after: step }), title, bug: null }];

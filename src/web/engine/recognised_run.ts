@@ -19,10 +19,12 @@ interface RecogniseInput extends DumpOrHash {
 
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
 export async function recogniseRun(input: RecogniseInput): Promise<RecognisedSubject | null> {
-  const found = await recogniseSubmission(input);
-  if (found === null) return null;
-  const { lab, scenario, others = [], ...rest } = found;
-  const possible = listedScenarios(lab).filter((one) => fitsParameters(one, found.shown));
+  const recognition = await recogniseSubmission(input);
+  if (recognition === null) return null;
+  const { lab, scenario, others = [], ...rest } = recognition;
+  const possible = listedScenarios(lab).filter((candidate) =>
+    fitsParameters(candidate, recognition.shown),
+  );
   return {
     ...rest,
     subject: { ...defaultSubject(lab.id), scenario: scenario?.id ?? null },

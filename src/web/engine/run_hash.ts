@@ -53,23 +53,25 @@ export async function hashOfFlags({
 }
 
 /** The lab's own error would name parameters, not flags, with the range of each. */
-function requireFlags(lab: Lab, given: Readonly<Record<string, string>>): void {
+function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): void {
   const missing = Object.entries(lab.parameters)
-    .filter(([name, { required }]) => required && given[name] === undefined)
+    .filter(([name, { required }]) => required && flagValues[name] === undefined)
     .map(([, { flag, example }]) => `${flag} (such as ${example})`);
   if (missing.length > 0) throw new Error(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
 function recordedHash({ id, scenarios, total }: ServedPreview, text: string): RunHash {
-  const [one, other] = casesOfCommand(text, scenarios);
-  if (one === undefined) {
+  const [firstMatch, secondMatch] = casesOfCommand(text, scenarios);
+  if (firstMatch === undefined) {
     const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
     throw new Error(
       `None of the ${which} of ${id} has these flags. This lab has no simulation, so Assay can't compute other hashes.`,
     );
   }
-  if (other !== undefined) {
-    throw new Error(`These flags fit several cases of ${id}, such as ${one.id} and ${other.id}.`);
+  if (secondMatch !== undefined) {
+    throw new Error(
+      `These flags fit several cases of ${id}, such as ${firstMatch.id} and ${secondMatch.id}.`,
+    );
   }
-  return { sha256: one.sha256, run: `${id}, case ${one.id}: ${one.flags}` };
+  return { sha256: firstMatch.sha256, run: `${id}, case ${firstMatch.id}: ${firstMatch.flags}` };
 }

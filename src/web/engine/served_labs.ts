@@ -37,15 +37,19 @@ async function openLab(id: string): Promise<LabWithSource> {
 /** Leaves out a lab that can't be opened, because any files can be compared without it. */
 export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSource[]> {
   const opened = await Promise.allSettled(ids.map(openLab));
-  return opened.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+  return opened.flatMap((outcome) => (outcome.status === "fulfilled" ? outcome.value : []));
 }
 
-async function check(lab: RecordedLab, one: RecordedCase, submission: Submission): Promise<Report> {
-  const expected = await readGoldenDump(lab, one);
+async function check(
+  lab: RecordedLab,
+  testCase: RecordedCase,
+  submission: Submission,
+): Promise<Report> {
+  const expected = await readGoldenDump(lab, testCase);
   // The page takes any 64 hex digits for a hash, before it knows the expected dump.
   const isHexText = typeof submission === "string" && isDumpInHex(submission, expected.dump);
   return checkServed(
-    { origin: location.origin, lab, one },
+    { origin: location.origin, lab, one: testCase },
     expected,
     isHexText ? utf8Bytes(submission) : submission,
   );
@@ -57,8 +61,13 @@ export async function recogniseServedRun(input: {
   readonly submission: Submission;
 }): Promise<Subject | null> {
   const labs = await Promise.all(input.labs.map(openLab));
-  const found = await recogniseServed(labs, input.submission, REGISTRY);
-  return found && { ...defaultSubject(found.lab.id), scenario: found.one?.name ?? null };
+  const recognition = await recogniseServed(labs, input.submission, REGISTRY);
+  return (
+    recognition && {
+      ...defaultSubject(recognition.lab.id),
+      scenario: recognition.one?.name ?? null,
+    }
+  );
 }
 
 export async function verifyServedRun(input: {
@@ -70,12 +79,12 @@ export async function verifyServedRun(input: {
   const lab = await openLab(id);
   const query = new Map(Object.entries(parameters));
   if (scenario !== null) query.set("scenario", scenario);
-  const one =
+  const testCase =
     scenario !== null && query.size === 1
       ? recordedCase(lab, scenario)
       : caseOfParameters(lab, query);
-  if (one === null) throw new Error(`no case of ${id} has these parameters`);
-  return check(lab, one, input.submission);
+  if (testCase === null) throw new Error(`no case of ${id} has these parameters`);
+  return check(lab, testCase, input.submission);
 }
 
 /** Checks the dumps of several cases. Null if none belongs to `labs`. `dumps` is null if they are to be compared with each other. */
@@ -87,15 +96,16 @@ export async function recogniseServedSet(input: {
   if (lab === null) return null;
   const dumps: SetDump[] = [];
   for (const { name, bytes } of input.files) {
-    const named = caseOfFile(lab, name) ?? lab.cases.find((one) => name === `${one.name}.bin`);
-    const one = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.one;
-    if (!one || dumps.some(({ scenario }) => scenario === one.name))
+    const named =
+      caseOfFile(lab, name) ?? lab.cases.find((candidate) => name === `${candidate.name}.bin`);
+    const testCase = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.one;
+    if (!testCase || dumps.some(({ scenario }) => scenario === testCase.name))
       return { lab: lab.id, dumps: null };
-    const { verdict, actual } = await check(lab, one, bytes);
+    const { verdict, actual } = await check(lab, testCase, bytes);
     const [isNamed, isCorrect] = [named !== undefined, verdict === "match"];
     dumps.push({
       name,
-      scenario: one.name,
+      scenario: testCase.name,
       sha256: actual.sha256,
       isCorrect,
       isNamed,
@@ -111,7 +121,7 @@ async function labOfFiles(
 ): Promise<LabWithSource | null> {
   for (const { name, bytes } of files) {
     const lab =
-      labs.find((one) => caseOfFile(one, name)) ??
+      labs.find((candidate) => caseOfFile(candidate, name)) ??
       (await recogniseServed(labs, bytes, REGISTRY))?.lab;
     if (lab !== undefined) return lab;
   }

@@ -43,7 +43,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   const recordReaction = (reaction: Reaction): void => {
     const { step, node, before, after } = reaction;
     const changes = differingValues(before, after);
-    const touched = new Set([...changes.map((one) => one.node), node ?? []].flat());
+    const touched = new Set([...changes.map((change) => change.node), node ?? []].flat());
     const isLogged = logs.record(touched, after, step, events.length);
     const sentence = sentenceIfNew(reaction, isLogged || changes.length > 0);
     if (sentence !== null) events.push({ ...drawnEventOf(lab, reaction), sentence, changes });
@@ -56,7 +56,8 @@ export function storyOf(scenario: Scenario, from: number): Story {
     // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
     while (run.step_index < Math.min(from - REPEAT_WINDOW_STEPS, run.steps)) run.step();
     while (run.step_index < Math.min(from, run.steps)) {
-      for (const one of reactionsOfStep(run, lab, { withHidden: false })) sentenceIfNew(one, false);
+      for (const reaction of reactionsOfStep(run, lab, { withHidden: false }))
+        sentenceIfNew(reaction, false);
     }
     recordAllLogs(from - 1);
     const max = workOf(run) + LIMITS.told_messages;
@@ -76,8 +77,13 @@ export function storyOf(scenario: Scenario, from: number): Story {
 
 /** Describes a reaction's trigger and the lab-specific events that follow. Null if it has no event. */
 function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
-  const own = events.filter((event) => !isSending(event));
-  const reported = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
+  const localEvents = events.filter((event) => !isSending(event));
+  const reported =
+    trigger !== null
+      ? [trigger, ...localEvents]
+      : localEvents.length > 0
+        ? localEvents
+        : events.slice(0, 1);
   return reported.map((event) => describeEvent(lab, event)).join(" ") || null;
 }
 
@@ -120,7 +126,7 @@ class LogTailRecorder {
         if (log.push(entry) === maxEntries) break;
       }
       const committed = values[node]?.[tracking?.committed ?? ""] ?? "";
-      const text = `${committed} ${log.map((one) => `${one.id} ${one.reign} ${one.command} ${one.isCommitted} ${one.accepted?.reign}`)}`;
+      const text = `${committed} ${log.map((entry) => `${entry.id} ${entry.reign} ${entry.command} ${entry.isCommitted} ${entry.accepted?.reign}`)}`;
       if (text === this.latest[node]) continue;
       this.latest[node] = text;
       this.changes.push({ step, event, node, log: log.reverse(), committed });

@@ -29,20 +29,24 @@ export async function labSummary(lab: Lab) {
       expected: type.expected,
       values: type.values,
     })),
-    scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, own]) =>
-      scenariosOf(lab, suite, own),
+    scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, suiteScenarios]) =>
+      scenariosOf(lab, suite, suiteScenarios),
     ),
     /** Links and pasted commands may name these too, but no menu offers them. */
-    unlisted: (await unlistedScenarios(lab)).map((one) => ({
-      id: one.id,
-      parameters: one.parameters,
-      command: scenarioOfSuite(lab, one).command,
+    unlisted: (await unlistedScenarios(lab)).map((scenario) => ({
+      id: scenario.id,
+      parameters: scenario.parameters,
+      command: scenarioOfSuite(lab, scenario).command,
     })),
   };
 }
 
 function scenariosOf(lab: Lab, { id: suite }: Suite, scenarios: readonly SuiteScenario[]) {
-  return scenarios.map((one) => ({ ...one, suite, command: scenarioOfSuite(lab, one).command }));
+  return scenarios.map((scenario) => ({
+    ...scenario,
+    suite,
+    command: scenarioOfSuite(lab, scenario).command,
+  }));
 }
 
 export async function suiteSummary(lab: Lab, suite: Suite) {
@@ -52,8 +56,8 @@ export async function suiteSummary(lab: Lab, suite: Suite) {
     const { always, sometimes } = failingScenariosOf(suite, bug.id);
     // Includes scenarios that catch only some variants of the bug.
     const catching = scenarios
-      .map((one) => one.id)
-      .filter((one) => always.includes(one) || sometimes.includes(one));
+      .map((scenario) => scenario.id)
+      .filter((scenarioId) => always.includes(scenarioId) || sometimes.includes(scenarioId));
     return { ...bug, difference: differenceOf(lab, bug), catching, sometimes };
   });
   return { ...suite, sha256: await suiteSha256(suite), scenarios, bugs };

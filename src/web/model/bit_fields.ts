@@ -13,7 +13,7 @@ export function bitFieldsOf(
   { fields, columns, actual }: Sides,
   differing: ReadonlySet<number | null>,
 ): ReadonlyMap<number, readonly BitField[]> {
-  const found = new Map<number, BitField[]>();
+  const bitsByField = new Map<number, BitField[]>();
   const remaining = { same: MAX_BIT_FIELDS, differing: MAX_BIT_FIELDS };
   for (let at = 0; at < read.size; at++) {
     const { leaf, type, isUnused } = read.kind(at);
@@ -22,7 +22,7 @@ export function bitFieldsOf(
     const field = fieldAt(fields, bit >>> 3);
     if (field === null) continue;
     const side = differing.has(field) ? "differing" : "same";
-    if (remaining[side]-- <= 0 && !found.has(field)) continue;
+    if (remaining[side]-- <= 0 && !bitsByField.has(field)) continue;
     const expected = read.shown(at);
     const actualBytes =
       actual === null || side === "same"
@@ -30,10 +30,10 @@ export function bitFieldsOf(
         : actualBytesBeside(columns, actual, bit >>> 3, endOf(fields, field));
     const other = actualBytes && leafAtBit(leaf, bit & 7).shown?.(actualBytes);
     if (isUnused && (other ?? expected) === expected) continue;
-    const all = found.get(field) ?? [];
+    const all = bitsByField.get(field) ?? [];
     all.push({ name: read.name(at), expected, actual: other ?? expected });
-    found.set(field, all);
+    bitsByField.set(field, all);
   }
-  for (const [field, all] of found) if (all.length === 1) found.delete(field);
-  return found;
+  for (const [field, all] of bitsByField) if (all.length === 1) bitsByField.delete(field);
+  return bitsByField;
 }

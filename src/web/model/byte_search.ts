@@ -70,7 +70,7 @@ export function find(
   const hits = (["expected", "actual"] as const).flatMap(
     (side) => findBytes(sides, side, query.bytes, cell, direction) ?? [],
   );
-  return hits.sort((one, other) => distanceTo(one) - distanceTo(other))[0] ?? null;
+  return hits.sort((a, b) => distanceTo(a) - distanceTo(b))[0] ?? null;
 }
 
 function hitOf({ columns }: Sides, side: Hit["side"], offset: number): Hit | null {
@@ -128,7 +128,9 @@ function findValue(
       const value = String(decodeValue(leaf, bytes, size));
       if (isTextType(leaf.type) ? !value.includes(wanted) : value !== wanted) continue;
       const { from, until } = cellsOfField(sides, field);
-      const offset = cellsOf(columns, from, until).find((one) => one[side] !== null)?.[side];
+      const offset = cellsOf(columns, from, until).find((offsets) => offsets[side] !== null)?.[
+        side
+      ];
       if (offset != null) return { cell: from, side, offset };
     }
   }

@@ -8,18 +8,18 @@ const WORD =
  * Splits two texts into alternating equal and differing parts. If their word counts differ, everything from the first difference to
  * the last is one part.
  */
-export function changedWords(one: string, other: string): [string[], string[]] {
-  const [oneWords, otherWords] = [one.match(WORD) ?? [], other.match(WORD) ?? []];
-  const [before, after] = commonAffixLengths(oneWords, otherWords);
-  const differs = (i: number) => oneWords[i] !== otherWords[i];
+export function changedWords(a: string, b: string): [string[], string[]] {
+  const [wordsA, wordsB] = [a.match(WORD) ?? [], b.match(WORD) ?? []];
+  const [before, after] = commonAffixLengths(wordsA, wordsB);
+  const differs = (i: number) => wordsA[i] !== wordsB[i];
   const isMarked = (i: number) =>
-    differs(i) || (oneWords[i] === " " && differs(i - 1) && differs(i + 1));
+    differs(i) || (wordsA[i] === " " && differs(i - 1) && differs(i + 1));
   const partsOf = (words: readonly string[]) => {
     const edges =
-      oneWords.length === otherWords.length
+      wordsA.length === wordsB.length
         ? [...words.keys(), words.length].filter((i) => isMarked(i) !== isMarked(i - 1))
         : [before, words.length - after];
     return [0, ...edges].map((from, i) => words.slice(from, edges[i]).join(""));
   };
-  return [partsOf(oneWords), partsOf(otherWords)];
+  return [partsOf(wordsA), partsOf(wordsB)];
 }

@@ -99,7 +99,7 @@ export function cellsOf(columns: Columns, from: number, until: number): Cell[] {
 
 /** The cell of a byte in one of the dumps; null beyond its end. */
 export function cellOf({ runs }: Columns, side: keyof Cell, offset: number): number | null {
-  const run = runs[lastRun(runs, (one) => one[`${side}_offset`] <= offset)];
+  const run = runs[lastRun(runs, (candidate) => candidate[`${side}_offset`] <= offset)];
   const at = offset - (run?.[`${side}_offset`] ?? 0);
   return run === undefined || at >= run[`${side}_size`] ? null : run.cell + at;
 }

@@ -35,7 +35,7 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
   const { columns, fields, expected, actual, parsedActual } = sides;
   if (actual === null) return [];
   const isWrong = wrongBytes(columns, expected, actual);
-  const found = findExtraBytes(sides);
+  const differences = findExtraBytes(sides);
   for (let field = 0; field < fieldCount(fields); field++) {
     const [start, end] = [startOf(fields, field), endOf(fields, field)];
     const partner = parsedActual?.partners[field] ?? -1;
@@ -46,13 +46,13 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
     const { from, until } = cellsOfField(sides, field);
     const isGap = partner < 0 && cellsOf(columns, from, from + 1)[0]?.actual === null;
     const is_missing = isGap && actualBytesBeside(columns, actual, start, end).length === 0;
-    found.push({ from, until, field, near: field, is_missing });
+    differences.push({ from, until, field, near: field, is_missing });
   }
-  return found.sort((a, b) => a.from - b.from);
+  return differences.sort((a, b) => a.from - b.from);
 }
 
 function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDifference[] {
-  const found: MarkedDifference[] = [];
+  const differences: MarkedDifference[] = [];
   for (const { cell, expected_offset, expected_size, actual_offset, actual_size } of columns.runs) {
     if (expected_size > 0) continue;
     const near = fieldAt(fields, expected_offset - 1) ?? -1;
@@ -62,13 +62,16 @@ function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDiffere
       const depth = parsedActual?.depths[field] ?? UNNAMED;
       until = parsedActual ? Math.min(end, endOf(parsedActual.fields, field) - shift) : end;
       if (depth === PAIRED || parsedActual?.fields.ignored.has(field)) continue;
-      const [extra, last] = [{ from, until, field: null, near, is_missing: false }, found.at(-1)];
-      if (depth !== UNNAMED) found.push({ ...extra, added: { field, depth } });
-      else if (last?.until === from && !last.added) found.splice(-1, 1, { ...last, until });
-      else found.push(extra);
+      const [extra, last] = [
+        { from, until, field: null, near, is_missing: false },
+        differences.at(-1),
+      ];
+      if (depth !== UNNAMED) differences.push({ ...extra, added: { field, depth } });
+      else if (last?.until === from && !last.added) differences.splice(-1, 1, { ...last, until });
+      else differences.push(extra);
     }
   }
-  return found;
+  return differences;
 }
 
 /** How many cells are read at once: a field may have millions. */

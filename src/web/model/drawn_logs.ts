@@ -42,24 +42,26 @@ export function drawnLogs(
   const before = at === null ? after : logsAfter(story, step, at - 1);
   const { entries: ids = [], nodes = [] } = story.events[at ?? -1] ?? {};
   const logs = [...after].map(([node, { log, committed }]) => {
-    const own = before.get(node)?.log ?? [];
+    const previousLog = before.get(node)?.log ?? [];
     const known = log.length < maxTailEntries(hasMessages) ? 1 : (log[0]?.place ?? 1);
-    const entries = log.map((entry) => ({ ...entry, change: changeOf(entry, own) }));
-    const dropped = droppedEntries(own, log).map((entry) => ({
+    const entries = log.map((entry) => ({ ...entry, change: changeOf(entry, previousLog) }));
+    const dropped = droppedEntries(previousLog, log).map((entry) => ({
       ...entry,
       change: "dropped" as const,
     }));
     return { node, entries, dropped, known, committed, last: log.at(-1) ?? null };
   });
-  const changed = logs.flatMap(({ entries }) => entries.findLast((one) => one.change)?.place ?? []);
+  const changed = logs.flatMap(
+    ({ entries }) => entries.findLast((entry) => entry.change)?.place ?? [],
+  );
   const named = logs.flatMap(
     ({ entries }) => entries.find(({ id }) => id === ids.at(-1))?.place ?? [],
   );
   const focus = (changed.length > 0 ? changed : named).sort((a, b) => b - a).slice(0, 1);
   const ends = logs.map(({ entries, dropped }) => Math.max(endOf(entries), endOf(dropped)));
-  const own = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
+  const logEnds = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
   const max = Math.min(maxColumns, columnCountFor(story.logs.map(({ log }) => log)));
-  const places = placesAround(focus.length > 0 ? focus : own, Math.max(0, ...ends), max);
+  const places = placesAround(focus.length > 0 ? focus : logEnds, Math.max(0, ...ends), max);
   return logs.map((log) => ({ ...log, places, focus, entries: within(log.entries, places) }));
 }
 
@@ -79,17 +81,19 @@ function placesAround(wanted: readonly number[], end: number, max: number): numb
 
 /** Cuts whole logs down to their first difference from the other run, and to `focus`. With neither, shows where the shortest log ends. */
 export function comparedLogs(
-  own: readonly LogTail[],
+  tails: readonly LogTail[],
   others: readonly LogTail[],
   focus: readonly number[],
 ): Omit<DrawnLog, "committed">[] {
   const marked = (logs: readonly LogTail[], twins: readonly LogTail[]) =>
     logs.map((log, node) => {
-      const byPlace = new Map(twins[node]?.map((one) => [one.place, one]));
-      return log.map((one) => markIfDifferent(one, twins[node] ? byPlace.get(one.place) : one));
+      const byPlace = new Map(twins[node]?.map((entry) => [entry.place, entry]));
+      return log.map((entry) =>
+        markIfDifferent(entry, twins[node] ? byPlace.get(entry.place) : entry),
+      );
     });
-  const ownLogs = marked(own, others);
-  const both = [...ownLogs, ...marked(others, own)];
+  const ownLogs = marked(tails, others);
+  const both = [...ownLogs, ...marked(others, tails)];
   const ends = both.map(endOf);
   const differing = both.flatMap((log) => log.find(({ change }) => change)?.place ?? []);
   const first = differing.sort((a, b) => a - b).slice(0, 1);
@@ -161,7 +165,7 @@ export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]
 const isSame = (a: LogEntry, b: LogEntry): boolean => a.id === b.id && a.command === b.command;
 
 function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
-  const former = before.find((one) => isSame(one, entry));
+  const former = before.find((oldEntry) => isSame(oldEntry, entry));
   if (former !== undefined) {
     if (entry.isCommitted && !former.isCommitted) return "committed";
     return entry.reign === former.reign ? null : "appended";
@@ -173,17 +177,19 @@ function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
 /** Entries that were removed from a log, excluding those that are merely too old for the recorded tail. */
 function droppedEntries(before: LogTail, after: LogTail): LogEntry[] {
   const first = after[0]?.place ?? 0;
-  return before.filter((one) => one.place >= first && !after.some((entry) => isSame(one, entry)));
+  return before.filter(
+    (oldEntry) => oldEntry.place >= first && !after.some((entry) => isSame(oldEntry, entry)),
+  );
 }
 
 /** Each node's log after `step`, or after the event with index `event` in that step. */
 function logsAfter({ logs }: Story, step: number, event: number): Map<number, LogChange> {
-  const found = new Map<number, LogChange>();
+  const latestByNode = new Map<number, LogChange>();
   for (const change of logs) {
     if (change.step > step || change.event > event) break;
-    found.set(change.node, change);
+    latestByNode.set(change.node, change);
   }
-  return found;
+  return latestByNode;
 }
 
 /** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */

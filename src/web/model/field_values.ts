@@ -60,21 +60,21 @@ function actualFieldOf({ parsedActual }: Sides, field: number): [Sides, "expecte
 /** The bytes of a field in one dump; none if that dump lacks them. */
 export function bytesOf(sides: Sides, side: Side, field: number): Uint8Array {
   const { expected, actual, fields, columns } = sides;
-  const [start, end, own] = [
+  const [start, end, actualField] = [
     startOf(fields, field),
     endOf(fields, field),
     actualFieldOf(sides, field),
   ];
   if (side === "expected") return expected.subarray(start, end);
-  if (own !== null) return bytesOf(...own);
+  if (actualField !== null) return bytesOf(...actualField);
   return actual === null ? new Uint8Array() : actualBytesBeside(columns, actual, start, end);
 }
 
 /** ` (at log[3].term)` if the actual dump has a field at another path, after missing or added elements; else empty. */
 export function describeActualPath(sides: Sides, field: number): string {
-  const [own, , partner = 0] = actualFieldOf(sides, field) ?? [];
-  if (own === undefined) return "";
-  const path = keyedPathOf(own.fields, partner);
+  const [actualSides, , partner = 0] = actualFieldOf(sides, field) ?? [];
+  if (actualSides === undefined) return "";
+  const path = keyedPathOf(actualSides.fields, partner);
   return path === keyedPathOf(sides.fields, field) ? "" : ` (at ${path})`;
 }
 
@@ -82,9 +82,9 @@ export function describeActualPath(sides: Sides, field: number): string {
 export function describeValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
   const bits = reportedBits(sides, field);
-  if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
-  const own = side === "actual" ? actualFieldOf(sides, field) : null;
-  if (own !== null) return describeValue(...own);
+  if (bits.length > 0) return bits.map((bitField) => bitField[side]).join(", ");
+  const actualField = side === "actual" ? actualFieldOf(sides, field) : null;
+  if (actualField !== null) return describeValue(...actualField);
   const [leaf, expectedBytes] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
   const size = expectedBytes.length;
   if (bytes.length > 0 && bytes.length < size) {

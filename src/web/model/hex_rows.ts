@@ -51,21 +51,21 @@ export function rowsAround(
 }
 
 export function lineAt({ ranges }: HexRows, line: number): Line {
-  const found = findLastRange(ranges, (one) => one.line <= line);
-  return found.is_hidden ? { hidden: found.rows } : { row: found.row + line - found.line };
+  const range = findLastRange(ranges, (candidate) => candidate.line <= line);
+  return range.is_hidden ? { hidden: range.rows } : { row: range.row + line - range.line };
 }
 
 /** The line of a row, or the line that hides it. */
 export function lineOf({ ranges }: HexRows, row: number): number {
   if (ranges.length === 0) return 0;
-  const found = findLastRange(ranges, (one) => one.row <= row);
-  return found.is_hidden ? found.line : found.line + row - found.row;
+  const range = findLastRange(ranges, (candidate) => candidate.row <= row);
+  return range.is_hidden ? range.line : range.line + row - range.row;
 }
 
 function findLastRange(
   ranges: readonly RowRange[],
-  isBefore: (one: RowRange) => boolean,
+  isBefore: (range: RowRange) => boolean,
 ): RowRange {
-  const found = lastWhere(ranges.length, (i) => isBefore(ranges[i] as RowRange));
-  return ranges[Math.max(0, found)] as RowRange;
+  const index = lastWhere(ranges.length, (i) => isBefore(ranges[i] as RowRange));
+  return ranges[Math.max(0, index)] as RowRange;
 }

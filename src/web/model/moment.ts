@@ -41,7 +41,7 @@ export function stepsWithChanges({ tracks }: Timeline): number[] {
 
 /** The first step in which anything happens: a message arrives, a node acts, or a value changes. */
 export function firstActiveStep(timeline: Timeline): number {
-  const found = [stepsWithChanges(timeline)[0], timeline.first_event ?? undefined];
-  const steps = found.filter((step) => step !== undefined);
+  const candidates = [stepsWithChanges(timeline)[0], timeline.first_event ?? undefined];
+  const steps = candidates.filter((step) => step !== undefined);
   return steps.length === 0 ? 0 : Math.min(...steps);
 }

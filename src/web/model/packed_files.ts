@@ -60,7 +60,7 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
       return transformBytes(new CompressionStream("deflate-raw"), concatenated(all));
     }),
   );
-  const [shortest] = packed.sort((one, other) => one.length - other.length);
+  const [shortest] = packed.sort((left, right) => left.length - right.length);
   if (shortest === undefined || shortest.length * 4 > LIMITS.linked_files_characters * 3)
     return null;
   return toBase64Url(shortest);

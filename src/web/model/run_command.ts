@@ -36,9 +36,9 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   const known = [...names.keys(), ...OUTPUT_FLAGS];
   const words = splitCommands(text)
     .map((command) => argumentsIn(command.flatMap(splitFlag), program))
-    .find((one) => one.length > 0);
+    .find((args) => args.length > 0);
   if (words === undefined) return null;
-  const given = new Map<string, string>();
+  const flagValues = new Map<string, string>();
   const errors: string[] = [];
   let hasListedFlags = false;
   for (let i = 0; i < words.length; ) {
@@ -58,16 +58,16 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
       hasListedFlags ||= hint === flags;
       errors.push(`${program} has no ${word}; ${hint}`);
     } else if (value === null) errors.push(`${word} has no value.`);
-    else if (given.has(name)) errors.push(`${word} is given twice.`);
-    else given.set(name, value);
+    else if (flagValues.has(name)) errors.push(`${word} is given twice.`);
+    else flagValues.set(name, value);
   }
-  const after = given.get(AFTER_FLAG) ?? null;
-  given.delete(AFTER_FLAG);
-  const scenario = given.get(SCENARIO_FLAG) ?? null;
-  given.delete(SCENARIO_FLAG);
+  const after = flagValues.get(AFTER_FLAG) ?? null;
+  flagValues.delete(AFTER_FLAG);
+  const scenario = flagValues.get(SCENARIO_FLAG) ?? null;
+  flagValues.delete(SCENARIO_FLAG);
   const formatName = (name: string) =>
     parameters.find((parameter) => parameter.name === name)?.flag ?? `--${name}`;
-  const run = expandRun(lab, { scenario, parameters: Object.fromEntries(given) }, formatName);
+  const run = expandRun(lab, { scenario, parameters: Object.fromEntries(flagValues) }, formatName);
   return { ...run, after, errors: [...errors, ...run.errors.map(asSentence)] };
 }
 
@@ -79,15 +79,17 @@ export function casesOfCommand<C extends { readonly flags: string }>(
   cases: readonly C[],
 ): C[] {
   const commands = splitCommands(text).map(callOf);
-  const same = cases.flatMap((one) => {
-    const { front, flags } = callOf(splitCommands(one.flags)[0] ?? []);
-    const given = commands.find((command) => command.flags === flags);
-    const isSame = given?.front.endsWith(front) || (given?.front === "" && flags !== "");
-    return isSame && front + flags !== "" ? { one, words: given?.front ? front.length : 0 } : [];
+  const same = cases.flatMap((testCase) => {
+    const { front, flags } = callOf(splitCommands(testCase.flags)[0] ?? []);
+    const pasted = commands.find((command) => command.flags === flags);
+    const isSame = pasted?.front.endsWith(front) || (pasted?.front === "" && flags !== "");
+    return isSame && front + flags !== ""
+      ? { testCase, words: pasted?.front ? front.length : 0 }
+      : [];
   });
   // `tool dump --n 1` runs the case `dump --n 1`, not the case `--n 1`.
   const most = Math.max(...same.map(({ words }) => words));
-  return same.flatMap(({ one, words }) => (words === most ? [one] : []));
+  return same.flatMap(({ testCase, words }) => (words === most ? [testCase] : []));
 }
 
 /** A command's words before its first flag, and its sorted flags with their values, each as one text to compare. */
@@ -111,7 +113,15 @@ function splitCommands(text: string): string[][] {
     if (/^[|;&]/.test(part)) commands.push([]);
     else if (/^[0-9]?[<>]/.test(part)) isFile = true;
     else if (isFile) isFile = false;
-    else commands.at(-1)?.push(part.replace(QUOTED, (_, one, two, three) => one ?? two ?? three));
+    else
+      commands
+        .at(-1)
+        ?.push(
+          part.replace(
+            QUOTED,
+            (_, escaped, doubleQuoted, singleQuoted) => escaped ?? doubleQuoted ?? singleQuoted,
+          ),
+        );
   }
   return commands;
 }
@@ -119,9 +129,11 @@ function splitCommands(text: string): string[][] {
 /** The program's own arguments. The command that starts it, such as `cargo run --release --`, may have flags, too. */
 function argumentsIn(words: readonly string[], program: string): string[] {
   const isProgram = (word: string) => word.replace(/\.\w+$/, "").endsWith(program);
-  const own = words.slice(Math.max(words.lastIndexOf("--"), words.findLastIndex(isProgram)) + 1);
-  const first = own.findIndex(isFlag);
-  return first < 0 ? [] : own.slice(first);
+  const programArgs = words.slice(
+    Math.max(words.lastIndexOf("--"), words.findLastIndex(isProgram)) + 1,
+  );
+  const first = programArgs.findIndex(isFlag);
+  return first < 0 ? [] : programArgs.slice(first);
 }
 
 /** Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that chat apps substitute for `--`. */

@@ -18,12 +18,12 @@ export function savedDumps(
   notes: SavedDumps["notes"] = [],
 ): SavedDumps {
   const small = files.filter(({ bytes }) => bytes.length <= LIMITS.shown_dump_bytes);
-  const given = { notes, files: small };
-  if (sides?.actual == null) return { ...given, fields: [], more_fields: 0, rows: [] };
+  const common = { notes, files: small };
+  if (sides?.actual == null) return { ...common, fields: [], more_fields: 0, rows: [] };
   const places = differencesOf(sides);
   const shown = hasNames(sides.fields) ? places.slice(0, MAX_ROWS) : [];
   return {
-    ...given,
+    ...common,
     fields: shown.map((place) => describeDifference(place, sides)),
     more_fields: places.length - shown.length,
     rows: rowsOf(places, sides),

@@ -29,8 +29,8 @@ export function adjacentEventIndex(
 ): number | null {
   const fits = (event: StoryEvent, i: number) =>
     (at === null ? event.step - step : i - at) * direction > 0;
-  const found = direction === 1 ? events.findIndex(fits) : events.findLastIndex(fits);
-  return found < 0 ? null : found;
+  const index = direction === 1 ? events.findIndex(fits) : events.findLastIndex(fits);
+  return index < 0 ? null : index;
 }
 
 /** For each speed, how many milliseconds the player shows a text of a given length. `slow` leaves time to read everything. */
@@ -45,9 +45,11 @@ export const FLIGHT_MS = 500;
 
 /** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
 export function describeChanges({ changes }: StoryEvent, row_name: string): string[] {
-  const perNode = [...Map.groupBy(changes, ({ node }) => node)].map(([node, own]) => ({
+  const perNode = [...Map.groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => ({
     node,
-    text: own.map(({ name, one, other }) => `${name} ${one} → ${other}`).join(", "),
+    text: nodeChanges
+      .map(({ name, one: before, other: after }) => `${name} ${before} → ${after}`)
+      .join(", "),
   }));
   return [...Map.groupBy(perNode, ({ text }) => text)].map(([text, alike]) => {
     const nodes = alike.map(({ node }) => node);
@@ -112,7 +114,7 @@ export function momentAfterEvent(
 
 /** How many votes a node has for itself at a moment. `voters` is its track of `Timeline.support`. */
 export function votesAt(voters: Track, node: number, { step, heard, moved }: DrawnMoment): number {
-  const after = (one: number) => String(valueAt(voters, one)).split(" ").filter(Boolean);
+  const after = (atStep: number) => String(valueAt(voters, atStep)).split(" ").filter(Boolean);
   const got = heard?.get(node);
   if (got === undefined) return after(heard === undefined ? step : step + 1).length;
   if (moved?.has(node) && after(step + 1).length === 0) return 0;

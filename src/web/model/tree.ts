@@ -112,8 +112,8 @@ export function rowsOf(
 
 /** The groups around a field, the outermost first. */
 export function groupsAround({ children }: FieldGroup, field: number): FieldGroup[] {
-  const found = children[lastWhere(children.length, (i) => (children[i]?.first ?? 0) <= field)];
-  return found !== undefined && field < found.end ? [found, ...groupsAround(found, field)] : [];
+  const child = children[lastWhere(children.length, (i) => (children[i]?.first ?? 0) <= field)];
+  return child !== undefined && field < child.end ? [child, ...groupsAround(child, field)] : [];
 }
 
 /** The name of a field inside its group: `zxid.counter`, `scores[4]`. */

@@ -27,9 +27,11 @@ export function Frame({
   theme: ComponentChildren;
   children: ComponentChildren;
 }) {
-  const addressOf = (one: Tab): string => {
-    if (one === "api") return API_PAGE;
-    return fragmentOf(one === "verify" ? checked : { ...EMPTY_STATE, tab: one, ...sharedState });
+  const addressOf = (targetTab: Tab): string => {
+    if (targetTab === "api") return API_PAGE;
+    return fragmentOf(
+      targetTab === "verify" ? checked : { ...EMPTY_STATE, tab: targetTab, ...sharedState },
+    );
   };
   return (
     <>
@@ -41,9 +43,13 @@ export function Frame({
           Assay
         </a>
         <nav aria-label="Pages">
-          {TABS.map((one) => (
-            <a key={one} href={addressOf(one)} aria-current={one === tab ? "page" : undefined}>
-              {TITLES[one]}
+          {TABS.map((targetTab) => (
+            <a
+              key={targetTab}
+              href={addressOf(targetTab)}
+              aria-current={targetTab === tab ? "page" : undefined}
+            >
+              {TITLES[targetTab]}
             </a>
           ))}
         </nav>

@@ -38,7 +38,7 @@ export function DumpBrowser({
   const { actual, fields } = sides;
   const differences = useMemo(() => differencesOf(sides), [sides]);
   const differing = useMemo(
-    () => new Map(differences.map((one) => [one.field, one])),
+    () => new Map(differences.map((difference) => [difference.field, difference])),
     [differences],
   );
   const selection = useMemo(() => selectionOf(sides, differences, at), [sides, differences, at]);
@@ -213,6 +213,6 @@ function selectionOf(
 }
 
 function positionOfCell({ columns }: Sides, cell: number): string {
-  const [found] = cellsOf(columns, cell, cell + 1);
-  return found?.expected != null ? String(found.expected) : `+${found?.actual ?? 0}`;
+  const [offsets] = cellsOf(columns, cell, cell + 1);
+  return offsets?.expected != null ? String(offsets.expected) : `+${offsets?.actual ?? 0}`;
 }

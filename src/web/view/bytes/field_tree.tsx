@@ -36,7 +36,7 @@ export function FieldTree(browsing: BrowserProps) {
   useEffect(() => {
     const around = groupsAround(root, near).slice(0, added?.depth);
     setOpen((before) =>
-      around.every((one) => before.has(one)) ? before : new Set([...before, ...around]),
+      around.every((group) => before.has(group)) ? before : new Set([...before, ...around]),
     );
   }, [root, near, added?.depth]);
 
@@ -53,10 +53,10 @@ export function FieldTree(browsing: BrowserProps) {
   const selectedRow = useMemo(() => {
     const bits = sides.values?.bits.get(selectedField ?? -1);
     const wanted = bits?.find((bit) => bit === chosenBit) ?? bits?.find(isWrong) ?? bits?.[0];
-    const found = rows.findIndex(({ field, extra, bit = wanted }) =>
+    const index = rows.findIndex(({ field, extra, bit = wanted }) =>
       extra ? extra === selected : field !== null && field === selectedField && bit === wanted,
     );
-    return found < 0 ? null : found;
+    return index < 0 ? null : index;
   }, [rows, selected, chosenBit]);
   useEffect(() => {
     if (selectedRow !== null) setActive(selectedRow);

@@ -47,8 +47,8 @@ export function Find({ sides, names, differing, selection, selectCell }: Browser
         value={kind}
         onChange={({ currentTarget: { value } }) => edit(text, value as SearchKind)}
       >
-        {SEARCH_KINDS.map((one) => (
-          <option key={one}>{one}</option>
+        {SEARCH_KINDS.map((searchKind) => (
+          <option key={searchKind}>{searchKind}</option>
         ))}
       </select>
       <input

@@ -104,14 +104,14 @@ function renderRow(
       role="row"
       aria-label={`${offset === null ? "no bytes" : `0x${offset}`}, ${labels[side]}`}
     >
-      {groups.map(({ start, cells: own, classes, differs }) => (
+      {groups.map(({ start, cells: cellsInGroup, classes, differs }) => (
         <span
-          class={own[0]?.[side] === null ? `${classes} gap` : classes}
+          class={cellsInGroup[0]?.[side] === null ? `${classes} gap` : classes}
           role="cell"
-          aria-label={differs ? describeDifference(sides, own, side, labels) : undefined}
+          aria-label={differs ? describeDifference(sides, cellsInGroup, side, labels) : undefined}
           data-cell={start}
         >
-          {hexOf(sides, side, own)}
+          {hexOf(sides, side, cellsInGroup)}
         </span>
       ))}
     </div>

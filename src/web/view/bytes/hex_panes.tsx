@@ -77,10 +77,10 @@ export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollap
     panes.scrollTop = (line * shape.row_height - (view.height - HEADER_HEIGHT) / 2) * view.scale;
   };
   const cellOfLine = (at: number): number => {
-    const found = rows.ranges.findLast((one) => one.line <= at);
-    if (found === undefined) return 0;
-    const inside = found.is_hidden ? 0 : Math.min(at - found.line, found.rows);
-    return (found.row + inside) * shape.bytes;
+    const range = rows.ranges.findLast((candidate) => candidate.line <= at);
+    if (range === undefined) return 0;
+    const inside = range.is_hidden ? 0 : Math.min(at - range.line, range.rows);
+    return (range.row + inside) * shape.bytes;
   };
   const inView = {
     from: cellOfLine(Math.floor(view.top / shape.row_height)),

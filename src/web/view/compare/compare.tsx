@@ -47,7 +47,7 @@ export function CompareView(view: ViewProps) {
           : [];
       const files = others.filter((file) => !protos.includes(file));
       if (folderPair === null) checkPeers(files);
-      const [given, layouts, proto] = await Promise.all([
+      const [inputFiles, layouts, proto] = await Promise.all([
         Promise.all((folderPair === null ? files : []).map(readInputFile)),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
         Promise.all(protos.map(readNamedText)),
@@ -55,14 +55,14 @@ export function CompareView(view: ViewProps) {
       if (files.length > 0) {
         setFolders(folderPair);
         setPeers(
-          given.length > 2
-            ? given.map((one, i) => ({ ...one, name: pathOf(files[i] as File) }))
+          inputFiles.length > 2
+            ? inputFiles.map((file, i) => ({ ...file, name: pathOf(files[i] as File) }))
             : null,
         );
       }
       put((before) => ({
         ...withLayouts(
-          folderPair === null ? withAddedFiles(before, given, side) : NO_FILES,
+          folderPair === null ? withAddedFiles(before, inputFiles, side) : NO_FILES,
           layouts,
         ),
         ...(proto.length > 0 && { proto }),
@@ -259,7 +259,7 @@ const LARGE_FILE_BYTES = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
 function useComparison(set: FileSet, replacing: readonly string[]): ComparisonState {
-  const [found, setFound] = useState({ ...NO_COMPARISON, of: NO_FILES });
+  const [comparison, setComparison] = useState({ ...NO_COMPARISON, of: NO_FILES });
   useEffect(() => {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
     if (first === null) return;
@@ -273,12 +273,12 @@ function useComparison(set: FileSet, replacing: readonly string[]): ComparisonSt
         : null;
       if (!isCurrent) return;
       const onProgress = (percent: number) => {
-        if (isCurrent && isLarge) setFound({ of: set, compared: plain, percent, error: null });
+        if (isCurrent && isLarge) setComparison({ of: set, compared: plain, percent, error: null });
       };
       onProgress(0);
       const next = await runJob("compare", { ...set, files, replacing }, onProgress);
       if (!isCurrent) return;
-      setFound(({ of, compared: before }) => {
+      setComparison(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.
         const { layout_error } = next;
         const isNamed = of.files === set.files && before?.read_as === "layout";
@@ -288,7 +288,8 @@ function useComparison(set: FileSet, replacing: readonly string[]): ComparisonSt
     };
     compare()
       .catch(
-        ({ message: error }: Error) => isCurrent && setFound({ of: set, ...NO_COMPARISON, error }),
+        ({ message: error }: Error) =>
+          isCurrent && setComparison({ of: set, ...NO_COMPARISON, error }),
       )
       .finally(() => {
         isDone = true;
@@ -300,24 +301,24 @@ function useComparison(set: FileSet, replacing: readonly string[]): ComparisonSt
     };
   }, [set]);
   // While the user edits a layout, the old field names stay until the new result arrives.
-  return found.of.files === set.files ? found : NO_COMPARISON;
+  return comparison.of.files === set.files ? comparison : NO_COMPARISON;
 }
 
 const NO_COMPARISON: ComparisonState = { compared: null, percent: null, error: null };
 
 /** Adds layouts to the set, replacing any with the same name. */
-function withLayouts(before: FileSet, given: readonly InputLayout[]): FileSet {
-  const all = new Map([...before.layouts, ...given].map((one) => [one.name, one]));
+function withLayouts(before: FileSet, added: readonly InputLayout[]): FileSet {
+  const all = new Map([...before.layouts, ...added].map((layout) => [layout.name, layout]));
   return { ...before, layouts: [...all.values()] };
 }
 
 /** Adds files to the set. Two replace A and B, and clear the options; a single one goes to `side`, or to A if that is free, else to B. */
-function withAddedFiles(before: FileSet, given: readonly InputFile[], side: 0 | 1 | null): FileSet {
-  const [first, second] = given;
+function withAddedFiles(before: FileSet, added: readonly InputFile[], side: 0 | 1 | null): FileSet {
+  const [first, second] = added;
   const [a, b] = before.files;
   if (first === undefined) return before;
   // With more than two files, FileGroups picks the pair to show.
-  if (given.length > 2) return { ...NO_FILES, layouts: before.layouts };
+  if (added.length > 2) return { ...NO_FILES, layouts: before.layouts };
   if (second !== undefined) return { files: [first, second], layouts: before.layouts };
   const isFirst = (side ?? (a === null ? 0 : 1)) === 0;
   return { ...before, files: isFirst ? [first, b] : [a, first] };
@@ -331,6 +332,6 @@ function withFiles(before: FileSet, a: InputFile | null, b: InputFile | null): F
 }
 
 function describeSizes(a: InputFile, b: InputFile): string {
-  const [one, other] = [a.bytes.length, b.bytes.length];
-  return one === other ? `${one} bytes` : `${one} and ${other} bytes`;
+  const [sizeA, sizeB] = [a.bytes.length, b.bytes.length];
+  return sizeA === sizeB ? `${sizeA} bytes` : `${sizeA} and ${sizeB} bytes`;
 }

@@ -17,22 +17,22 @@ export function FileGroups({
   /** Receives the `swappedVerdict` of the open pair. */
   onSwapped(verdict: string | null): void;
 }) {
-  const [found, setFound] = useState<GroupedFiles | Error | null>(null);
+  const [grouping, setGrouping] = useState<GroupedFiles | Error | null>(null);
   const opened = useRef<typeof peers | null>(null);
   const open = ([a, b]: readonly [number, number]) =>
     put((before) => ({ ...before, files: [peers[a] ?? null, peers[b] ?? null] }));
   const { files: shown, ...options } = set;
   useEffect(() => {
     let isCurrent = true;
-    setFound(null);
+    setGrouping(null);
     runJob("group", { ...options, files: peers, replacing }).then(
       (grouped) => {
         if (!isCurrent) return;
-        setFound(grouped);
+        setGrouping(grouped);
         if (opened.current !== peers) open(grouped.pairs[0]?.indexes ?? [0, 1]);
         opened.current = peers;
       },
-      (error: Error) => isCurrent && setFound(error),
+      (error: Error) => isCurrent && setGrouping(error),
     );
     return () => {
       isCurrent = false;
@@ -41,20 +41,20 @@ export function FileGroups({
   const isOpen = (indexes: readonly number[]) =>
     indexes.every((i) => shown.includes(peers[i] as InputFile));
   const pair =
-    found && "pairs" in found ? found.pairs.find(({ indexes }) => isOpen(indexes)) : null;
+    grouping && "pairs" in grouping ? grouping.pairs.find(({ indexes }) => isOpen(indexes)) : null;
   useEffect(() => {
     onSwapped(pair?.swappedVerdict ?? null);
     return () => onSwapped(null);
   }, [pair]);
-  if (found === null) return <p role="status">Comparing {peers.length} files…</p>;
-  if (!("pairs" in found)) {
+  if (grouping === null) return <p role="status">Comparing {peers.length} files…</p>;
+  if (!("pairs" in grouping)) {
     return (
       <p class="error" role="alert">
-        {found.message}
+        {grouping.message}
       </p>
     );
   }
-  const { sentences, pairs } = found;
+  const { sentences, pairs } = grouping;
   return (
     <section class="file-groups" aria-labelledby="file-groups">
       <h2 id="file-groups">{sentences[0]}</h2>

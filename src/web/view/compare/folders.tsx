@@ -28,23 +28,23 @@ export function pairFolders(files: readonly File[]): Folders | null {
     for (const path of paths) path.shift();
   }
   const groups = Map.groupBy(files.entries(), ([i]) => paths[i]?.slice(0, -1)[0] ?? "");
-  const [one, other, ...more] = [...groups].map(
-    ([name, own]): Group => [
+  const [a, b, ...more] = [...groups].map(
+    ([name, groupFiles]): Group => [
       name,
-      new Map(own.map(([i, file]) => [paths[i]?.slice(1).join("/") ?? "", file])),
+      new Map(groupFiles.map(([i, file]) => [paths[i]?.slice(1).join("/") ?? "", file])),
     ],
   );
-  if (one !== undefined && other !== undefined && more.length === 0) return pairGroups(one, other);
+  if (a !== undefined && b !== undefined && more.length === 0) return pairGroups(a, b);
   // theta_1_cpp.bin and theta_1_java.bin: half of the files have a word that the others lack.
   const named = files.map((file) => [file.name, file] as const);
   for (const word of new Set(files.flatMap(({ name }) => name.match(/\p{L}+/gu) ?? []))) {
     const filesWithWord = (has: boolean) => named.filter(([name]) => name.includes(word) === has);
     if (2 * filesWithWord(true).length !== files.length) continue;
-    const found = pairGroups(
+    const folders = pairGroups(
       [word, new Map(filesWithWord(true))],
       ["the others", new Map(filesWithWord(false))],
     );
-    if (found.pairs.every(({ files: both }) => !both.includes(null))) return found;
+    if (folders.pairs.every(({ files: both }) => !both.includes(null))) return folders;
   }
   return null;
 }
@@ -61,9 +61,9 @@ function pairGroups([a, left]: Group, [b, right]: Group): Folders {
   return {
     names: [a, b],
     notes,
-    pairs: all.map(([one = "", other = ""]) => ({
-      path: other || one,
-      files: [left.get(one) ?? null, right.get(other) ?? null],
+    pairs: all.map(([leftName = "", rightName = ""]) => ({
+      path: rightName || leftName,
+      files: [left.get(leftName) ?? null, right.get(rightName) ?? null],
     })),
   };
 }
@@ -75,15 +75,15 @@ export function FolderList({
   put,
 }: Pick<FilesState, "put"> & { folders: Folders; layouts: readonly InputLayout[] }) {
   const { names, pairs, notes } = folders;
-  const [found, setFound] = useState<readonly string[]>([]);
+  const [verdicts, setVerdicts] = useState<readonly string[]>([]);
   useEffect(() => {
     let isCurrent = true;
     const compareAll = async () => {
-      setFound([]);
+      setVerdicts([]);
       for (const { files } of pairs) {
         const summary = await describePair(files, names, layouts);
         if (!isCurrent) return;
-        setFound((before) => [...before, summary]);
+        setVerdicts((before) => [...before, summary]);
       }
     };
     compareAll();
@@ -95,20 +95,20 @@ export function FolderList({
     const files = await Promise.all([readInputFile(a), readInputFile(b)]);
     put((before) => ({ files, layouts: before.layouts }));
   };
-  const wrong = found.filter((one) => one !== SAME).length;
+  const wrong = verdicts.filter((verdict) => verdict !== SAME).length;
   return (
     <section class="folders" aria-labelledby="folders">
       <h2 id="folders">
         {names[0]} and {names[1]}: {plural(pairs.length, "pair")}
-        {found.length === pairs.length
+        {verdicts.length === pairs.length
           ? `, ${wrong === 0 ? "all the same" : `${wrong} differ`}`
           : ""}
       </h2>
       {notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
-      {found.length < pairs.length && (
-        <progress aria-label="Compared files" value={found.length} max={pairs.length} />
+      {verdicts.length < pairs.length && (
+        <progress aria-label="Compared files" value={verdicts.length} max={pairs.length} />
       )}
       <Scroll label="Files of both folders">
         <table>
@@ -124,7 +124,7 @@ export function FolderList({
                     </button>
                   )}
                 </th>
-                <td>{found[i] ?? "…"}</td>
+                <td>{verdicts[i] ?? "…"}</td>
               </tr>
             ))}
           </tbody>

@@ -53,7 +53,7 @@ export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorP
   const layout = layouts.find(({ name }) => name === edited);
   if (layout === undefined && error === undefined) return null;
   const replace = (by: readonly InputLayout[]) =>
-    onChange(layouts.flatMap((one) => (one === layout ? by : one)));
+    onChange(layouts.flatMap((existing) => (existing === layout ? by : existing)));
   return (
     <section class="layouts" aria-label="Names of the fields">
       {error !== undefined && (

@@ -46,7 +46,9 @@ export function RecordedDumps({ put, setError }: FilesState) {
         <select value="" onChange={({ currentTarget: { value } }) => take(value)}>
           <option value="">Choose…</option>
           {labs.flatMap(({ id, scenarios }) =>
-            scenarios.map((one) => <option key={`${id}/${one}`}>{`${id}/${one}`}</option>),
+            scenarios.map((scenario) => (
+              <option key={`${id}/${scenario}`}>{`${id}/${scenario}`}</option>
+            )),
           )}
         </select>
       </label>

@@ -62,12 +62,14 @@ function Side({
   const cut = cutLinks(planned, step);
   const about = [...nodes, ...values.map(({ node }) => node)];
   const firsts = values.filter(({ node }, i) => node !== values[i - 1]?.node).slice(0, MAX_VALUES);
-  const more = values.filter((one) => !firsts.includes(one));
-  const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
+  const more = values.filter((nodeValue) => !firsts.includes(nodeValue));
+  const [message, other] = [side, twin].map(
+    (comparedSide) => comparedSide.messages[0] ?? handled ?? undefined,
+  );
   const drawn = handled === null ? messages : [handled, ...messages];
-  const textOf = (one: object) => keyWithoutSeq({ ...one });
+  const textOf = (event: object) => keyWithoutSeq({ ...event });
   const twins = new Set([handled ?? [], twin.messages].flat().map(textOf));
-  const shared = drawn.filter((one) => twins.has(textOf(one)));
+  const shared = drawn.filter((event) => twins.has(textOf(event)));
   const listOf = (some: typeof values) => (
     <ul aria-label="Values that differ from the other run">
       {some.map(({ node, name, value }) => (

@@ -24,12 +24,12 @@ import { Story } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
 
 /** Shows the run of a scenario, and the state after any step. If the URL names a bug, shows the run with the bug beside the correct run. */
-export function ExploreView({ labs, lab, state, subject: given, change }: ViewProps) {
-  const key = JSON.stringify({ ...given, after: null });
+export function ExploreView({ labs, lab, state, subject: requestedSubject, change }: ViewProps) {
+  const key = JSON.stringify({ ...requestedSubject, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
-  const { run: found, error } = useTimeline(subject, state.unplugged);
+  const { run: loadedRun, error } = useTimeline(subject, state.unplugged);
   // For one render after the lab changes, the run is still from the previous lab.
-  const run = found?.subject.lab === lab.id ? found : null;
+  const run = loadedRun?.subject.lab === lab.id ? loadedRun : null;
   const { bug } = state;
   const { run: suspected, error: bugError } = useBugRun(subject, bug);
   // The fields of the parameters are folded until the user asks for them.

@@ -30,8 +30,8 @@ export function BothRuns({
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {
-    const own = [divergence.step, divergence.first, timeline.steps - 1];
-    return [...stepsWithChanges(timeline), ...stepsWithChanges(other), ...own].sort(
+    const keySteps = [divergence.step, divergence.first, timeline.steps - 1];
+    return [...stepsWithChanges(timeline), ...stepsWithChanges(other), ...keySteps].sort(
       (a, b) => a - b,
     );
   }, [timeline, other, divergence]);
@@ -94,7 +94,7 @@ function NotableSteps({
   return (
     <section class="harm" aria-label="Steps worth a look">
       <ol>
-        {[...Map.groupBy(rows, (row) => row.step)].map(([at, own]) => (
+        {[...Map.groupBy(rows, (row) => row.step)].map(([at, stepRows]) => (
           <li key={at}>
             <button
               type="button"
@@ -107,7 +107,7 @@ function NotableSteps({
             >
               {capitalise(lab.step_name)} {at}
             </button>
-            <p>{own.map(({ words }) => words).join(" ")}</p>
+            <p>{stepRows.map(({ words }) => words).join(" ")}</p>
           </li>
         ))}
       </ol>

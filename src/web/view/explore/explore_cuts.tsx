@@ -49,8 +49,8 @@ export function useCutEditor(
     if (subject.scenario !== null) setFolded(true);
     goTo(recut, tick);
   };
-  const recut = (found: Promise<EditedScenario>, tick: number) =>
-    found.then(
+  const recut = (pendingEdit: Promise<EditedScenario>, tick: number) =>
+    pendingEdit.then(
       (recut) => show(recut, tick),
       ({ message }: EngineError) => setError(message),
     );

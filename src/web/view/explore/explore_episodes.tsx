@@ -42,7 +42,7 @@ export function EpisodeList(props: RunProps) {
     listed,
     tick,
     first,
-    result.listed.find((one) => one === clicked),
+    result.listed.find((episode) => episode === clicked),
   );
   const latest = current ?? listed.findLast(({ from }) => from <= tick) ?? listed[0];
   const more = result.total - result.listed.length;

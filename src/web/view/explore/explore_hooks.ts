@@ -24,21 +24,21 @@ export interface LoadedRun {
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
   type TimelineState = { run: LoadedRun | null; error: JobError | null };
-  const [found, setFound] = useState<TimelineState>({ run: null, error: null });
+  const [state, setState] = useState<TimelineState>({ run: null, error: null });
   useEffect(() => {
     let isCurrent = true;
     let isDone = false;
-    setFound(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
+    setState(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
     const cuts = runJob("cuts", { subject, unplugged }).catch(() => null);
     Promise.all([runJob("timeline", { subject, bug: null }), cuts]).then(
       ([timeline, cuts]) => {
         isDone = true;
-        if (isCurrent) setFound({ run: { subject, timeline, cuts }, error: null });
+        if (isCurrent) setState({ run: { subject, timeline, cuts }, error: null });
       },
       ({ error }: EngineError) => {
         isDone = true;
         // The last run stays while the user corrects the parameters.
-        if (isCurrent) setFound(({ run }) => ({ run, error }));
+        if (isCurrent) setState(({ run }) => ({ run, error }));
       },
     );
     return () => {
@@ -46,13 +46,13 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
       if (!isDone) cancelJobs();
     };
   }, [subject, unplugged]);
-  return found;
+  return state;
 }
 
 /** Runs a job once its input has stayed the same for a moment. */
-export function useDebouncedJob<N extends JobName>(name: N, given: JobInput<N> | null) {
-  const key = given === null ? null : JSON.stringify([name, given]);
-  const answer = useAsyncResult(key, () => runJob(name, given as JobInput<N>), DEBOUNCE_MS);
+export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
+  const key = input === null ? null : JSON.stringify([name, input]);
+  const answer = useAsyncResult(key, () => runJob(name, input as JobInput<N>), DEBOUNCE_MS);
   return { ...answer, isFresh: answer.key === key };
 }
 
@@ -122,9 +122,13 @@ export function useFocusRecovery<T extends HTMLElement>() {
     let path: HTMLElement[] = [];
     const onFocus = ({ target }: FocusEvent) => {
       path = [];
-      for (let one = target as HTMLElement | null; one !== null; one = one.parentElement) {
-        path.push(one);
-        if (one === element) break;
+      for (
+        let ancestor = target as HTMLElement | null;
+        ancestor !== null;
+        ancestor = ancestor.parentElement
+      ) {
+        path.push(ancestor);
+        if (ancestor === element) break;
       }
     };
     // A click outside all controls removes the focus on purpose.
@@ -135,7 +139,7 @@ export function useFocusRecovery<T extends HTMLElement>() {
       const [focused, ...parents] = path;
       if (focused === undefined || document.activeElement !== document.body) return;
       if (focused.isConnected && !focused.matches(":disabled")) return;
-      const around = parents.find((one) => one.isConnected);
+      const around = parents.find((ancestor) => ancestor.isConnected);
       // Screen readers would read out the whole view, so its first heading takes the focus instead.
       const next =
         around === element

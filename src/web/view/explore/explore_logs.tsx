@@ -45,7 +45,7 @@ export function Logs({
   const idsAt = (place: number) =>
     new Set(
       logs.flatMap(({ entries, dropped }) =>
-        [...entries, ...dropped].flatMap((one) => (one.place === place ? one.id : [])),
+        [...entries, ...dropped].flatMap((entry) => (entry.place === place ? entry.id : [])),
       ),
     );
   return (
@@ -130,7 +130,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const [end, committed] = describeEnd(log, word, committedWord(lab));
   const boxAt = (place: number) => {
     const [remaining, removed] = [entries, dropped].map((all) =>
-      all.find((one) => one.place === place),
+      all.find((candidate) => candidate.place === place),
     );
     const entry = remaining ?? removed;
     const marks = gapClass(places, place);

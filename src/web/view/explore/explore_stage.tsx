@@ -64,13 +64,13 @@ export function Stage({
   const isCrowded = nodes.length > MAX_LARGE_NODES;
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const parts = nodes.map(({ state, isLeading, reign, node }) => {
-    const own = scope.leader === node ? `leader, ${state}` : state;
+    const role = scope.leader === node ? `leader, ${state}` : state;
     // Without space for all terms, only rival leaders show their term.
     const hasTerm =
       ((controls ?? marks) !== null && nodes.length <= MAX_NODES_WITH_TERMS) ||
       (isLeading && leaders.length > 1);
     const term = hasTerm && reign !== null ? `, ${reign}` : "";
-    return [own, term];
+    return [role, term];
   });
   const message = event?.messages[0];
   const flag = Object.values(message?.contents ?? {}).find((value) => typeof value === "boolean");
@@ -105,13 +105,17 @@ export function Stage({
         const pressed = controls?.pressed(node, null) ?? false;
         const isOff = scope.leader === undefined && pressed === true;
         const name = `${scope.row_name} ${node}, ${labels[node]}${isOff ? ", unplugged" : ""}`;
-        const [own = "", term = ""] = parts[node] ?? [];
+        const [role = "", term = ""] = parts[node] ?? [];
         // In a large cluster and at the sides of the ring, one long line would reach the next node or its arrows.
         const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
         const value = differingValueLabel(marks?.values ?? [], node, scope);
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
-        const middle = clampTextCentre(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
+        const middle = clampTextCentre(
+          x + outwards,
+          isStacked ? role : (titles[node] ?? ""),
+          width,
+        );
         // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
         const maxWidth =
           Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE_LABEL_WIDTH : width;
@@ -129,7 +133,7 @@ export function Stage({
                   "aria-expanded": controls.chosen === node,
                 })}
           >
-            {marks?.values.some((one) => one.node === node) && (
+            {marks?.values.some((nodeValue) => nodeValue.node === node) && (
               <circle class="halo" cx={x} cy={y} r={radius + 12} />
             )}
             {left !== null && !isLeading && (
@@ -159,7 +163,7 @@ export function Stage({
                     : y + radius + 24 + margin / 3
                 }
               >
-                {own}
+                {role}
                 {!isStacked && <tspan>{term}</tspan>}
                 {lines.map((line) => (
                   <tspan
@@ -202,8 +206,10 @@ function differingValueLabel(
   node: number,
   scope: LabSummary["scope"],
 ) {
-  const found = values.find((one) => one.node === node && one.name !== scope.state);
-  return found === undefined ? null : `${found.name} ${found.value}`;
+  const differing = values.find(
+    (nodeValue) => nodeValue.node === node && nodeValue.name !== scope.state,
+  );
+  return differing === undefined ? null : `${differing.name} ${differing.value}`;
 }
 
 /** A generous estimate of a character's width, in pixels. */
@@ -240,19 +246,19 @@ function Links(props: {
 }) {
   const [{ cut, controls }, { places, radius }] = [props, props.stage];
   const onLink = controls?.onLink ?? null;
-  const pairs = places.flatMap((one, a) =>
-    places.slice(a + 1).map((other, i) => ({ one, other, a, b: a + 1 + i })),
+  const pairs = places.flatMap((pointA, a) =>
+    places.slice(a + 1).map((pointB, i) => ({ pointA, pointB, a, b: a + 1 + i })),
   );
   return (
     <>
-      {pairs.map(({ one, other, a, b }) => {
-        const middle = `M${(one.x + other.x) / 2} ${(one.y + other.y) / 2}`;
+      {pairs.map(({ pointA, pointB, a, b }) => {
+        const middle = `M${(pointA.x + pointB.x) / 2} ${(pointA.y + pointB.y) / 2}`;
         const half = (from: number, to: number, { x, y }: Point) => (
           <path class={`line${cut.has(`${from} ${to}`) ? " off" : ""}`} d={`${middle}L${x} ${y}`} />
         );
         const [begin, end] = [
-          pointToward(one, other, radius + 14),
-          pointToward(other, one, radius + 14),
+          pointToward(pointA, pointB, radius + 14),
+          pointToward(pointB, pointA, radius + 14),
         ];
         return (
           <g
@@ -265,8 +271,8 @@ function Links(props: {
                   "aria-pressed": controls?.pressed(a, b),
                 })}
           >
-            {half(b, a, one)}
-            {half(a, b, other)}
+            {half(b, a, pointA)}
+            {half(a, b, pointB)}
             <path class="hit" d={`M${begin.x} ${begin.y}L${end.x} ${end.y}`} />
           </g>
         );

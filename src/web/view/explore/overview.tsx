@@ -103,7 +103,7 @@ function Axis({ steps, plot, height, x }: Scale & { steps: number; height: numbe
   const min = (steps * AXIS_LABEL_WIDTH) / plot;
   let scale = 1;
   while ((AXIS_STEPS.at(-1) as number) * scale < min) scale *= 1000;
-  const stride = (AXIS_STEPS.find((one) => one * scale >= min) ?? 1) * scale;
+  const stride = (AXIS_STEPS.find((multiple) => multiple * scale >= min) ?? 1) * scale;
   const numbers = Array.from({ length: Math.ceil(steps / stride) }, (_, i) => i * stride)
     // A number needs room on both sides.
     .filter((step) => x(step) + String(step).length * 4 <= x(steps) + RIGHT_MARGIN);

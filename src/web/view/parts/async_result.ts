@@ -14,14 +14,14 @@ export function useAsyncResult<T>(
   find: () => Promise<T>,
   delay = 0,
 ): AsyncResult<T> {
-  const [found, setFound] = useState<AsyncResult<T>>({ key: null, result: null, error: null });
+  const [state, setState] = useState<AsyncResult<T>>({ key: null, result: null, error: null });
   useEffect(() => {
     if (key === null) return;
     let isCurrent = true;
     const start = () => {
       find().then(
-        (result) => isCurrent && setFound({ key, result, error: null }),
-        ({ message }: EngineError) => isCurrent && setFound({ key, result: null, error: message }),
+        (result) => isCurrent && setState({ key, result, error: null }),
+        ({ message }: EngineError) => isCurrent && setState({ key, result: null, error: message }),
       );
     };
     const timer = delay === 0 ? void start() : setTimeout(start, delay);
@@ -30,5 +30,5 @@ export function useAsyncResult<T>(
       clearTimeout(timer);
     };
   }, [key]);
-  return found;
+  return state;
 }

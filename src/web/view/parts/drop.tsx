@@ -96,10 +96,10 @@ export function pathOf(file: File): string {
 
 /** The dropped files, with those in dropped folders. */
 async function filesIn(data: DataTransfer | null): Promise<File[]> {
-  const given = [...(data?.files ?? [])];
+  const droppedFiles = [...(data?.files ?? [])];
   // Must be read before the event is over.
   const entries = [...(data?.items ?? [])].map((item) => item.webkitGetAsEntry());
-  if (!entries.some((entry) => entry?.isDirectory)) return given;
+  if (!entries.some((entry) => entry?.isDirectory)) return droppedFiles;
   return (await Promise.all(entries.filter((entry) => entry !== null).map(filesOf))).flat();
 }
 
@@ -110,12 +110,12 @@ async function filesOf(entry: FileSystemEntry): Promise<File[]> {
     return [file];
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
-  const found: File[] = [];
+  const files: File[] = [];
   for (;;) {
     // Returns a part of the folder each time, and nothing at its end.
     const some = await new Promise<FileSystemEntry[]>((...done) => reader.readEntries(...done));
-    if (some.length === 0) return found;
-    found.push(...(await Promise.all(some.map(filesOf))).flat());
+    if (some.length === 0) return files;
+    files.push(...(await Promise.all(some.map(filesOf))).flat());
   }
 }
 

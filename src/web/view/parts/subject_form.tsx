@@ -59,7 +59,7 @@ export function SubjectForm({
     </button>
   );
   const chosen = scenarioNamed(lab, subject.scenario);
-  const isOffered = lab.scenarios.some((one) => one === chosen);
+  const isOffered = lab.scenarios.some((scenario) => scenario === chosen);
   const values = chosen?.parameters ?? subject.parameters;
   const others = error?.items.filter(({ parameter }) => !isShown(lab, subject, parameter)) ?? [];
   return (
@@ -103,15 +103,17 @@ export function SubjectForm({
                   {chosen === undefined && ": no such scenario"}
                 </option>
               )}
-              {[...Map.groupBy(lab.scenarios, ({ suite }) => suite)].map(([suite, own]) => (
-                <optgroup key={suite} label={suite}>
-                  {own.map(({ id, title }) => (
-                    <option key={id} value={id}>
-                      {id}: {title}
-                    </option>
-                  ))}
-                </optgroup>
-              ))}
+              {[...Map.groupBy(lab.scenarios, ({ suite }) => suite)].map(
+                ([suite, suiteScenarios]) => (
+                  <optgroup key={suite} label={suite}>
+                    {suiteScenarios.map(({ id, title }) => (
+                      <option key={id} value={id}>
+                        {id}: {title}
+                      </option>
+                    ))}
+                  </optgroup>
+                ),
+              )}
               <option value={BY_PARAMETERS}>other flags…</option>
             </select>
           </label>
@@ -207,8 +209,8 @@ function Field({
           onChange={({ currentTarget }) => commit(currentTarget.value)}
         >
           {!parameter.required && <option value="">{hint}</option>}
-          {parameter.values.map((one) => (
-            <option key={one}>{one}</option>
+          {parameter.values.map((choice) => (
+            <option key={choice}>{choice}</option>
           ))}
         </select>
       ) : (

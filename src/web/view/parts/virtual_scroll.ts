@@ -70,10 +70,10 @@ export function useIncrementalRows(wanted: readonly number[], max: number, key: 
   const isReset = keyBefore !== key || known.size === 0;
   const middle = ((wanted[0] ?? 0) + (wanted.at(-1) ?? 0)) / 2;
   const fresh = wanted
-    .filter((one) => !known.has(one))
-    .sort((one, other) => Math.abs(one - middle) - Math.abs(other - middle));
+    .filter((row) => !known.has(row))
+    .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
   const later = new Set(isReset ? [] : fresh.slice(max));
-  const shown = wanted.filter((one) => !later.has(one));
+  const shown = wanted.filter((row) => !later.has(row));
   before.current = { key, shown: new Set(shown) };
   useLayoutEffect(() => {
     if (later.size === 0) return;

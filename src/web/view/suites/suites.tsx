@@ -81,7 +81,7 @@ function Suite({ lab, suite, program }: { lab: string; suite: SuiteSummary; prog
         <>
           <CopyLine text={examLine(lab, id, program)} label="the command" />
           <section aria-label={`Scenarios of ${id}`}>
-            <ul class="scenarios">{scenarios.map((one) => scenarioEntry(lab, one))}</ul>
+            <ul class="scenarios">{scenarios.map((scenario) => scenarioEntry(lab, scenario))}</ul>
           </section>
           <KnownBugs {...{ lab, suite }} />
           <p class="hint">

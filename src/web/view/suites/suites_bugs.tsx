@@ -62,14 +62,16 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
         </span>
       )}
       <span>
-        {catching.map((one) => (
+        {catching.map((scenarioId) => (
           <a
-            key={one}
-            class={sometimes.includes(one) ? "sometimes" : undefined}
-            href={linkTo("explore", lab, one, id)}
+            key={scenarioId}
+            class={sometimes.includes(scenarioId) ? "sometimes" : undefined}
+            href={linkTo("explore", lab, scenarioId, id)}
           >
-            {one}
-            {sometimes.includes(one) && <span class="unseen"> in some variants of the bug</span>}
+            {scenarioId}
+            {sometimes.includes(scenarioId) && (
+              <span class="unseen"> in some variants of the bug</span>
+            )}
           </a>
         ))}
       </span>

@@ -12,7 +12,7 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Why a submission is wrong: the likeliest cause, and collapsed lists of the others. */
 export function Causes({
-  answer: { causes, doubtful = [], seen, untried, mayFollowCourse },
+  answer: { causes, doubtful = [], seen: searchTarget, untried, mayFollowCourse },
   lab,
   isWorking,
 }: {
@@ -23,8 +23,8 @@ export function Causes({
   const [first, ...others] = causes;
   return (
     <section class="causes" aria-label="Why">
-      {first === undefined && !isWorking && seen !== null && (
-        <h3>{capitalise(describeNotFound(seen))}.</h3>
+      {first === undefined && !isWorking && searchTarget !== null && (
+        <h3>{capitalise(describeNotFound(searchTarget))}.</h3>
       )}
       {first !== undefined && <CauseCard key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (
@@ -64,7 +64,7 @@ export function CauseCard({
   const [finding] = findings;
   const all = shownBlocks(causeBlocks(cause), true);
   const folded = all.filter(({ isDetail }) => hidesEffects && isDetail);
-  const blocks = all.filter((one) => !folded.includes(one));
+  const blocks = all.filter((candidate) => !folded.includes(candidate));
   const edits = bug === null ? describeMutations(cause) : [];
   return (
     <div class={`finding ${certainty}`}>

@@ -51,35 +51,36 @@ async function readDumpSet(
   const isLarge =
     files.length > MAX_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
   if (folders.size > 1 || isLarge) return [];
-  const given: (InputFile & Pick<DumpInSet, "events">)[] = [];
+  const inputFiles: (InputFile & Pick<DumpInSet, "events">)[] = [];
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
     const content = await readSubmittedFile(file);
     if (!("dump" in content)) return [];
-    given.push({ name: content.name, bytes: content.dump, events: await eventsOf(file, all) });
+    inputFiles.push({ name: content.name, bytes: content.dump, events: await eventsOf(file, all) });
   }
-  const own = served.length > 0 && (await runJob("served_set", { labs: served, files: given }));
-  if (own) {
-    return given.flatMap(({ bytes }, i) => {
-      const one = own.dumps?.[i];
-      return one ? { ...one, lab: own.lab, dump: bytes, events: null } : [];
+  const customSet =
+    served.length > 0 && (await runJob("served_set", { labs: served, files: inputFiles }));
+  if (customSet) {
+    return inputFiles.flatMap(({ bytes }, i) => {
+      const setDump = customSet.dumps?.[i];
+      return setDump ? { ...setDump, lab: customSet.lab, dump: bytes, events: null } : [];
     });
   }
   const lab = labs.find(({ id, magic }) =>
-    given.some((one) => startsWithMagic(one.bytes, magic) || one.name.startsWith(`${id}-`)),
+    inputFiles.some((file) => startsWithMagic(file.bytes, magic) || file.name.startsWith(`${id}-`)),
   )?.id;
   if (lab === undefined) return [];
-  const found = await runJob("dump_set", { lab, files: given }).catch(() => null);
-  const set = given.flatMap(({ bytes, events }, i) => {
-    const one = found?.[i];
-    return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
+  const setDumps = await runJob("dump_set", { lab, files: inputFiles }).catch(() => null);
+  const set = inputFiles.flatMap(({ bytes, events }, i) => {
+    const setDump = setDumps?.[i];
+    return setDump ? { ...setDump, lab, dump: bytes, events: setDump.isSure ? events : null } : [];
   });
   if (!set.filter(hasRun).every(({ isCorrect }) => isCorrect)) return set;
   // A run can go wrong and recover, which only its events show.
   const checked: DumpInSet[] = [];
-  for (const one of set) {
+  for (const setDump of set) {
     checked.push({
-      ...one,
-      hasWrongEvents: hasRun(one) && !(await areEventsCorrect(one).catch(() => false)),
+      ...setDump,
+      hasWrongEvents: hasRun(setDump) && !(await areEventsCorrect(setDump).catch(() => false)),
     });
   }
   return checked;

@@ -40,8 +40,8 @@ export function HashOfFlags({
   useEffect(() => onText(field.current?.value ?? ""), []);
   const key = text === "" ? null : `${lab.id} ${text}`;
   const find = () => runJob("hash_of_flags", { lab: "total" in lab ? lab : lab.id, text });
-  const found = useAsyncResult(key, find, TYPING_PAUSE_MS);
-  const answer = found.key === key ? found : PENDING;
+  const latest = useAsyncResult(key, find, TYPING_PAUSE_MS);
+  const answer = latest.key === key ? latest : PENDING;
   return (
     <FlagsField {...{ lab, field, onText }} isInvalid={answer.error !== null}>
       {key !== null && <HashAnswer {...answer} />}
@@ -52,8 +52,8 @@ export function HashOfFlags({
 /** The expected hash of a run, and the command that writes its dump. */
 export function HashOfRun({ subject }: { subject: Subject }) {
   const key = JSON.stringify(subject);
-  const found = useAsyncResult(key, () => runJob("hash_of_run", { subject }), AFTER_CLEANUP_MS);
-  const answer = found.key === key ? found : PENDING;
+  const latest = useAsyncResult(key, () => runJob("hash_of_run", { subject }), AFTER_CLEANUP_MS);
+  const answer = latest.key === key ? latest : PENDING;
   return (
     <div class="run-hash" aria-live="polite">
       <HashAnswer {...answer} />

@@ -20,14 +20,14 @@ export function useLinkedFile(
   useEffect(() => {
     if (!isUnpacking) return;
     let isCurrent = true;
-    const take = (given: InputFile | null) => {
+    const take = (inputFile: InputFile | null) => {
       if (!isCurrent) return;
       lastPacked.current = { bytes: null, text: files };
-      onFile(given && new File([given.bytes as BlobPart], given.name));
+      onFile(inputFile && new File([inputFile.bytes as BlobPart], inputFile.name));
     };
     import("../../model/packed_files.ts")
       .then(({ unpackFiles }) => unpackFiles(files))
-      .then(({ files: [one, other] }) => take(one ?? other))
+      .then(({ files: [first, second] }) => take(first ?? second))
       .catch(() => take(null));
     return () => {
       isCurrent = false;

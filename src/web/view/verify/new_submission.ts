@@ -55,7 +55,8 @@ export function fileSubmission(
     return { error: `${name} is empty: your program wrote nothing to it. Look at its exit code.` };
   }
   const labByMagic = labs.find(({ magic }) => startsWithMagic(dump, magic));
-  const own = served.find(({ id }) => id === chosen?.lab);
-  const isOtherLab = labByMagic !== undefined && labByMagic.id !== (own?.replaces ?? chosen?.lab);
+  const customLab = served.find(({ id }) => id === chosen?.lab);
+  const isOtherLab =
+    labByMagic !== undefined && labByMagic.id !== (customLab?.replaces ?? chosen?.lab);
   return dumpSubmission(name, dump, { subject: isOtherLab ? null : chosen });
 }

@@ -35,7 +35,7 @@ export function NextStep({
 
 /** Writes to a file of its own, so that pasting it with the placeholder doesn't empty the user's dump. */
 function scenarioCommand(lab: LabSummary, id: string | undefined): string | null {
-  const scenario = lab.scenarios.find((one) => one.id === id);
+  const scenario = lab.scenarios.find((candidate) => candidate.id === id);
   if (scenario === undefined) return null;
   const command = dumpCommand(withPlaceholder(lab, scenario.command), null);
   return `${command} > ${fileOfScenario(lab.id, scenario.id)}`;

@@ -47,8 +47,10 @@ export function Outcome({
   const isShown = !form.isTyping && check.run === "known";
   const isReported = reported !== null && LogResult !== null;
   // Match by scenario where possible, because a dump restored from the browser's history is a copy.
-  const inSet = submission.set.find((one) =>
-    one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
+  const inSet = submission.set.find((setDump) =>
+    setDump.isSure
+      ? setDump.lab === lab.id && setDump.scenario === subject.scenario
+      : setDump.dump === held?.dump,
   );
   const shared = { subject: form.isAsking ? null : subject, state, isTooLarge };
   const link = verified === null ? "" : linkToVerdict(shared, held, verified.report);
@@ -151,7 +153,7 @@ function ShowBytesButton({
 
 function passesEveryScenario(set: readonly DumpInSet[], { scenarios }: LabSummary): boolean {
   return scenarios.every(({ id }) =>
-    set.some((one) => one.scenario === id && one.isCorrect && !one.hasWrongEvents),
+    set.some((setDump) => setDump.scenario === id && setDump.isCorrect && !setDump.hasWrongEvents),
   );
 }
 

@@ -29,7 +29,7 @@ interface Draft {
 }
 
 export function useParameterForm({
-  given,
+  given: submitted,
   subject,
   asked,
   answer,
@@ -51,7 +51,7 @@ export function useParameterForm({
   const [, redraw] = useState({});
   // Enter changes a field and submits the form before the next render, so `check` must read the latest value from here.
   const draftRef = useRef<Draft | null>(null);
-  const typed = draftRef.current?.given === given ? draftRef.current : null;
+  const typed = draftRef.current?.given === submitted ? draftRef.current : null;
   const put = (next: Draft | null) => {
     draftRef.current = next;
     redraw({});
@@ -63,7 +63,7 @@ export function useParameterForm({
   const isAnswered = isChecking && answer !== null && answer !== typed.before;
   const isError = answer !== null && "items" in answer;
   useLayoutEffect(() => {
-    if (isAnswered) put(isError ? { given, subject: typed.subject } : null);
+    if (isAnswered) put(isError ? { given: submitted, subject: typed.subject } : null);
   }, [isAnswered]);
   return {
     subject: typed?.subject ?? shown,
@@ -74,26 +74,27 @@ export function useParameterForm({
       const before = typed?.subject ?? shown;
       if (next.lab !== before.lab) {
         const isTyped = isTyping || Object.keys(next.parameters).length > 0;
-        put(isTyped ? { given, subject: next } : null);
+        put(isTyped ? { given: submitted, subject: next } : null);
         choose(defaultSubject(next.lab));
       } else if (next.scenario !== null && next.scenario !== before.scenario) {
         put(null);
         choose(next);
-      } else put({ given, subject: next, missing });
+      } else put({ given: submitted, subject: next, missing });
     },
     take(next) {
       put(null);
       choose(next);
     },
     check() {
-      const latest = draftRef.current?.given === given ? draftRef.current : null;
+      const latest = draftRef.current?.given === submitted ? draftRef.current : null;
       const next = withScenarioId(latest?.subject ?? shown, lab.scenarios);
       // In a URL, an empty subject would select the lab's first scenario.
-      if (!namesRun(next)) return put({ given, subject: next, missing: emptyFormError(lab) });
+      if (!namesRun(next))
+        return put({ given: submitted, subject: next, missing: emptyFormError(lab) });
       put(
         asked === null && isSameRun(next, subject)
           ? null
-          : { given, subject: next, before: answer },
+          : { given: submitted, subject: next, before: answer },
       );
       choose(next);
     },
@@ -110,6 +111,7 @@ function emptyFormError({ parameters }: LabSummary): JobError {
 function withScenarioId(subject: Subject, scenarios: LabSummary["scenarios"]): Subject {
   const textOf = ({ parameters }: Pick<Subject, "parameters">) =>
     JSON.stringify(Object.entries(parameters).sort());
-  const same = subject.scenario ?? scenarios.find((one) => textOf(one) === textOf(subject))?.id;
+  const same =
+    subject.scenario ?? scenarios.find((scenario) => textOf(scenario) === textOf(subject))?.id;
   return same === undefined ? subject : { ...subject, scenario: same, parameters: {} };
 }

@@ -9,18 +9,18 @@ export function inServedLab(subject: Subject, served: readonly ServedPreview[]):
   return successor ? { ...subject, lab: successor.id } : subject;
 }
 
-/** Finds the run of a submission, in the served labs first. `found` is the result of the built-in labs. */
+/** Finds the run of a submission, in the served labs first. `recognition` is the result of the built-in labs. */
 export async function recogniseSubmission(
   input: JobInput<"recognise">,
   served: readonly ServedPreview[],
 ): Promise<{ subject: Subject | null; found: RecognisedSubject | null }> {
   const submission = input.runLog === null ? (input.dump ?? input.sha256) : null;
   const labs = served.map(({ id }) => id);
-  const own =
+  const customSubject =
     labs.length > 0 && submission && (await runJob("recognise_served", { labs, submission }));
-  if (own) return { subject: own, found: null };
+  if (customSubject) return { subject: customSubject, found: null };
   const open = labs.find((id) => id === input.likely?.lab);
-  const found = await runJob("recognise", { ...input, likely: open ? null : input.likely });
-  if (found === null && open) return { subject: defaultSubject(open), found };
-  return { subject: found && inServedLab(found.subject, served), found };
+  const recognition = await runJob("recognise", { ...input, likely: open ? null : input.likely });
+  if (recognition === null && open) return { subject: defaultSubject(open), found: recognition };
+  return { subject: recognition && inServedLab(recognition.subject, served), found: recognition };
 }

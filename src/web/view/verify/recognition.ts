@@ -42,13 +42,13 @@ export function useRecognition({
     if (!needsRecognition) return;
     let isCurrent = true;
     recogniseSubmission({ dump, sha256, runLog, likely: lastSubject.current }, served).then(
-      ({ subject: run, found }) => {
+      ({ subject: run, found: recognition }) => {
         if (!isCurrent) return;
         if (run === null && held !== null) return openInCompare(held, change);
-        setRecognised(found ?? "unknown");
+        setRecognised(recognition ?? "unknown");
         // Unrecognised hashes, digests and event logs are checked against the default run.
         const id = run?.scenario;
-        const guess = id == null ? null : { id, others: found?.others ?? [] };
+        const guess = id == null ? null : { id, others: recognition?.others ?? [] };
         const fallback = served[0] ? defaultSubject(served[0].id) : shown;
         change({ subject: run ?? fallback, guess });
       },

@@ -27,18 +27,18 @@ export function RunChoice({
   const { what, guess, result, run } = check;
   const error = form.missing ?? check.error;
   const { isAsking, isTyping } = form;
-  const found = recognised === "unknown" ? null : recognised;
+  const recognition = recognised === "unknown" ? null : recognised;
   return (
     <SubjectLine
       {...{ lab, subject, recognised }}
       run={result?.run ?? null}
       isSought={run === "sought" || (isGuess(recognised) && result === null)}
       isAsking={isTyping}
-      isGuess={asksAboutGuess(check) && !found?.is_right}
+      isGuess={asksAboutGuess(check) && !recognition?.is_right}
       isOpen={error !== null || isTyping}
     >
       {isAsking && <RunQuestion {...{ what, recognised }} />}
-      {isAsking && found !== null && (
+      {isAsking && recognition !== null && (
         <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />
       )}
       <SubjectForm
@@ -70,13 +70,13 @@ export function LikelyScenarios({
   lab: LabSummary;
   guess: GuessedScenario | null;
 }) {
-  const found = recognised === "unknown" ? null : recognised;
+  const recognition = recognised === "unknown" ? null : recognised;
   const likely = guess === null ? [] : [guess.id, ...guess.others];
   return (
     <ScenarioList
       key={String(likely)}
       {...{ lab, likely }}
-      possible={found?.possible ?? null}
+      possible={recognition?.possible ?? null}
       onSubject={choose}
     />
   );

@@ -23,11 +23,16 @@ export function useRunForm(
     recognised,
     choose,
   }: Pick<SubmissionState, "hasSubmission" | "recognised" | "choose">,
-  { given, run, result, error }: Pick<SubmissionCheck, "given" | "run" | "result" | "error">,
+  {
+    given: submitted,
+    run,
+    result,
+    error,
+  }: Pick<SubmissionCheck, "given" | "run" | "result" | "error">,
 ): RunForm {
   const isAsking = hasSubmission && run === "asked";
   const { edit, take, check, ...parameters } = useParameterForm({
-    given,
+    given: submitted,
     subject,
     asked: isAsking ? prefilledSubject(lab.id, recognised) : null,
     answer: result ?? error,

@@ -30,9 +30,9 @@ export function ServedView({
   submission,
 }: Pick<ViewProps, "subject" | "state" | "change"> & SubmissionProps & { lab: ServedPreview }) {
   const { held, runLog } = submission;
-  const given = held?.dump ?? state.sha256;
+  const submitted = held?.dump ?? state.sha256;
   const isNamed = namesRun(subject);
-  const [result, setResult] = useServedReport(subject, isNamed ? given : null);
+  const [result, setResult] = useServedReport(subject, isNamed ? submitted : null);
   const report = result instanceof Error ? null : result;
   const scenario = report?.scenario ?? subject.scenario ?? "";
   const listed = lab.scenarios.find(({ id }) => id === scenario);
@@ -73,7 +73,7 @@ export function ServedView({
               {lab.total > lab.scenarios.length &&
                 ` These are the first of ${lab.total}; Compare has all.`}
             </label>
-            {listed && given === null && (
+            {listed && submitted === null && (
               <ExpectedHash sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
             )}
             {listed?.flags && <CopyLine text={listed.command} label="the command" />}
@@ -83,7 +83,7 @@ export function ServedView({
       <DumpSet
         {...submission}
         checksEvents={false}
-        shown={submission.set.find(({ dump }) => dump === given)}
+        shown={submission.set.find(({ dump }) => dump === submitted)}
       />
       <Announcement verdict={report && renderText(report)} cause={null} />
       <div class="result">
@@ -92,10 +92,10 @@ export function ServedView({
             The web UI checks only dumps and hashes of {lab.id}. To check digests, run assay exam.
           </p>
         )}
-        {given !== null && !isNamed && (
+        {submitted !== null && !isNamed && (
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
-        {given !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
+        {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
         {report !== null && (
           <>
             <Verdict

@@ -32,7 +32,9 @@ export function DumpSet({
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
   const eventLogCount = set.filter(({ events }) => events !== null).length;
-  const recognised = set.filter((one) => one.isCorrect && !one.isNamed).map((one) => one.scenario);
+  const recognised = set
+    .filter((setDump) => setDump.isCorrect && !setDump.isNamed)
+    .map((setDump) => setDump.scenario);
   const isAllCorrect = correctCount === set.length;
   const label = isAllCorrect
     ? "But the events of these runs are wrong or unreadable:"
@@ -53,15 +55,15 @@ export function DumpSet({
           eventLogCount > 0 &&
           others.length === 0 &&
           `So are the events of ${plural(eventLogCount, "run")}.`}
-        {others.map((one) => (
+        {others.map((setDump) => (
           <button
-            key={one.name}
+            key={setDump.name}
             type="button"
-            aria-pressed={one === shown}
-            onClick={() => open(one)}
+            aria-pressed={setDump === shown}
+            onClick={() => open(setDump)}
           >
-            {one.isSure ? one.scenario : one.name}
-            {one.dump.length === 0 && " (empty)"}
+            {setDump.isSure ? setDump.scenario : setDump.name}
+            {setDump.dump.length === 0 && " (empty)"}
           </button>
         ))}
       </p>
@@ -79,7 +81,7 @@ function MissingFlags({ set }: Pick<SubmissionState, "set">) {
       </p>
     );
   }
-  const empty = set.filter((one) => !hasRun(one));
+  const empty = set.filter((setDump) => !hasRun(setDump));
   const [first] = empty;
   if (first === undefined) return null;
   const flags = [...new Set(empty.flatMap(({ lacks = [] }) => lacks))];

@@ -85,21 +85,21 @@ export function ShareDump({
   const complete = async () => {
     const { report: whole, dumpSetNote } = await explained;
     // `beside` explains the guess, without the advice for curl or the command line.
-    const found = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
+    const sharedReport = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
     return {
-      found: withLink(found, link),
-      answer: summarizeWithNextStep(found, { isWeb: true }),
+      sharedReport: withLink(sharedReport, link),
+      answer: summarizeWithNextStep(sharedReport, { isWeb: true }),
       beside,
     };
   };
   const text = async () => {
-    const { found, answer, beside } = await complete();
-    const below = textOf([beside, ...submissionBlocks(found, answer)]);
-    return renderVerdict({ ...found, scenario: named }) + below;
+    const { sharedReport, answer, beside } = await complete();
+    const below = textOf([beside, ...submissionBlocks(sharedReport, answer)]);
+    return renderVerdict({ ...sharedReport, scenario: named }) + below;
   };
   const html = async () => {
-    const [{ found, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =
+    const [{ sharedReport, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =
       await Promise.all([
         complete(),
         import("../../../report/formats/html.ts"),
@@ -114,7 +114,7 @@ export function ShareDump({
     const finding = answer.causes[0]?.findings[0];
     const rule = finding === undefined ? null : quoteOfCause(lab, finding);
     const dumps = savedDumps(files, sides, beside);
-    return htmlOfReport({ ...found, scenario: named }, title, dumps, { ...answer, rule });
+    return htmlOfReport({ ...sharedReport, scenario: named }, title, dumps, { ...answer, rule });
   };
   return (
     <Share

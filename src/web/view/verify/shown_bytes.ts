@@ -9,7 +9,7 @@ export interface ShownBytes {
 
 /** Hides the bytes until the user asks for them, unless one is wrong or selected. `at` is the selected byte. */
 export function useShownBytes(
-  { given, claim, ofDump }: Pick<SubmissionCheck, "given" | "claim" | "ofDump">,
+  { given: submitted, claim, ofDump }: Pick<SubmissionCheck, "given" | "claim" | "ofDump">,
   hasDump: boolean,
   at: string | null,
 ): ShownBytes {
@@ -20,8 +20,8 @@ export function useShownBytes(
   // A correct dump has no wrong byte to show, and neither has a hash.
   const hasWrongByte = ofDump.verified?.report.verdict !== "match" && (hasDump || claim !== null);
   return {
-    areHidden: !hasWrongByte && at === null && bytesShownOf !== given,
-    show: () => showBytesOf(given),
+    areHidden: !hasWrongByte && at === null && bytesShownOf !== submitted,
+    show: () => showBytesOf(submitted),
   };
 }
 

@@ -20,9 +20,9 @@ export interface SubmissionState {
   /** Dumps of several scenarios that were submitted together; may be empty. */
   readonly set: readonly DumpInSet[];
   /** Checks a dump of `set`, or its event log if only that is wrong. */
-  open(one: DumpInSet): void;
+  open(setDump: DumpInSet): void;
   /** Checks the event log that came with a dump of `set`. */
-  openEvents(one: DumpInSet): void;
+  openEvents(setDump: DumpInSet): void;
   /** Whether dropped files are being compared with their scenarios. */
   readonly isCheckingFiles: boolean;
   readonly hasSubmission: boolean;
@@ -131,8 +131,8 @@ export function useSubmission(
     ...files,
     ...input,
     ...{ set, isCheckingFiles, recognised, error, choose },
-    open: (one) => open(one, set),
-    openEvents: (one) => open(one, set, true),
+    open: (setDump) => open(setDump, set),
+    openEvents: (setDump) => open(setDump, set, true),
     submitDump(name, dump, subject) {
       // The next dump is the user's own, and belongs to the served lab if that replaces the example's.
       remember(inServedLab(subject, served));

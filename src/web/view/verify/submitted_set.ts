@@ -38,18 +38,18 @@ export function useSubmittedSet({
   const keepOnlyWith = useCallback((dump: Uint8Array | undefined) => {
     submissions.current++;
     setCheckingFiles(false);
-    setSet((before) => (before.some((one) => one.dump === dump) ? before : []));
+    setSet((before) => (before.some((setDump) => setDump.dump === dump) ? before : []));
   }, []);
   /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
   const open = useCallback(
-    async (one: DumpInSet, all: readonly DumpInSet[], opensEvents = one.hasWrongEvents) => {
-      const { lab, scenario, isSure, events } = one;
+    async (setDump: DumpInSet, all: readonly DumpInSet[], opensEvents = setDump.hasWrongEvents) => {
+      const { lab, scenario, isSure, events } = setDump;
       const content = opensEvents && events !== null ? await readSubmittedFile(events) : null;
       const subject = isSure ? { ...defaultSubject(lab), scenario } : null;
-      keepOnlyWith(one.dump);
+      keepOnlyWith(setDump.dump);
       onSubject(subject);
       if (content !== null && "runLog" in content) onOpen(runLogSubmission(content, subject));
-      else onOpen(submissionInSet(one, all, subject, labs));
+      else onOpen(submissionInSet(setDump, all, subject, labs));
       setSet(all);
       if (content !== null && "error" in content) setError(content.error);
     },
@@ -60,13 +60,13 @@ export function useSubmittedSet({
       const turn = ++submissions.current;
       setCheckingFiles(files.length > 2);
       const servedIds = served.map(({ id }) => id);
-      const found = await findDumpSet(files, labs, servedIds).catch(
+      const setOrError = await findDumpSet(files, labs, servedIds).catch(
         ({ message }: EngineError) => message,
       );
       if (turn !== submissions.current) return;
       setCheckingFiles(false);
-      if (typeof found === "string") return setError(found);
-      const { set: all, others } = found;
+      if (typeof setOrError === "string") return setError(setOrError);
+      const { set: all, others } = setOrError;
       const first = dumpToOpenFirst(all);
       if (first === undefined) return handToCompare(files, change);
       await open(first, all);
@@ -81,17 +81,17 @@ export function useSubmittedSet({
 
 /** A dump of a set, with the other dumps beside it. */
 function submissionInSet(
-  one: DumpInSet,
+  setDump: DumpInSet,
   all: readonly DumpInSet[],
   subject: Subject | null,
   labs: readonly LabPreview[],
 ): NewSubmission {
-  const { name, dump, lab, scenario } = one;
-  const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
+  const { name, dump, lab, scenario } = setDump;
+  const guess = setDump.isNamed || scenario === null ? null : { id: scenario, others: [] };
   // Only a simulation can diagnose dumps together.
   const isSimulated = labs.some(({ id }) => id === lab);
   const beside = formatOtherDumps(
-    all.filter((other) => isSimulated && other !== one && other.dump.length > 0),
+    all.filter((other) => isSimulated && other !== setDump && other.dump.length > 0),
   );
   return dumpSubmission(name, dump, { subject, beside, guess });
 }

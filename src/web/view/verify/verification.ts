@@ -79,9 +79,9 @@ export function useVerification(
       show({ verified, isDiagnosing });
       if (!isCurrent || !isDiagnosing)
         return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
-      const { report, ...found } = await runJob("explain", { ...input, beside });
-      show({ verified: { ...verified, report }, ...found });
-      resolve({ report, ...found });
+      const { report, ...extras } = await runJob("explain", { ...input, beside });
+      show({ verified: { ...verified, report }, ...extras });
+      resolve({ report, ...extras });
     };
     verify().catch((error: EngineError) => {
       show({ error: error.error });
@@ -116,8 +116,8 @@ export function useRunLogCheck(subject: Subject, held: RunLogFile | null): RunLo
       if (isCurrent) setReported(first);
       if (isCurrent) setDiagnosing(true);
       if (!isCurrent || first.tick === null) return;
-      const found = await runJob(of, { ...input, diagnoses: true });
-      if (isCurrent) setReported(found);
+      const diagnosed = await runJob(of, { ...input, diagnoses: true });
+      if (isCurrent) setReported(diagnosed);
     };
     if (held !== null) {
       compare(held)

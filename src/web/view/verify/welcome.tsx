@@ -43,8 +43,8 @@ export function Welcome({
   /** Opens the example with two files. */
   onTwoFiles(): void;
 }) {
-  const own = served.find(({ id }) => id === chosen);
-  const lab = own ?? (labs.find(({ id }) => id === chosen) as LabPreview);
+  const customLab = served.find(({ id }) => id === chosen);
+  const lab = customLab ?? (labs.find(({ id }) => id === chosen) as LabPreview);
   const scenario = encodeURIComponent(lab.scenarios[0]?.id ?? "").replaceAll("'", "%27");
   const line = (label: string, text: string) => (
     <div class="copy">
@@ -70,30 +70,30 @@ export function Welcome({
             {name}
           </button>
         ))}
-        {!own && <a href={specificationOf(lab.id)}>Specification</a>}
+        {!customLab && <a href={specificationOf(lab.id)}>Specification</a>}
       </p>
       {"departs" in lab && <StrongerTests lab={lab} />}
       <div class="doors">
-        <CiJob {...{ lab, origin, Copy }} suite={own?.suite ?? null} />
+        <CiJob {...{ lab, origin, Copy }} suite={customLab?.suite ?? null} />
         <section class="door" aria-labelledby="hashes">
           <h2 id="hashes">Ask for an expected hash</h2>
-          {(!own || own.scenarios.some(({ flags }) => flags !== "")) && flagsField(lab)}
+          {(!customLab || customLab.scenarios.some(({ flags }) => flags !== "")) && flagsField(lab)}
           <Hashes {...{ lab, Copy }} />
           {line(
             "the curl command for a hash",
             `${CURL} '${origin}/v1/labs/${lab.id}/expected?scenario=${scenario}&format=text'`,
           )}
-          {own && <ServedHint lab={own} />}
+          {customLab && <ServedHint lab={customLab} />}
         </section>
         <section class="door" aria-labelledby="local">
           <h2 id="local">Test locally</h2>
-          {!own && (
+          {!customLab && (
             <div>
               <p>With Assay installed, this runs the exam without a server:</p>
               {line("the command for an exam", examLine(lab.id, null, lab.program))}
             </div>
           )}
-          {!own && <DumpScriptHint program={`./${lab.program}`} onScript={onScript} />}
+          {!customLab && <DumpScriptHint program={`./${lab.program}`} onScript={onScript} />}
           <div>
             <Example onClick={onExample} title="A ZAB with a bug">
               <b>node 0, last_zxid.counter is 4, expected 5</b>
