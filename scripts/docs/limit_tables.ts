@@ -3,65 +3,72 @@ import { code, table } from "./reference.ts";
 
 type LimitDescriptions = Partial<Record<keyof typeof LIMITS, string>>;
 
-/** The limits that a user can meet, by section of docs/reference/limits.md, and what each bounds. */
+/** Describes the limits that users are likely to run into, grouped by section of docs/reference/limits.md. */
 const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Scenarios: {
-    nodes: "nodes",
-    rounds: "ticks",
-    proposals: "client commands",
-    ops: "operations of `kv`",
-    outages: "outages; a URL holds about 700, so use POST for more",
-    messages: "messages of a run",
-    dump_bytes: "the expected dump",
+    nodes: "Nodes in a cluster",
+    rounds: "Ticks in a run",
+    proposals: "Client commands in a run",
+    ops: "Operations in a `kv` run",
+    outages: "Outages in a run. Only about 700 fit in a URL, so use POST for more.",
+    messages: "Messages sent during a run",
+    dump_bytes: "The expected dump",
   },
   Requests: {
-    body_bytes: "a posted dump, decompressed",
-    wrapped_dump_bytes: "a form or JSON with one dump, decompressed",
-    json_body_bytes: "that JSON, apart from the dump's base64",
-    kept_submission_bytes: "a dump posted to `/v1/verify`, or searched for inserted and lost bytes",
-    recorded_body_bytes: "a dump posted to your own lab",
-    suite_body_bytes: "a posted suite",
-    job_starts: "runs of your program in one curl job",
-    diffed_dump_bytes: "each file for `/v1/diff`",
-    served_layout_steps: "fields that a layout reads over HTTP",
-    verified_events: "lines of a posted event log",
-    explain_body_bytes: "the observations for `explain`",
-    mcp_body_bytes: "a message to `/mcp`",
-    mcp_batch_messages: "messages in a batch to `/mcp`",
-    waiting_seconds: "seconds behind other requests, before 429",
+    body_bytes: "An uploaded dump, after decompression",
+    wrapped_dump_bytes: "A form or JSON body that contains one dump, after decompression",
+    json_body_bytes: "The rest of that JSON body, excluding the base64-encoded dump",
+    kept_submission_bytes:
+      "A dump posted to `/v1/verify`. Other routes don't search larger dumps for inserted or missing bytes.",
+    recorded_body_bytes: "A dump posted to a custom lab",
+    suite_body_bytes: "The results posted for a suite",
+    job_starts: "Runs of your program in one curl job",
+    diffed_dump_bytes: "Each file posted to `/v1/diff`",
+    served_layout_steps: "Fields parsed with a layout over HTTP",
+    verified_events: "Lines in an uploaded event log",
+    explain_body_bytes: "The observations posted to `explain`",
+    mcp_body_bytes: "A message sent to `/mcp`",
+    mcp_batch_messages: "Messages in one `/mcp` batch",
+    waiting_seconds: "Seconds that a request can be queued before it gets a 429",
   },
-  Answers: {
-    digest_lines: "digests",
-    event_lines: "events",
-    annotated_dump_bytes: "a dump listed field by field",
-    trace_rows: "rows of a trace",
-    mcp_answer_bytes: "an answer of `/mcp`; a longer one is refused, not cut",
+  Responses: {
+    digest_lines: "Digests per response",
+    event_lines: "Events per response",
+    annotated_dump_bytes: "The largest dump that can be listed field by field",
+    trace_rows: "Rows in a trace",
+    mcp_answer_bytes:
+      "An `/mcp` response. Assay returns an error instead of truncating a longer one.",
   },
   Diagnosis: {
-    diagnosed_dump_bytes: "a dump whose cause is looked for",
-    weighed_dump_bytes: "a dump checked for partial explanations, pairs of bugs and invariants",
-    invariant_dump_bytes: "wrong dumps of a curl job that are checked for invariants, in total",
-    compared_log_bytes: "the beginning of an event log that `--cross` compares",
-    timed_out_cases: "cases of a built-in lab that time out before the exam stops",
-    diagnosed_cases: "failing cases of an exam that get a diagnosis",
-    listed_differences: "differing fields that a report lists; all are counted",
+    diagnosed_dump_bytes: "The largest dump that Assay tries to find a cause for",
+    weighed_dump_bytes:
+      "The largest dump that is checked for partial explanations, pairs of bugs and invariant violations",
+    invariant_dump_bytes:
+      "The total size of the wrong dumps checked for invariant violations in one curl job",
+    compared_log_bytes: "How much of an event log `--cross` compares, from the start",
+    timed_out_cases: "Cases that can time out before an exam of a built-in lab stops",
+    diagnosed_cases: "Failing cases diagnosed per exam",
+    listed_differences: "Differing fields listed in a report. The rest are still counted.",
   },
   "Your own files": {
-    file_bytes: "a file on the command line",
-    grouped_files: "files that are compared with each other",
-    shown_dump_bytes: "a dump that the web UI shows byte by byte",
-    asset_bytes: "a file of a deployed lab",
-    assets: "files of a deployment",
-    free_plan_assets: "the same on the free plan",
-    case_list_bytes: "`cases.tsv`, or a list of inputs",
-    layout_characters: "a layout",
-    binary_values: "values of a file in a binary format",
-    served_binary_values: "the same over HTTP",
-    nested_values: "nesting depth of values",
-    unpacked_bytes: "a packed file, unpacked",
-    served_unpacked_bytes: "the same over HTTP",
+    file_bytes: "A file passed on the command line",
+    grouped_files: "Files compared with each other at once",
+    shown_dump_bytes: "The largest dump that the web UI shows byte by byte",
+    asset_bytes: "Each file in a deployed lab",
+    assets: "Files per deployment on the paid plan",
+    free_plan_assets: "Files per deployment on the free plan",
+    case_list_bytes: "`cases.tsv`, or a list of input files",
+    layout_characters: "Characters in a layout",
+    binary_values: "Values in a file that has a binary format",
+    served_binary_values: "Values in such a file, over HTTP",
+    nested_values: "Nesting depth of values",
+    unpacked_bytes: "The unpacked size of a compressed file",
+    served_unpacked_bytes: "The unpacked size of a compressed file, over HTTP",
   },
 };
+
+/** Keeps links to retitled sections working. */
+const OLD_ANCHORS: Readonly<Record<string, string>> = { Responses: "answers" };
 
 export function limitTables(): string {
   const sections = Object.entries(SECTIONS).map(([title, descriptions]) => {
@@ -70,7 +77,8 @@ export function limitTables(): string {
       valueText(name as keyof typeof LIMITS),
       what,
     ]);
-    return `## ${title}\n\n${table(["limit", "value", "bounds"], rows)}`;
+    const anchor = title in OLD_ANCHORS ? `<a id="${OLD_ANCHORS[title]}"></a>\n\n` : "";
+    return `${anchor}## ${title}\n\n${table(["limit", "value", "applies to"], rows)}`;
   });
   return sections.join("\n\n");
 }

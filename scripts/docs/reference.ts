@@ -19,7 +19,7 @@ function problemTable(): string {
     String(status),
     title,
   ]);
-  return table(["code", "HTTP status", "meaning"], rows);
+  return table(["code", "HTTP status", "title"], rows);
 }
 
 type LabDocument = ReturnType<typeof labDocument>;
@@ -33,7 +33,7 @@ function runbookTable(runbook: Runbook): string {
     source === "published" ? `${where} (published)` : where,
     culprit,
   ]);
-  return table(["where", "likely culprit"], rows);
+  return table(["first difference", "likely cause"], rows);
 }
 
 /** The rows that the runbooks of all labs have. */
@@ -55,7 +55,7 @@ function labRunbook(lab: Lab, shared: ReadonlySet<string>): string {
 export function errorsPage(): string {
   return pageOf(
     "# Error codes",
-    "These codes say why a request was refused. The command line then ends with [exit code 2](commands.md#exit-codes).",
+    "When Assay can't process a request, it reports one of these error codes. The table shows the status and title of the HTTP response. On the command line, `assay` [exits with 2](commands.md#exit-codes) for all of them.",
     problemTable(),
   );
 }
@@ -66,7 +66,8 @@ export function runbooksPage(): string {
   const places = new Set(shared.map(({ where }) => where));
   return pageOf(
     "# Runbooks",
-    "A report names the row that its first wrong byte falls into. Rows that aren't marked as published are Assay's own. `GET /v1/labs/{lab}` also lists the rows that all labs share, for reversed bytes and for files that are cut off or aren't dumps.",
+    "A runbook maps the location of the first wrong byte in a dump to its most likely cause, and a report quotes the row that applies. Rows marked as published come from [the course](../course.md); Assay added the rest.",
+    "This page omits the rows that all labs share, which cover reversed bytes, truncated files and files that aren't dumps. `GET /v1/labs/{lab}` returns the complete runbook.",
     ...LABS.map((lab) => labRunbook(lab, places)),
   );
 }

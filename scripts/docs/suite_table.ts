@@ -26,7 +26,14 @@ function formatMutationScores({ mutation }: Suite): [string, string] {
 /** A table for docs/reference/suites.md: what each suite reveals, by lab. */
 export function suiteTable(): string {
   return table(
-    ["lab", "suite", "scenarios", "known bugs", "mutations", "mutations, with `--digests`"],
+    [
+      "lab",
+      "suite",
+      "scenarios",
+      "known bugs caught",
+      "mutations caught",
+      "mutations caught with `--digests`",
+    ],
     LABS.flatMap((lab) =>
       lab.suites.map((suite) => [
         lab.id,
