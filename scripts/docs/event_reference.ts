@@ -11,7 +11,7 @@ export function eventTables({ id, messages = [], timers = [], events }: Lab): st
   ];
   return [
     ...(types.length === 0 ? [] : [...types, ""]),
-    `| kind | members after \`node\` | when | section of [${id}.md](../docs/specification/${id}.md) |`,
+    `| kind | fields after \`node\` | printed | section of [${id}.md](../docs/specification/${id}.md) |`,
     "| --- | --- | --- | --- |",
     ...rows,
   ].join("\n");
