@@ -65,7 +65,7 @@ describe("an MCP client", () => {
     expect(JSON.parse(text).files.differences).toMatchObject([{ path: "n", actual: "-2" }]);
   });
 
-  test("can compare two dumps of any program", async () => {
+  test("can compare two dumps from any program", async () => {
     const dumps = { expected_base64: btoa("\x01\x02"), actual_base64: btoa("\x01\x03") };
     const layout = "meta: {id: x}\nseq: [{id: a, type: u1}, {id: b, type: u1}]";
     expect((await use("diff", { ...dumps, layout })).text).toMatch(

@@ -7,15 +7,15 @@ import type { QueryParameter } from "./query.ts";
 /** Query parameters for a range of steps. */
 export const FROM: QueryParameter<number> = {
   type: u32(),
-  description: "The first tick or operation. Default: 0",
+  description: "Start at this tick or operation. Default: 0",
 };
 export const UNTIL: QueryParameter<number> = {
   type: u32(),
-  description: "The range ends before this tick or operation. Default: the end of the run",
+  description: "Stop before this tick or operation. Default: the end of the run",
 };
 export const STRIDE: QueryParameter<number> = {
   type: u32(1),
-  description: "Use every n-th tick or operation. Default: 1",
+  description: "Include only every nth tick or operation. Default: 1",
   older_name: "step",
 };
 

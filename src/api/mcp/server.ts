@@ -22,9 +22,9 @@ import {
 export type CallApi = (request: ApiRequest) => Promise<Response>;
 
 const INSTRUCTIONS =
-  "Assay is a conformance oracle: it runs a deterministic simulation itself and knows what the bytes of a program's dump must be. " +
-  "Start with list_labs. verify says where a dump first differs and what explains it; explain leads from several observations " +
-  'to the rule that the program gets wrong. Each finding states its certainty; only "proven" means proven.';
+  "Assay is a conformance oracle: it runs a deterministic simulation to work out exactly which bytes a program's dump should " +
+  "contain. Start with list_labs. Use verify to find where a dump first differs and why, and explain to work out from several " +
+  'observations which rule the program gets wrong. Each finding states its certainty. Treat it as proven only if it says "proven".';
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const SERVER_DESCRIPTION = {

@@ -30,13 +30,13 @@ export interface Tool {
 const SCENARIO = {
   scenario: {
     type: "string",
-    description: "A scenario's name, such as A from list_labs, or R042 from an exam's log",
+    description: "A scenario id, such as A from list_labs or R042 from an exam log",
   },
   parameters: {
     type: "object",
     additionalProperties: { anyOf: [{ type: "string" }, { type: "integer" }] },
     description:
-      "The lab's parameters by name, with 64-bit numbers as strings. list_labs with lab shows them. Beside scenario, give only those that choose a state of its run, such as replica and stop",
+      "The lab's parameters, keyed by name. Pass 64-bit numbers as strings. Call list_labs with `lab` to see what is available. If you also set `scenario`, pass only parameters that select a state within its run, such as replica and stop",
   },
 } as const;
 
@@ -44,7 +44,7 @@ const AFTER = {
   type: "integer",
   minimum: 0,
   description:
-    "Use the state after this tick (operation), counted from 0, instead of the final one",
+    "Use the state after this tick or operation, counting from 0, instead of the final state",
 } as const;
 
 /** The tools for the labs with these ids. */
@@ -55,7 +55,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "list_labs",
       title: "Labs",
       description:
-        "Lists the labs. With lab, shows that lab's parameters and their bounds, scenarios with hashes, dump layout and invariants.",
+        "Lists the labs. Set `lab` to get that lab's parameters and their ranges, its scenarios and their hashes, its dump layout and its invariants.",
       input: objectOf({ lab }, []),
       toRequest: ({ lab }) => ({ path: lab === undefined ? "/v1/labs" : `/v1/labs/${lab}` }),
     },
@@ -63,7 +63,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "expected",
       title: "Expected dump",
       description:
-        "Simulates a scenario and returns the expected dump: its hash and size, or every field with its offset.",
+        "Simulates a scenario and returns either the expected dump's hash and size, or every field in the dump with its offset.",
       input: objectOf(
         {
           lab,
@@ -82,7 +82,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "verify",
       title: "Verify a dump, a hash or digests",
       description:
-        "Compares a program's output with the expected one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For --digests or --events: the first wrong tick or event, and its cause. Give exactly one of sha256, dump_hex, dump_base64, digests, events.",
+        "Compares a program's output with the expected output. For a dump, returns the verdict, the first divergence (offset, node, field and both values) and its likely cause. For --digests or --events output, returns the first wrong tick or event and its cause. Pass exactly one of sha256, dump_hex, dump_base64, digests or events.",
       input: objectOf(
         {
           lab,
@@ -91,16 +91,22 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           sha256: {
             type: "string",
             pattern: SHA256_DIGITS.source,
-            description: "The dump's hash, without the dump",
+            description: "The dump's hash, if you aren't sending the dump itself",
           },
-          dump_hex: { type: "string", pattern: "^([0-9A-Fa-f]{2})*$", description: "The dump" },
-          dump_base64: { type: "string", description: "The dump (RFC 4648, section 4)" },
+          dump_hex: {
+            type: "string",
+            pattern: "^([0-9A-Fa-f]{2})*$",
+            description: "The hex-encoded dump",
+          },
+          dump_base64: {
+            type: "string",
+            description: "The base64-encoded dump (RFC 4648, section 4)",
+          },
           digests: {
             type: "string",
-            description:
-              "The program's output with --digests: a line `<step> <hash>` for each step",
+            description: "The program's --digests output: one `<step> <hash>` line per step",
           },
-          events: { type: "string", description: "The program's output with --events" },
+          events: { type: "string", description: "The program's --events output" },
           format: FORMAT,
           details: DETAILS,
         },
@@ -110,16 +116,16 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
     },
     {
       name: "diff",
-      title: "Compare two dumps of any program",
+      title: "Compare two dumps from any program",
       description:
-        "Finds where two files first differ, and what was inserted or lost. Needs no lab. A layout in the language of Kaitai Struct names the fields.",
+        "Finds where two files first differ, and what was inserted or removed. No lab is required. Pass a Kaitai Struct layout to get field names in the report.",
       input: objectOf(
         {
           expected_base64: {
             type: "string",
-            description: "The expected dump (RFC 4648, section 4)",
+            description: "The expected dump, base64-encoded (RFC 4648, section 4)",
           },
-          actual_base64: { type: "string", description: "The dump that may be wrong" },
+          actual_base64: { type: "string", description: "The dump to check" },
           ...Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, argumentOf(option)])),
           format: FORMAT,
         },
@@ -129,9 +135,9 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
     },
     {
       name: "explain",
-      title: "Explain a wrong program",
+      title: "Explain why a program fails",
       description:
-        "Finds the bug that explains all observations of one program: a known bug, one changed rule, or several. Also says which scenario to run next. Begin with no observations; the answer says which scenarios to run. Nothing is remembered, so send all observations each time.",
+        "Finds the bug that explains everything you have observed from a program: a known bug, or one or more changed rules. Start with no observations. Each response tells you which scenarios to run next. The server is stateless, so send all your observations with every call.",
       input: objectOf(
         {
           lab,
@@ -145,12 +151,12 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
                 sha256: {
                   type: "string",
                   pattern: SHA256_DIGITS.source,
-                  description: "The hash of its dump",
+                  description: "The hash of the program's dump",
                 },
                 digests_sha256: {
                   type: "string",
                   pattern: SHA256_DIGITS.source,
-                  description: "SHA-256 of its whole output with --digests",
+                  description: "The SHA-256 of the program's complete --digests output",
                 },
                 digests: {
                   type: "array",
@@ -176,13 +182,13 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "trace",
       title: "Trace a correct run",
       description:
-        "Shows a correct run: each node's state after every tick (operation) that changes something; with all=true after every tick. events=true adds messages, timers and proposals.",
+        "Shows each node's state in a correct run, after every tick or operation that changes something. Set all=true to include every tick, and events=true to add messages, timers and proposals.",
       input: objectOf(
         {
           lab,
           ...SCENARIO,
           from: { type: "integer", minimum: 0, description: "The first step. Default: 0" },
-          until: { type: "integer", minimum: 0, description: "The range ends before this step" },
+          until: { type: "integer", minimum: 0, description: "Stop before this step" },
           events: { type: "boolean" },
           all: { type: "boolean" },
         },
@@ -200,7 +206,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
 const FORMAT = { enum: ["text", "json"], description: "Default: text" } as const;
 const DETAILS = {
   type: "boolean",
-  description: "Adds everything that was found to the text",
+  description: "Include all findings in the text report",
 } as const;
 
 function objectOf(properties: Record<string, ArgumentSchema>, required: string[]): ArgumentSchema {
@@ -265,7 +271,7 @@ function argumentOf(option: CompareOption): ArgumentSchema {
     case "list":
       return { type: "array", items: { type: "string" }, description };
     case "file":
-      return { type: "string", description: `The text of ${option.fileName}. ${description}` };
+      return { type: "string", description: `The contents of ${option.fileName}. ${description}` };
   }
 }
 

@@ -101,14 +101,14 @@ export const bisect = defineEndpoint({
   operationId: "bisect",
   summary: "Find the first wrong tick from a few hashes",
   description:
-    "Start with an empty body. The answer names a tick: hash your program's output with `--dump-after` for that tick, and post " +
-    "all your hashes again. After about log2(n) requests for n ticks, the answer names the first wrong tick and what a correct " +
-    "run does in it. The search assumes that a wrong state stays wrong.",
+    "Start with an empty body. The response asks for a tick: run your program with `--dump-after` for that tick, hash the output, " +
+    "and post all the hashes you have so far. For a run of n ticks, it takes about log2(n) requests to find the first wrong tick. The " +
+    "last response also shows what a correct run does in that tick. The search assumes that once the state is wrong, it stays wrong.",
   query: {
     of: {
       type: choice("dump", "digest"),
       description:
-        "The kind of hashes in a body of lines: `dump` (default) for hashes of the output of `--dump-after`, `digest` for those that `--digests` prints",
+        "Which hashes a plain-text body contains: `dump` (the default) for hashes of `--dump-after` output, or `digest` for hashes printed by `--digests`",
     },
     format: formatParameter(JSON_OR_TEXT),
     details: DETAILS,
@@ -116,8 +116,8 @@ export const bisect = defineEndpoint({
   takes: "run",
   requestBody: {
     description:
-      `At most ${LIMITS.bisect_digests} known hashes, as lines \`TICK SHA256\` or as \`{"digests": [{"step": 999, "sha256": "…"}]}\`. ` +
-      "A line may end with the `-` that `sha256sum` adds.",
+      `Up to ${LIMITS.bisect_digests} hashes, either as \`TICK SHA256\` lines or as \`{"digests": ` +
+      '[{"step": 999, "sha256": "…"}]}`. You can leave in the trailing `-` that `sha256sum` prints.',
     content: {
       [JSON_TYPE]: { schema: bisectRequestSchema },
       ...plain(FORM_TYPE, "application/octet-stream"),

@@ -8,29 +8,30 @@ import { SWITCH } from "../http/query.ts";
 
 /** The headers of requests with a body. */
 export const BODY_HEADERS = {
-  "Content-Encoding": "`gzip`, if the body is compressed",
+  "Content-Encoding": "Set to `gzip` if the body is compressed",
   "Content-Digest":
-    "The `sha-256` or `sha-512` digest of the body as you send it (RFC 9530). The oracle checks it.",
+    "The `sha-256` or `sha-512` digest of the body as sent (RFC 9530). The oracle checks the body against it.",
 };
 
 /** The query parameter that chooses one of `offers`. */
-export function formatParameter<Name extends string>(offers: Offers<Name>, what = "answer") {
+export function formatParameter<Name extends string>(offers: Offers<Name>, what = "response") {
   return {
     type: choice(...offers.map(({ name }) => name)),
-    description: `The ${what}'s format; overrides Accept`,
+    description: `The ${what} format. Overrides the \`Accept\` header`,
     offers,
   };
 }
 
 /** Documents the request header for cacheable responses. */
 export const REVALIDATION = {
-  "If-None-Match": "The ETags of your cached responses. If one is still valid, the status is 304",
+  "If-None-Match":
+    "The ETags of your cached responses. If one is still valid, the oracle responds with 304",
 };
 export const ETAG = {
   ETag: "A strong entity tag. It changes with the parameters, the format and the oracle's version",
 };
 export const NOT_MODIFIED = {
-  description: "The client already has this answer (If-None-Match)",
+  description: "The cached response identified by `If-None-Match` is still valid",
   content: {},
   headers: ETAG,
 };
@@ -38,12 +39,13 @@ export const NOT_MODIFIED = {
 /** The query parameter that turns a mismatch into an HTTP error. */
 export const FAIL = {
   type: SWITCH,
-  description: "With 1, the status is 422 unless the verdict is `match`",
+  description: "Set to 1 to get status 422 for any verdict other than `match`",
 };
 
 export const DETAILS = {
   type: SWITCH,
-  description: "With 1, a text report includes all findings. JSON always does",
+  description:
+    "Set to 1 to include all findings in a text report. JSON reports always include them",
 };
 
 /** Documents the responses of an endpoint that returns a verdict. `verdicts` lists the possible values. */
@@ -52,7 +54,7 @@ export function verdictResponses<Content extends object>(content: Content, verdi
   return {
     200: { description: "The report", content, headers },
     422: {
-      description: "With fail=1: the report, with a verdict other than match",
+      description: "The report, if you set `fail=1` and the verdict isn't `match`",
       content,
       headers,
     },

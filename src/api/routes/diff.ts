@@ -12,12 +12,12 @@ export const diff = defineEndpoint({
   operationId: "diff",
   summary: "Compare any two files",
   description:
-    "The report of `assay diff`: where the files first differ, and what was inserted or lost. A layout names the fields. " +
-    "If you send several layouts, the main one is the first that no other imports. Nothing is stored.",
+    "Returns the same report as `assay diff`: where the files first differ, and what was inserted or removed. Send a layout to get field " +
+    "names in the report. If you send several, the main layout is the first one that none of the others imports. Nothing is stored.",
   query: REPORT_QUERY,
   takes: "nothing",
   requestBody: {
-    description: `A form with the two files, each of at most ${LIMITS.diffed_dump_bytes} bytes. The other parts are the options of \`assay diff\`.`,
+    description: `A form containing the two files, up to ${LIMITS.diffed_dump_bytes} bytes each. The other fields correspond to the \`assay diff\` options.`,
     content: { [MULTIPART_TYPE]: { schema: formSchema, is: exampleDiffRequest } },
   },
   headers: BODY_HEADERS,

@@ -23,7 +23,7 @@ function optionParts() {
 export const formSchema = z
   .strictObject({
     expected: z.file().describe("The expected dump"),
-    actual: z.file().describe("The dump that may be wrong"),
+    actual: z.file().describe("The dump to check"),
   })
   .extend(optionParts())
   .meta({ id: "DiffSubmission" });

@@ -33,10 +33,10 @@ export const getDigests = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/digests",
   operationId: "getDigests",
-  summary: "The expected hash after every tick",
+  summary: "Get the expected hash after every tick",
   description:
-    "The expected output of `--digests`: one line for each tick or operation, with its number and the SHA-256 of the state. " +
-    `A response has at most ${LIMITS.digest_lines} lines, so ask for a longer run in parts.`,
+    "Returns the expected `--digests` output: one line per tick or operation, with its number and the SHA-256 " +
+    `of the state. Responses are limited to ${LIMITS.digest_lines} lines, so fetch longer runs one range at a time.`,
   query: {
     from: FROM,
     until: UNTIL,
@@ -76,11 +76,11 @@ export const verifyDigests = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/digests/verify",
   operationId: "verifyDigests",
-  summary: "Find the first wrong line of your digests",
+  summary: "Find the first wrong line in your digests",
   description:
-    "Names the first tick or operation after which your program's state is wrong, and what a correct run does in it. " +
-    "`from`, `until` and `stride` select a part of the run. Without them, the verdict on correct but incomplete digests is `partial`. " +
-    "The report says so if your lines are numbered from 1 or belong to a neighbouring tick.",
+    "Reports the first tick or operation that leaves your program in the wrong state, and what a correct run does at that " +
+    "point. To check only part of a run, use `from`, `until` and `stride`. Otherwise, digests that are correct but incomplete " +
+    "get the `partial` verdict. The report also tells you if your lines are numbered from 1 or are off by one tick.",
   query: {
     from: FROM,
     until: UNTIL,
@@ -88,7 +88,7 @@ export const verifyDigests = defineEndpoint({
     format: formatParameter(JSON_OR_TEXT, "report"),
     diagnosis: {
       type: SWITCH,
-      description: "With 0, the answer comes sooner but names no cause",
+      description: "Set to 0 to skip the search for a cause and get a faster response",
     },
     fail: FAIL,
     details: DETAILS,
@@ -96,7 +96,7 @@ export const verifyDigests = defineEndpoint({
   takes: "run",
   isForAnyLab: true,
   requestBody: {
-    description: `Your program's output with \`--digests\`, or the same as NDJSON, in at most ${LIMITS.digest_lines} lines.`,
+    description: `Your program's \`--digests\` output, or the equivalent NDJSON, up to ${LIMITS.digest_lines} lines.`,
     content: {
       "text/plain": {
         example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",

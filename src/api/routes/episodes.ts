@@ -16,8 +16,8 @@ export const getEpisodes = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/episodes",
   operationId: "getEpisodes",
-  summary: "A correct run in words",
-  description: `Describes the episodes of the run, such as elections and cut links. It lists at most ${LIMITS.listed_episodes} and counts all.`,
+  summary: "Summarise a correct run",
+  description: `Describes the run as a series of episodes, such as elections and link failures. The response lists up to ${LIMITS.listed_episodes} episodes and includes the total count.`,
   query: {
     format: formatParameter(JSON_OR_TEXT),
   },

@@ -26,8 +26,8 @@ export const getEvents = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/events",
   operationId: "getEvents",
-  summary: "Every message, timer and proposal of a correct run",
-  description: `The expected output of \`--events\`: one line of JSON for each event. A response has at most ${LIMITS.event_lines} lines, so ask for a longer run in parts.`,
+  summary: "Get every message, timer and proposal in a correct run",
+  description: `Returns the expected \`--events\` output: one JSON line per event. Responses are limited to ${LIMITS.event_lines} lines, so fetch longer runs one range at a time.`,
   query: { from: FROM, until: UNTIL },
   takes: "run",
   headers: REVALIDATION,
@@ -51,10 +51,10 @@ export const verifyEvents = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/events/verify",
   operationId: "verifyEvents",
-  summary: "Find the first wrong line of your event log",
+  summary: "Find the first wrong line in your event log",
   description:
-    "Says whether the first wrong event is missing, additional, different or in the wrong order. Also shows the last correct events, the " +
-    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that reproduces your lines.",
+    "Reports whether the first wrong event is missing, extra, different or out of order. For context, it shows the last correct events, the node's state before " +
+    "the event, and the relevant rule in the specification. It also tells you whether later events are correct again, and which bug reproduces your log.",
   query: {
     from: FROM,
     until: UNTIL,
@@ -64,7 +64,7 @@ export const verifyEvents = defineEndpoint({
   },
   takes: "run",
   requestBody: {
-    description: `Your program's output with \`--events\`, in at most ${LIMITS.verified_events} lines.`,
+    description: `Your program's \`--events\` output, up to ${LIMITS.verified_events} lines.`,
     content: plain("application/x-ndjson", "text/plain", "application/octet-stream", FORM_TYPE),
   },
   headers: BODY_HEADERS,

@@ -14,9 +14,9 @@ import { defineEndpoint } from "./endpoint.ts";
 const HEADERS = {
   ...ETAG,
   "Assay-Provenance":
-    "Where the hash comes from: `published` by the course, `computed` by the oracle, or `recorded` in your own lab",
-  "Assay-Ignored": "The fields that your own lab allows to differ, if any",
-  "Assay-Expected": "`computed` for this request, or `cached`",
+    "Where the hash comes from: `published` by the course, `computed` by the oracle, or `recorded` in a custom lab",
+  "Assay-Ignored": "The fields that a custom lab allows to differ, if any",
+  "Assay-Expected": "Whether the expected result was `computed` for this request or `cached`",
 };
 
 const OFFERS = [
@@ -31,7 +31,7 @@ const FORMAT_ALIASES: Readonly<Record<string, Format>> = { hash: "text", binary:
 const FORMAT = {
   type: choice("json", "text", "hash", "dump", "binary"),
   description:
-    "The answer's format; overrides Accept. hash is the same as text, and binary the same as dump",
+    "The response format. Overrides the `Accept` header. `hash` is an alias for `text`, and `binary` is an alias for `dump`",
   offers: OFFERS,
 };
 
@@ -39,10 +39,10 @@ export const getExpected = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/expected",
   operationId: "getExpected",
-  summary: "The expected hash or dump of a scenario",
+  summary: "Get a scenario's expected hash or dump",
   description:
-    "The format `json` has the hash, the dump's size and where the hash comes from. `text` or `hash` gives the 64 hex digits " +
-    "of the hash, without a newline. `dump` or `binary` gives the dump.",
+    "The JSON response contains the hash, where it comes from, and the size of the dump. Use `format=text` (or `hash`) " +
+    "to get just the 64 hex digits, with no trailing newline. Use `format=dump` (or `binary`) to download the dump itself.",
   query: { format: FORMAT },
   takes: "state",
   isForAnyLab: true,
@@ -72,12 +72,12 @@ export const getAnnotated = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/expected/annotated",
   operationId: "getAnnotated",
-  summary: "The expected dump, field by field",
+  summary: "Get the expected dump, field by field",
   description:
-    "A hex dump like that of `xxd`, with the path and value of each field. The dump may have up to " +
+    "Returns an `xxd`-style hex dump, annotated with each field's path and value. Works for dumps of up to " +
     `${LIMITS.annotated_dump_bytes} bytes.`,
   query: {
-    format: { type: choice("text"), description: "The only format is text" },
+    format: { type: choice("text"), description: "Only `text` is supported" },
   },
   takes: "state",
   isForAnyLab: true,

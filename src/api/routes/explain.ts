@@ -63,13 +63,13 @@ export const explainProgram = defineEndpoint({
   operationId: "explain",
   summary: "Find out which rule a program breaks",
   description:
-    'Start with `{"observations": []}`. Run the scenarios that the answer names, and post all observations again. ' +
-    "The last answer says where the program goes wrong first, the rules involved, and the known bugs or mutations that explain all hashes. " +
-    "`assay explain --endpoint URL` runs this loop for you.",
+    'Start by posting `{"observations": []}`. Run the scenarios that the response asks for, then post all your observations ' +
+    "so far, and repeat. The last response reports where the program first goes wrong, which rules are involved, " +
+    "and which known bugs or mutations explain all the hashes. `assay explain --endpoint URL` runs this loop for you.",
   query: { details: DETAILS, format: formatParameter(FORMATS) },
   takes: "lab",
   requestBody: {
-    description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
+    description: `All observations so far, as JSON. The limit is ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
     content: { [JSON_TYPE]: { schema: explainRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,

@@ -30,13 +30,13 @@ export const healthz = defineEndpoint({
   method: "GET",
   path: "/healthz",
   operationId: "healthz",
-  summary: "Check that the oracle works",
+  summary: "Check the oracle's health",
   description:
-    "Each request simulates a scenario of one lab and compares its hash with the stored one, until this instance has checked " +
-    "all labs. If a hash differs, the status is 500 and the error code is `oracle-inconsistent`.",
+    "Each request simulates a scenario from one lab and compares the result with the stored hash, until this instance has " +
+    "checked every lab. If a hash differs, the oracle responds with status 500 and the `oracle-inconsistent` error code.",
   query: {},
   takes: "nothing",
-  responses: { 200: { description: "The oracle works", content: json(healthSchema) } },
+  responses: { 200: { description: "The oracle is healthy", content: json(healthSchema) } },
   async handle({ registry }) {
     const derived = checkedByRegistry.get(registry) ?? [];
     checkedByRegistry.set(registry, derived);

@@ -22,12 +22,16 @@ export const home = defineEndpoint({
   method: "GET",
   path: "/",
   operationId: "home",
-  summary: "What this is and how to call it",
-  description: "Browsers get the web UI, which shows reports, dumps and runs. Others get text.",
+  summary: "Get the web UI or a usage summary",
+  description:
+    "Browsers get the web UI, which displays reports, dumps and runs. Other clients get a plain-text introduction with example requests.",
   query: {},
   takes: "nothing",
   responses: {
-    200: { description: "The web UI, or text", content: plain("text/plain", "text/html") },
+    200: {
+      description: "The web UI or a plain-text usage summary",
+      content: plain("text/plain", "text/html"),
+    },
   },
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };

@@ -15,7 +15,7 @@ import { defineEndpoint } from "./endpoint.ts";
 
 const WORD: ParameterType<string> = {
   name: "text",
-  expected: "a text",
+  expected: "a string",
   pattern: "^.+$",
   parse: (word) => (word === "" ? null : word),
   format: (value) => value,
@@ -23,17 +23,20 @@ const WORD: ParameterType<string> = {
   shrink: () => [],
 };
 
-const LAB = { type: WORD, description: "The name of your own lab" };
+const LAB = { type: WORD, description: "The name of the custom lab" };
 
 export const getLabFile = defineEndpoint({
   method: "GET",
   path: "/v1/lab-files",
   operationId: "getLabFile",
-  summary: "A file of your own lab",
-  description: "The command line reads these files for `assay exam --endpoint URL --lab NAME`.",
+  summary: "Download a file from a custom lab",
+  description: "`assay exam --endpoint URL --lab NAME` uses this route to read the lab's files.",
   query: {
     lab: LAB,
-    path: { type: WORD, description: "The path in the lab's folder, such as `golden/spring.bin`" },
+    path: {
+      type: WORD,
+      description: "The path relative to the lab's folder, such as `golden/spring.bin`",
+    },
   },
   takes: "nothing",
   responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
@@ -55,8 +58,15 @@ export const labFilesRequestSchema = z
 const labFilesSchema = z
   .strictObject({
     files: z
-      .array(z.string().nullable().describe("Base64. If it is null, ask for the file with GET"))
-      .describe("In the order of the paths. If there are fewer, send the other paths again"),
+      .array(
+        z
+          .string()
+          .nullable()
+          .describe("The base64-encoded file. If null, request the file with GET"),
+      )
+      .describe(
+        "The files, in request order. If there are fewer files than paths, request the remaining paths again",
+      ),
   })
   .meta({ id: "LabFiles" });
 
@@ -64,12 +74,12 @@ export const readLabFiles = defineEndpoint({
   method: "POST",
   path: "/v1/lab-files",
   operationId: "readLabFiles",
-  summary: "Several small files of your own lab",
-  description: `Gives the files as base64. A file is null if it is missing or has more than ${LIMITS.batch_file_bytes} bytes.`,
+  summary: "Download several small files from a custom lab",
+  description: `Returns the files base64-encoded. An entry is null if the file is missing or larger than ${LIMITS.batch_file_bytes} bytes.`,
   query: { lab: LAB },
   takes: "nothing",
   requestBody: {
-    description: `At most ${LIMITS.batch_files} paths in the lab's folder, as JSON.`,
+    description: `A JSON object with up to ${LIMITS.batch_files} paths, relative to the lab's folder.`,
     content: { [JSON_TYPE]: { schema: labFilesRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,

@@ -16,8 +16,9 @@ export const listLabs = defineEndpoint({
   method: "GET",
   path: "/v1/labs",
   operationId: "listLabs",
-  summary: "The labs",
-  description: "The labs that the oracle simulates, and your own labs with recorded dumps.",
+  summary: "List the labs",
+  description:
+    "Lists the built-in labs, which the oracle simulates, and any custom labs, which use recorded dumps.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The labs", content: json(labsSchema) } },
@@ -35,10 +36,10 @@ export const getLab = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab",
   operationId: "getLab",
-  summary: "One lab",
+  summary: "Get a lab",
   description:
-    "Gives the lab's parameters, published scenarios, dump layout, invariants and runbook (the likely bug for each part of a " +
-    "dump). It also lists the behaviour that the published hashes don't check.",
+    "Returns the lab's parameters, published scenarios, dump layout, invariants and runbook (the likely " +
+    "bug for each part of a dump). It also lists behaviour that the published hashes don't cover.",
   query: {},
   takes: "lab",
   isForAnyLab: true,
@@ -50,9 +51,9 @@ export const listScenarios = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/scenarios",
   operationId: "listScenarios",
-  summary: "The published scenarios of a lab",
+  summary: "List a lab's published scenarios",
   description:
-    "Lists the scenarios whose hashes the course publishes, or those of your own lab. Each has its parameters, command line, hash and size.",
+    "Lists the scenarios that the course publishes hashes for, or a custom lab's scenarios. Each entry includes the parameters, command line, hash and dump size.",
   query: {},
   takes: "lab",
   isForAnyLab: true,
@@ -65,8 +66,8 @@ export const getScenario = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/scenarios/:id",
   operationId: "getScenario",
-  summary: "One scenario of a suite",
-  description: "Gives the scenario's parameters, command line, hash and size.",
+  summary: "Get a scenario from any suite",
+  description: "Returns the scenario's parameters, command line, hash and dump size.",
   query: {},
   takes: "lab",
   isForAnyLab: true,

@@ -9,7 +9,7 @@ export const llms = defineEndpoint({
   method: "GET",
   path: "/llms.txt",
   operationId: "llms",
-  summary: "A summary of the API for language models",
+  summary: "Get an API summary for language models",
   description: "The summary follows [the llms.txt convention](https://llmstxt.org).",
   query: {},
   takes: "nothing",

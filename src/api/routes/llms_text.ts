@@ -15,37 +15,38 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
         `- [${listedLab.id}](${origin}/v1/labs/${listedLab.id}): ${listedLab.title}. ${listedLab.summary}`,
     ),
     ...served.map(
-      ({ id }) => `- [${id}](${origin}/v1/labs/${id}): recorded dumps; expected and verify`,
+      ({ id }) =>
+        `- [${id}](${origin}/v1/labs/${id}): recorded dumps; supports expected and verify`,
     ),
   ];
   return `# Assay
 
-> A conformance oracle for deterministic simulations. It runs the simulation itself, compares the expected dump with a submitted one, and says where they first differ (offset, node, field, both values) and which bug causes it. Answers say how certain a finding is; only "proven" means proven.
+> A conformance oracle for deterministic simulations. Assay runs the simulation itself and compares the expected dump with the one you submit. It reports where they first differ (offset, node, field and both values) and which bug causes the difference. Each finding states its certainty. Treat it as proven only if it says "proven".
 
-Name a scenario by \`scenario=ID\` or by the lab's parameters, as in \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump is a result (200 with a verdict). A wrong request is a problem (RFC 9457) that names the parameter. You need no key, and nothing is remembered.
+Specify a scenario with \`scenario=ID\` or with the lab's parameters, such as \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump isn't an error: you get status 200 and a verdict. An invalid request gets an RFC 9457 error that identifies the offending parameter. The API is stateless and doesn't need a key.
 
-Send a dump as the whole body, as the one file of a form, or as \`{"dump": "<base64>"}\`. Without \`format=text\` the report is JSON: read \`verdict\`, and print \`answer\`.
+Send a dump as the raw request body, as the only file in a form, or as \`{"dump": "<base64>"}\`. Reports are JSON unless you set \`format=text\`. Check the \`verdict\` field, and print the \`answer\` field.
 
-Ask first whether the program was written from the course or from Assay's specification. Only the published hashes are the course's. All other expected output comes ${FROM_SPECIFICATION}. A mismatch with \`beyond_course\` need not be a bug, and a finding with \`difference\` is a rule that the course teaches or leaves open. ${IF_COURSE}: \`${crossCommand({ lab: lab.id, program: "" })}\`.
+Before you start, ask whether the program follows the course or Assay's specification. Only the published hashes come from the course. All other expected output comes ${FROM_SPECIFICATION}. A mismatch marked \`beyond_course\` may not be a bug, and a finding marked \`difference\` describes a rule that the course teaches or leaves open. ${IF_COURSE}: \`${crossCommand({ lab: lab.id, program: "" })}\`.
 
-Send a program's output to find out what is wrong with it:
+To find out what is wrong with a program, send its output:
 
 \`\`\`sh
 # Where does a dump differ, and why?
 curl --data-binary @dump.bin '${url}/verify?${named}'
-# Which one cause fits a whole suite? Send a dump or hash for each case.
+# Which single cause explains the failures in a whole suite? Send a dump or hash for each case.
 curl -F ${id}=@dump.bin '${url}/suites/${lab.suites[0].id}/verify?format=text'
-# In which ${lab.step_name} does a run go wrong? digests.txt has the output of --digests.
+# In which ${lab.step_name} does a run go wrong? digests.txt contains the --digests output.
 curl --data-binary @digests.txt '${url}/digests/verify?${named}'
-# Which message, timer or proposal is wrong first? events.txt has the output of --events.
+# What is the first wrong message, timer or proposal? events.txt contains the --events output.
 curl --data-binary @events.txt '${url}/events/verify?${named}'
-# Where do two dumps of any other program differ? -F layout=@layout.ksy (Kaitai Struct) names the fields.
+# Where do two dumps from any other program differ? Add -F layout=@layout.ksy (Kaitai Struct) to get field names.
 curl -F expected=@rust.bin -F actual=@go.bin '${origin}/v1/diff?format=text'
-# Which rule does a program break? The answer says which scenarios to run; send their hashes the next time.
+# Which rule does a program break? The response lists scenarios to run. Send their hashes in your next request.
 curl --json '{"observations": []}' '${url}/explain'
 \`\`\`
 
-The same as tools: POST ${origin}/mcp (Model Context Protocol, streamable HTTP, no session): list_labs, expected, verify, diff, explain, trace.
+You can also use the Model Context Protocol at POST ${origin}/mcp (Streamable HTTP, no sessions). The tools are list_labs, expected, verify, diff, explain and trace.
 
 ## Labs
 
@@ -53,19 +54,19 @@ ${list.join("\n")}
 
 ## API
 
-- [Labs](${origin}/v1/labs): each with its parameters, scenarios, layout and invariants
-- [Expected](${url}/expected?${named}): the expected hash; with format=dump, the expected dump
+- [Labs](${origin}/v1/labs): each lab's parameters, scenarios, layout and invariants
+- [Expected](${url}/expected?${named}): the expected hash, or the expected dump with format=dump
 - [Annotated](${url}/expected/annotated?scenario=${id}): the expected dump field by field
 - [Events](${url}/events?scenario=${id}&until=30): the messages, timers and proposals of a correct run
 - [Trace](${url}/trace?scenario=${id}&until=30&changes=1): what a correct run does, ${lab.step_name} by ${lab.step_name}
 - [Bugs](${url}/bugs): known bugs and their effects
 - [Problems](${origin}/v1/problems): error codes and limits
-- [Guide](${origin}${manualPageOf("api")}.txt): the common requests
-- [Routes](${origin}${manualPageOf("reference/http")}.txt): the parameters of each request
-- [OpenAPI](${origin}/openapi.json): every request
+- [Guide](${origin}${manualPageOf("api")}.txt): common requests
+- [HTTP API](${origin}${manualPageOf("reference/http")}.txt): every route and its parameters
+- [OpenAPI](${origin}/openapi.json): the full API description
 
 ## Optional
 
-- [The web UI](${origin}/): both dumps side by side in a browser
+- [The web UI](${origin}/): view both dumps side by side in a browser
 `;
 }

@@ -23,29 +23,29 @@ export const mcp = defineEndpoint({
   method: "POST",
   path: "/mcp",
   operationId: "mcp",
-  summary: "The oracle as tools for coding agents (Model Context Protocol)",
+  summary: "Call the oracle from a coding agent (Model Context Protocol)",
   description:
-    "Streamable HTTP without sessions or subscriptions. The tools list_labs, expected, verify, diff, explain and trace call this API and have its " +
-    "limits and errors. Accept must contain both application/json and text/event-stream.",
+    "Uses the Streamable HTTP transport, without sessions or subscriptions. The tools are `list_labs`, `expected`, `verify`, `diff`, `explain` and " +
+    "`trace`. They call this API, so the same limits and errors apply. The `Accept` header must include both `application/json` and `text/event-stream`.",
   query: {},
   takes: "nothing",
   requestBody: {
-    description: `A message of JSON-RPC 2.0 or a batch of up to ${LIMITS.mcp_batch_messages}, at most ${LIMITS.mcp_body_bytes} bytes.`,
+    description: `A JSON-RPC 2.0 message, or a batch of up to ${LIMITS.mcp_batch_messages} messages. The size limit is ${LIMITS.mcp_body_bytes} bytes.`,
     content: { "application/json": { example: null, is: "a message of JSON-RPC 2.0" } },
   },
   isForOwnPages: true,
   headers: {
-    Origin: "Must be missing, the oracle's own, or on localhost",
+    Origin: "If present, it must be the oracle's own origin or a localhost origin",
   },
   responses: {
     200: {
-      description: "The answer, as JSON or as a stream with an event for each request",
+      description: "The response, as JSON or as a stream with one event per request",
       content: plain("application/json", "text/event-stream"),
     },
     202: { description: "The notification was accepted", content: {} },
     400: {
       description:
-        "An error of JSON-RPC if the message, its revision or its headers are invalid. An error of RFC 9457 if the body is no JSON object or array",
+        "A JSON-RPC error if the message, protocol revision or headers are invalid, or an RFC 9457 error if the body isn't a JSON object or array",
       content: plain("application/json", "application/problem+json"),
     },
   },

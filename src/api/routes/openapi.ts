@@ -9,8 +9,9 @@ export const openApi = defineEndpoint({
   method: "GET",
   path: OPENAPI,
   operationId: "openapi",
-  summary: "The OpenAPI document",
-  description: "Describes this API in OpenAPI 3.1, for client generators.",
+  summary: "Get the OpenAPI document",
+  description:
+    "Returns an OpenAPI 3.1 description of this API, which you can use to generate a client.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The document", content: plain("application/json") } },

@@ -44,8 +44,8 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: readonly Describe
       version: ENGINE_VERSION,
       summary: "A conformance oracle",
       description:
-        "It runs a deterministic simulation itself, returns the expected dump, and names the first byte, node and field in which " +
-        "a submitted dump differs.",
+        "Assay runs a deterministic simulation to produce the expected dump, and reports " +
+        "the first byte, node and field where a submitted dump differs from it.",
       license: { name: "MIT", identifier: "MIT" },
     },
     servers: [{ url: "/" }],
@@ -156,7 +156,7 @@ function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
     const expected = `Expected: ${type.expected}.`;
     const declared = optional(name, "query", `${description}. ${expected}`, textSchema(type));
     if (older === undefined) return [declared];
-    const instead = `An older name of ${name}. Don't send both. ${expected}`;
+    const instead = `The former name of ${name}. Don't send both. ${expected}`;
     return [declared, { ...declared, name: older, deprecated: true, description: instead }];
   });
   if (endpoint.takes === "nothing" || endpoint.takes === "lab") return endpointParameters;
@@ -171,7 +171,9 @@ function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
 
 function scenarioParameters(lab: DescribedLab | null): Json[] {
   if (lab === null) {
-    const scenario = optional("scenario", "query", "A scenario of the lab", { type: "string" });
+    const scenario = optional("scenario", "query", "One of the lab's scenarios", {
+      type: "string",
+    });
     return [{ ...scenario, required: true }];
   }
   const scenario = optional("scenario", "query", SCENARIO_DESCRIPTION, {

@@ -31,18 +31,18 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
     method: "POST",
     path,
     operationId: operationId.replace(/^get/, "post"),
-    summary: `${summary}, with the scenario as the body`,
+    summary: `${summary}, with the scenario in the request body`,
     description:
       "Use POST if a scenario is too long for a URL, which Cloudflare limits to 16 KB. " +
-      "Send the scenario's parameters as a form or as a JSON object, and keep the route's own parameters in the query. The answer is the same as for GET.",
+      "Send the scenario's parameters as a form or a JSON object, and leave the route's other parameters in the query string. The response is the same as for GET.",
     query,
     takes: "lab",
     isForAnyLab,
     requestBody: {
-      description: `The parameters of the scenario, at most ${LIMITS.scenario_body_bytes} bytes.`,
+      description: `The scenario's parameters, up to ${LIMITS.scenario_body_bytes} bytes.`,
       content: CONTENT,
     },
-    headers: { "Content-Encoding": "`gzip`, if the body is compressed" },
+    headers: { "Content-Encoding": "Set to `gzip` if the body is compressed" },
     // `responses` is undefined in the built Worker: build_worker.ts strips properties that only document an endpoint.
     responses: responses === undefined ? {} : { 200: withoutEtag(responses[200] as ResponseDoc) },
   };

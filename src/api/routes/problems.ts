@@ -42,11 +42,12 @@ export const listProblems = defineEndpoint({
   method: "GET",
   path: "/v1/problems",
   operationId: "listProblems",
-  summary: "The error codes and the limits",
-  description: "Every error code with its HTTP status, and every limit in force.",
+  summary: "List the error codes and limits",
+  description:
+    "Returns every error code with its HTTP status, and all the limits that this oracle enforces.",
   query: {},
   takes: "nothing",
-  responses: { 200: { description: "The tables", content: json(tableSchema) } },
+  responses: { 200: { description: "The error codes and limits", content: json(tableSchema) } },
   handle({ c }) {
     const problems = codes.map((code) => ({ code, ...PROBLEMS[code] }));
     const diagnosis_work = diagnosisWorkOf(c) ?? LIMITS.diagnosis_work;

@@ -29,7 +29,7 @@ const REPORT_CONTENT = {
 export const REPORT_QUERY = {
   format: {
     type: choice(...FORMAT_NAMES),
-    description: "The report's format; overrides Accept",
+    description: "The report format. Overrides the `Accept` header",
     offers: OFFERS,
   },
   fail: FAIL,

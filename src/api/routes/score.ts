@@ -12,11 +12,13 @@ export const hashesSchema = z
   .strictObject({
     hashes: z
       .record(z.string(), sentHashSchema)
-      .describe("An object with the hash of each scenario, by its id"),
+      .describe("The hash for each scenario, keyed by scenario id"),
     digests: z
       .record(z.string(), sentHashSchema)
       .default({})
-      .describe("The SHA-256 of the whole output of `--digests`, for any of the scenarios"),
+      .describe(
+        "The SHA-256 of the complete `--digests` output for some or all of the scenarios, keyed by scenario id",
+      ),
   })
   .meta({ id: "SuiteHashes" });
 
@@ -26,26 +28,26 @@ export const scoreSuite = defineEndpoint({
   operationId: "scoreSuite",
   summary: "Score a program's hashes for a suite",
   description:
-    "Says which scenarios pass, which known bugs that rules out, and which remain possible. If you also send the hash of a " +
-    "scenario's `--digests`, both must be correct. If you send the scenarios of an earlier version of the suite, that version is " +
+    "Reports which scenarios pass, which known bugs those passes rule out, and which bugs are still possible. If you also send the hash of a " +
+    "scenario's `--digests` output, both hashes must be correct. If your scenarios are those of an earlier version of the suite, that version is " +
     "scored.",
   query: {
     format: formatParameter(JSON_OR_TEXT),
     fail: {
       type: SWITCH,
-      description: "With 1, the status is 422 unless every scenario passes",
+      description: "Set to 1 to get status 422 unless every scenario passes",
     },
   },
   takes: "lab",
   requestBody: {
-    description: `The hashes by scenario, as JSON or as lines \`ID SHA256\`. A line may end with the hash of the output of \`--digests\`. Send \`ID\` alone if the program failed. The body may have at most ${LIMITS.score_body_bytes} bytes.`,
+    description: `One hash per scenario, as JSON or as \`ID SHA256\` lines. You can append the hash of the \`--digests\` output to a line. If the program failed, send just the \`ID\`. The size limit is ${LIMITS.score_body_bytes} bytes.`,
     content: { [JSON_TYPE]: { schema: hashesSchema }, ...plain("text/plain", FORM_TYPE) },
   },
   headers: BODY_HEADERS,
   responses: {
     200: { description: "The score", content: json(scoredSuiteSchema, "text/plain") },
     422: {
-      description: "With fail=1: the score, if a scenario didn't pass",
+      description: "The score, if you set `fail=1` and a scenario didn't pass",
       content: json(scoredSuiteSchema, "text/plain"),
     },
   },

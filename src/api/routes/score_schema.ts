@@ -16,10 +16,12 @@ export const scoredSuiteSchema = z
         expected_digests: sha256Schema.describe("SHA-256 of the expected digests"),
         actual_digests: sha256Schema
           .nullable()
-          .describe("null if none was sent; then only the dump's hash counts"),
+          .describe("null if none was sent, in which case only the dump's hash is checked"),
         diagnosis: diagnosisSchema
           .nullable()
-          .describe(`The likely bug. Only for the first ${LIMITS.diagnosed_cases} wrong hashes`),
+          .describe(
+            `The likely bug. Only the first ${LIMITS.diagnosed_cases} wrong hashes are diagnosed`,
+          ),
       }),
     ),
     score: scoreSchema,

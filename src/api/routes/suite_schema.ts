@@ -9,32 +9,43 @@ import { REPORT_QUERY } from "./report_response.ts";
 /** Generated clients send null for a missing member. */
 const postedCaseSchema = z
   .strictObject({
-    name: z.string().describe("The name of a case of the suite"),
-    dump: z.string().nullish().describe("The dump in base64"),
-    sha256: sentHashSchema.nullish().describe("The hash of the dump, instead of the dump"),
-    hash: z.string().nullish().describe("In a built-in lab: what the program printed as its hash"),
-    digests: z.string().nullish().describe("The output of `--digests`, or its hash"),
-    events: z.string().nullish().describe("In a built-in lab: the output of `--events`"),
-    exit: z.int().nullish().describe("The exit code; negative after a signal"),
-    stderr: z.string().nullish().describe("The error output"),
+    name: z.string().describe("The name of a case in the suite"),
+    dump: z.string().nullish().describe("The base64-encoded dump"),
+    sha256: sentHashSchema.nullish().describe("The dump's hash, as an alternative to `dump`"),
+    hash: z.string().nullish().describe("The hash that the program printed. Built-in labs only"),
+    digests: z.string().nullish().describe("The `--digests` output, or its hash"),
+    events: z.string().nullish().describe("The `--events` output. Built-in labs only"),
+    exit: z
+      .int()
+      .nullish()
+      .describe("The exit code, which is negative if a signal killed the program"),
+    stderr: z.string().nullish().describe("What the program wrote to stderr"),
   })
   .meta({ id: "PostedCase" });
 
 export const postedSuiteSchema = z
-  .strictObject({ cases: z.array(postedCaseSchema).max(LIMITS.job_starts) })
+  .strictObject({
+    cases: z
+      .array(postedCaseSchema)
+      .max(LIMITS.job_starts)
+      .describe("The program's output for each case"),
+  })
   .meta({ id: "PostedSuite" });
 
 export const SUITE_QUERY = {
   ...REPORT_QUERY,
-  diagnosis: { type: SWITCH, description: "With 0, the answer comes sooner but names no cause" },
+  diagnosis: {
+    type: SWITCH,
+    description: "Set to 0 to skip the search for a cause and get a faster response",
+  },
   require: {
     type: NAME_LIST,
     description:
-      "The outputs and optional flags that the program must have, such as `dump,digests,outage`",
+      "The outputs and optional flags that the program must support, such as `dump,digests,outage`",
   },
   without: {
     type: NAME_LIST,
     description:
-      "Optional flags that the program never gets, because they mean something else to it, such as `dump,outage`",
+      "Optional flags that must never be passed to the program because it uses them for something else, such as `dump,outage`",
   },
 };

@@ -25,10 +25,10 @@ export const listSuites = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/suites",
   operationId: "listSuites",
-  summary: "The suites of a lab",
+  summary: "List a lab's suites",
   description:
-    "A suite is a set of scenarios that are run together. The published suite comes first. Renamed suites are listed again under their " +
-    "older id, with `alias_of`.",
+    "A suite is a set of scenarios that run together. The `published` suite is listed " +
+    "first. A renamed suite also appears under its old id, with an `alias_of` field.",
   query: {},
   takes: "lab",
   isForAnyLab: true,
@@ -43,18 +43,19 @@ export const getSuite = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/suites/:suite",
   operationId: "getSuite",
-  summary: "One suite",
+  summary: "Get a suite",
   description:
-    "The format `text` has one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
-    "separated by tabs. A lab with input files doesn't have this format. A suite with a case that isn't recorded is an error.\n\n" +
-    "The format `job` is for older copies of `post_dumps.sh`. It has a line `total N`, then a line `case ID :WORD :WORD …` for each " +
-    "scenario, with the program's arguments escaped for `printf %b`. In a lab with input files, these lines are `accept` or " +
-    "`reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines.",
+    "The `text` format has one line per scenario, with four tab-separated columns: the program's flags, the dump size, the hash and " +
+    "the scenario id. It isn't available for labs with input files. The request fails if any case in the suite hasn't been recorded.\n\n" +
+    "The `job` format supports older copies of `post_dumps.sh`. It has a `total N` line, followed by one `case ID :WORD " +
+    ":WORD …` line per scenario, with the program's arguments escaped for `printf %b`. For labs with input files, " +
+    "each of those lines is `accept` or `reject` followed by `ID :NAME :INPUT_PATH :FILE_NAME`. Ignore any other lines.",
   query: {
     format: { ...formatParameter(JSON_OR_TEXT), type: choice("json", "text", "job") },
     digests: {
       type: SWITCH,
-      description: "With 1, the text has a fifth column: the SHA-256 of the output of `--digests`",
+      description:
+        "Set to 1 to add a fifth column to the `text` format: the SHA-256 of the `--digests` output",
     },
   },
   takes: "lab",

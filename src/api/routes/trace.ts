@@ -19,26 +19,26 @@ export const getTrace = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/trace",
   operationId: "getTrace",
-  summary: "The state of every node after every tick",
+  summary: "Get every node's state after every tick",
   description:
-    "A table, or a line of NDJSON for each tick or operation, with the main fields of each node and the nodes that changed. " +
-    `A response has at most ${LIMITS.trace_rows} rows, one for each tick and node.`,
+    "Shows each node's main fields and which nodes changed, either as a table or as one NDJSON line per tick " +
+    `or operation. Responses are limited to ${LIMITS.trace_rows} rows, counting one row per node per tick.`,
   query: {
     from: FROM,
     until: UNTIL,
     stride: STRIDE,
     changes: {
       type: SWITCH,
-      description: "With 1, the trace has only the ticks that change something",
+      description: "Set to 1 to skip ticks in which nothing changes",
     },
     events: {
       type: SWITCH,
-      description: "With 1, the trace also has the messages, timers and proposals of each tick",
+      description: "Set to 1 to include each tick's messages, timers and proposals",
     },
     fields: {
       type: choice("scope", "all"),
       description:
-        "`scope` is the default. `all` adds the fields that aren't in the dump: votes, deadlines, acknowledgements and waiting messages",
+        "Which fields to show. The default, `scope`, shows the main fields. `all` adds state that isn't in the dump: votes, deadlines, acknowledgements and pending messages",
     },
     format: formatParameter(TEXT_OR_NDJSON),
   },
@@ -79,8 +79,8 @@ export const getTraceSchema = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/trace/schema",
   operationId: "getTraceSchema",
-  summary: "The JSON schema of a line of a trace",
-  description: "JSON Schema, draft 2020-12. The OpenAPI document contains it too.",
+  summary: "Get the JSON Schema for a trace line",
+  description: "The schema uses draft 2020-12, and is also included in the OpenAPI document.",
   query: {},
   takes: "lab",
   responses: { 200: { description: "The schema", content: plain(SCHEMA_TYPE) } },
@@ -93,17 +93,17 @@ export const getDiagram = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/trace.svg",
   operationId: "getDiagram",
-  summary: "A diagram of a part of a correct run",
+  summary: "Draw part of a correct run",
   description:
-    "Each node is a line, with time from left to right. Each message is an arrow from its sender to its receiver, or to where it " +
-    `was lost. A diagram has at most ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,
+    "Each node is drawn as a line, with time running from left to right. Each message is an arrow from the sender to the receiver, " +
+    `or to the point where it was lost. Diagrams are limited to ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,
   query: {
     from: FROM,
-    until: { ...UNTIL, description: "The diagram ends before this tick or operation" },
+    until: { ...UNTIL, description: "End the diagram before this tick or operation" },
     mark: {
       type: u32(),
       description:
-        "Marks this tick or operation. Without `from` and `until`, the diagram shows the part of the run around it",
+        "The tick or operation to highlight. If you omit `from` and `until`, the diagram shows the surrounding part of the run",
     },
   },
   takes: "run",

@@ -50,14 +50,14 @@ export const decideVerdicts = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/verdicts",
   operationId: "decideVerdicts",
-  summary: "Check the hashes of many scenarios",
+  summary: "Check hashes for many scenarios at once",
   description:
-    "Checks hashes of any scenarios, without reports or causes. Each hash gets `match` or `mismatch`, or null if its run is beyond " +
-    "the limits. If the answer has fewer verdicts than you sent cases, send the others again.",
+    "Accepts any scenarios and returns only verdicts, with no reports or causes. Each verdict is `match` or `mismatch`, or " +
+    "null if the run exceeds the limits. If the response has fewer verdicts than you sent cases, resend the remaining cases.",
   query: {},
   takes: "lab",
   requestBody: {
-    description: `The hashes as JSON: at most ${LIMITS.verdict_body_bytes} bytes and ${LIMITS.verdict_cases} cases.`,
+    description: `The hashes, as JSON. The limit is ${LIMITS.verdict_body_bytes} bytes and ${LIMITS.verdict_cases} cases.`,
     content: { [JSON_TYPE]: { schema: verdictsRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,

@@ -23,7 +23,7 @@ import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
 const hashSchema = sentHashSchema.describe("The dump's hash");
-const base64Schema = z.string().describe("The dump. In JSON it is base64");
+const base64Schema = z.string().describe("The dump, base64-encoded when sent in JSON");
 
 /** Keep the schema id stable, because generated clients refer to it. */
 export const submissionSchema = z
@@ -33,7 +33,7 @@ export const submissionSchema = z
   ])
   .meta({
     id: "HashSubmission",
-    description: "A hash or a dump. If both are given, they must agree",
+    description: "A hash or a dump. If you send both, they must agree",
   });
 
 const submissionFormSchema = z
@@ -47,9 +47,9 @@ const submissionFormSchema = z
 const describeSubmissionBody = (max: number) => ({
   requestBody: {
     description:
-      `A dump of at most ${max} bytes, or its hash. Send it as the whole body, in a multipart form or in JSON. ` +
-      `A form or JSON may have at most ${LIMITS.wrapped_dump_bytes} bytes. A URL-encoded form may have only \`sha256\`. ` +
-      `A whole body of the type \`${BYTES_TYPE}\` is always a dump, never a hash.`,
+      `A dump of up to ${max} bytes, or its hash. Send it as the raw body, in a multipart form or in JSON. ` +
+      `Forms and JSON bodies are limited to ${LIMITS.wrapped_dump_bytes} bytes, and a URL-encoded form ` +
+      `can only contain \`sha256\`. A raw \`${BYTES_TYPE}\` body is always treated as a dump, never as a hash.`,
     content: {
       [BYTES_TYPE]: { example: null },
       // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
@@ -71,15 +71,15 @@ export const verify = defineEndpoint({
   operationId: "verify",
   summary: "Check a dump or a hash",
   description:
-    "The report says whether the dump is correct. For a wrong dump, it names the first wrong byte and field, and the likely cause. " +
-    "The status is 200 in both cases, unless you send `fail=1`.",
+    "Reports whether the dump is correct. If it isn't, the report identifies the first wrong " +
+    "byte and field, and the likely cause. The status is 200 either way, unless you set `fail=1`.",
   query: {
     ...REPORT_QUERY,
     diagnosis: {
       type: choice("0", "bugs", "1"),
       description:
-        "How far to look for the cause. `0` only says where the dump differs, and `bugs` tries the known bugs. `1`, the default, " +
-        "also tries mutations (small changes to the simulation), which takes the longest",
+        "How thoroughly to search for the cause. `0` only reports where the dump differs, and `bugs` tries the known " +
+        "bugs. `1`, the default, is the slowest because it also tries mutations (small changes to the simulation)",
     },
   },
   takes: "state",
@@ -106,11 +106,11 @@ export const verifyAny = defineEndpoint({
   method: "POST",
   path: "/v1/verify",
   operationId: "verifyAny",
-  summary: "Check a dump or a hash without naming its scenario",
+  summary: "Check a dump or a hash without specifying the scenario",
   description:
-    "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a correct dump. " +
-    "The report names them. Your own labs are tried first. A wrong dump may look like another scenario's, so a CI job should name the scenario " +
-    "with `POST /v1/labs/{lab}/verify`.",
+    "Detects the lab from the dump's first bytes and the scenario from its contents, and reports both. The " +
+    "hash of a correct dump is also enough to identify them. Custom labs are tried first. A wrong dump can " +
+    "be mistaken for a different scenario, so in CI, use `POST /v1/labs/{lab}/verify` and specify the scenario.",
   query: REPORT_QUERY,
   takes: "nothing",
   ...describeSubmissionBody(LIMITS.kept_submission_bytes),

@@ -12,15 +12,15 @@ export const verifySuite = defineEndpoint({
   operationId: "verifySuite",
   summary: "Check a program's dumps or hashes for a whole suite",
   description:
-    "Answers with an exam's report: the outcome of each case, a first divergence, and the cause that fits all results. " +
+    "Returns an exam report with the outcome of each case, a first divergence, and the cause that fits all the results. " +
     "A missing case never passes.",
   query: SUITE_QUERY,
   takes: "lab",
   isForAnyLab: true,
   requestBody: {
     description:
-      `A form or JSON of at most ${LIMITS.suite_body_bytes} bytes. In a form, the part \`A\` has the dump or hash of case A. ` +
-      "The optional parts `A:hash`, `A:digests`, `A:events`, `A:exit` and `A:stderr` mean the same as the members of JSON.",
+      `A form or JSON body of up to ${LIMITS.suite_body_bytes} bytes. In a form, send the dump or hash for case A in a part named \`A\`. ` +
+      "The optional `A:hash`, `A:digests`, `A:events`, `A:exit` and `A:stderr` parts correspond to the JSON fields of the same names.",
     content: {
       [JSON_TYPE]: { schema: postedSuiteSchema },
       "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" },
@@ -33,7 +33,8 @@ export const verifySuite = defineEndpoint({
       "`match`, `mismatch` or `trouble` (the program failed to run)",
     ),
     202: {
-      description: "Only `post_dumps.sh` gets this status. The body says what to run and send next",
+      description:
+        "Only sent to `post_dumps.sh`. The body tells the script what to run and send next",
       content: plain("text/plain"),
     },
   },
@@ -47,9 +48,9 @@ export const getJobScript = defineEndpoint({
   method: "GET",
   path: JOB_SCRIPT,
   operationId: "getJobScript",
-  summary: "The CI job, a bash script",
+  summary: "Download the CI job script",
   description:
-    "The script runs your program on a suite and prints the oracle's report. Set the variables `ORACLE`, `LAB` and `PROGRAM`, and optionally `SUITE`.",
+    "This bash script runs your program against a suite and prints the oracle's report. Configure it with the `ORACLE`, `LAB` and `PROGRAM` environment variables, and optionally `SUITE`.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The script", content: plain("text/plain") } },

@@ -27,14 +27,14 @@ export const declaration = {
     ...required,
     type: u64,
     flag: "--seed",
-    description: "Mixed into election timers and message delays.",
+    description: "The seed for election timers and message delays.",
     example: "42",
   } satisfies Parameter<U64>,
   nodes: {
     ...required,
     type: u32(1, LIMITS.nodes, "the specification allows any u32 from 1"),
     flag: "--nodes",
-    description: "Cluster size: ids 0 .. nodes-1, quorum nodes/2 + 1.",
+    description: "Cluster size. Node ids are 0 .. nodes-1, and a quorum is nodes/2 + 1.",
     example: "3",
   } satisfies Parameter<number>,
   rounds: {
@@ -57,7 +57,7 @@ export const declaration = {
     extension: false,
     type: tuples(["src", "dst"], LIMITS.partition_pairs),
     flag: "--partition",
-    description: "Links on which every message is lost, one direction each.",
+    description: "One-way links that drop every message.",
     example: "0,1",
   } satisfies Parameter<readonly Link[]>,
   outage: {
@@ -66,7 +66,7 @@ export const declaration = {
     extension: true,
     type: tuples(["from", "until", "src", "dst"], LIMITS.outages),
     flag: "--outage",
-    description: "Links that lose what would arrive at a tick t with from <= t < until.",
+    description: "Links that drop any message due to arrive at tick t, where from <= t < until.",
     example: "340,626,2,0",
   } satisfies Parameter<readonly Outage[]>,
   request: {
@@ -77,7 +77,7 @@ export const declaration = {
     type: tuples(["tick"], LIMITS.request_ticks),
     flag: "--request",
     description:
-      "Ticks in which one more client command falls due. Your program doesn't have to support it.",
+      "Ticks at which an extra client command is due. Your program doesn't have to support this.",
     example: "400,400,720",
   } satisfies Parameter<readonly ClientRequest[]>,
 };
