@@ -13,17 +13,20 @@ export const verdictsRequestSchema = z
             .string()
             .nullable()
             .default(null)
-            .describe("The id of a scenario, instead of parameters"),
+            .describe("A scenario id, as an alternative to `parameters`"),
           parameters: z
             .record(z.string(), z.union([z.string(), z.int()]))
             .default({})
-            .describe("The scenario, as in a query"),
+            .describe(
+              "The scenario's parameters, with the same names and values as in a query string",
+            ),
           hash: hashOf("The hash that the program printed"),
-          dump: hashOf("The SHA-256 of the output of --dump"),
-          digests: hashOf("The SHA-256 of the whole output of --digests"),
+          dump: hashOf("The SHA-256 of the --dump output"),
+          digests: hashOf("The SHA-256 of the complete --digests output"),
         }),
       )
-      .max(LIMITS.verdict_cases),
+      .max(LIMITS.verdict_cases)
+      .describe("The scenarios to check, with their hashes"),
   })
   .meta({ id: "VerdictsRequest" });
 
@@ -38,15 +41,17 @@ export type HashedCase = Omit<
 const verdict = z
   .enum(["match", "mismatch"])
   .nullable()
-  .describe("null if no hash was sent, or if the run is beyond the limits of a request");
+  .describe("null if no hash was sent, or if the run exceeds the request limits");
 
 export const verdictsSchema = z
   .strictObject({
     lab: z.string(),
-    origin: z.string().describe("The oracle's address, as its reports have it"),
+    origin: z.string().describe("The oracle's URL, as it appears in reports"),
     verdicts: z
       .array(z.strictObject({ hash: verdict, dump: verdict, digests: verdict }))
-      .describe("In the order of the cases. If there are fewer, send the other cases again"),
+      .describe(
+        "The verdicts, in request order. If there are fewer verdicts than cases, resend the remaining cases",
+      ),
     versions: versionsSchema,
   })
   .meta({ id: "Verdicts" });

@@ -28,7 +28,7 @@ import { findOrThrow } from "../http/path_parameter.ts";
 const servedProvenanceSchema = z
   .enum(["published", "computed", "recorded"])
   .describe(
-    "published: from the lab's own table; computed: simulated by the specification; recorded: printed by a reference program",
+    "Where the hash comes from. `published`: the lab's own table. `computed`: a simulation that follows the specification. `recorded`: a reference program's output",
   );
 
 export const scenarioSchema = z
@@ -42,11 +42,14 @@ export const scenarioSchema = z
       .optional()
       .describe("The path that returns the input file, if the scenario has one"),
     sha256: sha256Schema.describe("The expected hash, from the suite"),
-    size_bytes: z.int().nullable().describe("null if the lab has only hashes"),
+    size_bytes: z
+      .int()
+      .nullable()
+      .describe("The size of the expected dump; null if the lab only stores hashes"),
     digests_sha256: sha256Schema
       .nullable()
       .describe(
-        "SHA-256 of a correct program's whole output with --digests. Always computed. null for a lab with recorded dumps, the large run, and the cases that only the suite auto has",
+        "The SHA-256 of a correct program's complete --digests output. Always computed. null for labs with recorded dumps, for the large run, and for cases that are only in the `auto` suite",
       ),
     provenance: servedProvenanceSchema,
     expected: z.string().describe("The path that returns the expected hash"),
@@ -55,7 +58,7 @@ export const scenarioSchema = z
 
 const parameterSchema = z.strictObject({
   name: z.string(),
-  flag: z.string().describe("The flag of the program under test"),
+  flag: z.string().describe("The corresponding flag in the program under test"),
   type: z.string(),
   required: z.boolean(),
   default: z.string().nullable(),
@@ -69,12 +72,15 @@ const parameterSchema = z.strictObject({
 });
 
 const scopeSchema = z.strictObject({
-  row_name: z.string().describe("The thing that a row describes: node or replica"),
+  row_name: z.string().describe("What each row describes: a node or a replica"),
   columns: z.array(
     z.strictObject({
       name: z.string(),
       type: z.enum(["integer", "text"]),
-      values: z.array(z.string()).nullable().describe("All possible values, if there are few"),
+      values: z
+        .array(z.string())
+        .nullable()
+        .describe("All possible values, if there are only a few"),
       description: z.string(),
     }),
   ),
@@ -90,7 +96,7 @@ const layoutRowSchema = z.strictObject({
 const labKindSchema = z
   .enum(["simulated", "recorded"])
   .describe(
-    "recorded: your own lab in a folder. Requests that need a simulation don't work for it",
+    "`recorded` means a custom lab stored in a folder, which doesn't support requests that need a simulation",
   );
 
 export const labSchema = z
@@ -101,18 +107,18 @@ export const labSchema = z
     kind: labKindSchema,
     program: z.string(),
     parameters: z.array(parameterSchema),
-    scenarios: z.array(scenarioSchema).describe("The published ones"),
+    scenarios: z.array(scenarioSchema).describe("The published scenarios"),
     suites: z.array(z.strictObject({ id: z.string(), title: z.string(), href: z.string() })),
     layout: z.array(layoutRowSchema),
     layout_files: z
       .array(z.string())
       .optional()
-      .describe("The layout of a recorded lab, with its imports, for GET /v1/lab-files"),
+      .describe("A recorded lab's layout file and its imports, available from GET /v1/lab-files"),
     options: z
       .array(z.strictObject({ name: z.string(), value: z.string() }))
       .optional()
-      .describe("The options of the comparison in lab.yaml, if any. A file is given by its path"),
-    scope: scopeSchema.describe("What a trace shows of each node after each step"),
+      .describe("The comparison options in lab.yaml, if any. Files are identified by path"),
+    scope: scopeSchema.describe("What a trace shows for each node after each step"),
     runbook: z.array(
       z.strictObject({
         id: z.string(),
@@ -155,8 +161,8 @@ export const suiteSummarySchema = z
     rejected: z
       .array(z.strictObject({ id: z.string(), input: z.string() }))
       .optional()
-      .describe("Further cases, if any: the program must reject the file at the path `input`"),
-    left_out: z.int().optional().describe("Cases that the lab's lab.yaml leaves out, if any"),
+      .describe("Any additional cases in which the program must reject the file at `input`"),
+    left_out: z.int().optional().describe("Any cases that lab.yaml excludes"),
     mutation: mutationScoreSchema
       .nullable()
       .describe("How many mutations of the simulation the suite detects; null if none were tried"),
@@ -170,13 +176,20 @@ export const expectedSchema = z
     after: z
       .int()
       .nullable()
-      .describe("The state after this step, from 0; null for the final state"),
+      .describe(
+        "The step after which the state was taken, counting from 0; null for the final state",
+      ),
     sha256: sha256Schema,
-    size_bytes: z.int().nullable().describe("null if the lab has only hashes"),
+    size_bytes: z
+      .int()
+      .nullable()
+      .describe("The size of the expected dump; null if the lab only stores hashes"),
     ignored: z
       .array(z.string())
       .optional()
-      .describe("Fields that may differ (recorded labs only). Then compare dumps, not hashes"),
+      .describe(
+        "Fields that are allowed to differ (recorded labs only). If there are any, compare dumps instead of hashes",
+      ),
     provenance: servedProvenanceSchema,
     command: z.string().describe("The command line of the program under test"),
     versions: versionsSchema,

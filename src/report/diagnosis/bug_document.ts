@@ -19,7 +19,7 @@ import { columnLines } from "../words/labelled.ts";
 export const ALIAS_OF = z
   .string()
   .optional()
-  .describe("The suite's current id, if this id is an old alias: the suite is listed under both");
+  .describe("The suite's current id, if this id is an old alias. The suite is listed under both");
 
 /** A known bug, in the JSON of the API and the command line. */
 export const bugDocumentSchema = z.strictObject({
@@ -33,7 +33,7 @@ export const bugDocumentSchema = z.strictObject({
   description: z.string().describe("Exactly what the program does differently"),
   effect: z.string(),
   cause: z.string(),
-  runbook: z.string().nullable().describe("The runbook row that points at it"),
+  runbook: z.string().nullable().describe("The runbook row that points to this bug"),
   fix: z.string(),
   readings: z.int().describe("The number of variants of this bug; each is run"),
   is_observable: z.boolean().describe("Whether any known scenario detects it"),

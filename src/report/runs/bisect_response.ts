@@ -36,15 +36,22 @@ import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_word
 export const bisectRequestSchema = z
   .strictObject({
     digests: z
-      .array(z.strictObject({ step, sha256: sentHashSchema }))
+      .array(
+        z.strictObject({
+          step,
+          sha256: sentHashSchema.describe("The hash of the state after that step"),
+        }),
+      )
       .max(LIMITS.bisect_digests)
       .describe(
-        "The hashes of the program's states that are known, in any order; none to begin with",
+        "The state hashes you have collected so far, in any order. Start with an empty array",
       ),
     of: z
       .enum(["dump", "digest"])
       .default("dump")
-      .describe("dump: hashes of what --dump-after prints; digest: hashes that --digests prints"),
+      .describe(
+        "`dump` for hashes of --dump-after output, or `digest` for hashes printed by --digests",
+      ),
   })
   .meta({ id: "BisectRequest" });
 
@@ -52,18 +59,18 @@ export const bisectResponseSchema = z
   .strictObject({
     schema_version: schemaVersion,
     status: z.enum(["ask", "divergence", "match"]),
-    message: z.string().describe("The same in a sentence"),
+    message: z.string().describe("The status, as a sentence"),
     ...subjectFields,
     beyond_course: beyondCourseSchema,
-    steps: z.int().describe("Ticks (operations) of the run"),
+    steps: z.int().describe("The number of ticks or operations in the run"),
     of: z.enum(["dump", "digest"]),
     known: z
       .array(z.strictObject({ step, agrees: z.boolean() }))
       .describe("The ticks that were sent, and whether they are correct"),
     next: z
       .strictObject({
-        step: step.describe("The tick whose hash to send next, along with all others"),
-        at_most: z.int().describe("Hashes still to be sent at most, this one included"),
+        step: step.describe("The next tick to send a hash for, along with all the previous hashes"),
+        at_most: z.int().describe("The maximum number of hashes left to send, including this one"),
         command: z
           .string()
           .describe("The command that prints the hash, as the first word of its output"),
@@ -76,7 +83,9 @@ export const bisectResponseSchema = z
         actual_sha256: sha256Schema,
         agrees_again: step
           .nullable()
-          .describe("A later tick that is correct again: then an earlier one may be wrong too"),
+          .describe(
+            "A later tick that is correct again. If there is one, an earlier tick may also be wrong",
+          ),
         is_first: z.boolean().describe("Whether every tick before it is known to be correct"),
       })
       .nullable(),
@@ -92,7 +101,10 @@ export const bisectResponseSchema = z
     reproduce: z.strictObject({
       origin: originSchema,
       program: z.string().nullable().describe("The command that prints the wrong state"),
-      curl: z.string().nullable().describe("Compares that state field by field, if it is a dump"),
+      curl: z
+        .string()
+        .nullable()
+        .describe("The command that compares that state field by field, if it is a dump"),
     }),
   })
   .meta({ id: "BisectAnswer" });

@@ -35,61 +35,64 @@ export const digestsReportSchema = z
     verdict: z
       .enum(["match", "mismatch", "truncated", "partial", "trailing-lines"])
       .describe(
-        "truncated: every line is correct, but the digests end too early; partial: every line is correct, but lines are missing before or between them; trailing-lines: every line of the run is correct, but more follow",
+        "`truncated`: every line is correct, but the digests end too early. `partial`: every line is correct, but earlier or intermediate lines are missing. `trailing-lines`: every line for the run is correct, but extra lines follow",
       ),
     ...subjectFields,
     beyond_course: beyondCourseSchema,
-    steps: z.int().describe("Ticks (operations) of the run"),
+    steps: z.int().describe("The number of ticks or operations in the run"),
     part: z
       .strictObject({
         from: step,
         until: z.int().min(0),
         stride: z.int().min(1),
-        step: z.int().min(1).optional().describe("An older name of stride"),
+        step: z.int().min(1).optional().describe("The former name of `stride`"),
       })
       .describe("The ticks that the query asks for; the whole run by default"),
     listing: z.strictObject({
-      lines: z.int().describe("Lines of ticks of the run"),
+      lines: z.int().describe("The number of lines for ticks within the run"),
       first_step: step.nullable(),
       last_step: step.nullable(),
-      stride: z.int().min(1).describe("Ticks from one line to the next, by the first two"),
+      stride: z
+        .int()
+        .min(1)
+        .describe("The number of ticks between consecutive lines, based on the first two"),
       missing_from: step.nullable().describe("The first tick that is missing at the end"),
-      missing_lines: z.int().min(0).describe("Lines that are missing"),
-      extra_lines: z.int().describe("Lines of ticks that are not asked for"),
+      missing_lines: z.int().min(0).describe("The number of missing lines"),
+      extra_lines: z.int().describe("The number of lines for ticks that weren't requested"),
     }),
     first_divergence: z
       .strictObject({
         step,
-        line: z.int().min(1).describe("The number of the line, from 1"),
+        line: z.int().min(1).describe("The line number, counting from 1"),
         is_exact: z
           .boolean()
           .describe(
-            "Whether the tick before it is known to be correct: then this is the first wrong one",
+            "True if the previous tick is known to be correct, which makes this the first wrong tick",
           ),
         expected_sha256: sha256Schema,
         actual_sha256: sha256Schema,
         last_agreeing_step: step.nullable(),
         differing_lines: z.int().min(1),
-        agrees_again: step.nullable().describe("The first tick after it that is correct again"),
-        last_differing_step: step
-          .optional()
-          .describe("The last wrong tick; only in a built-in lab"),
+        agrees_again: step.nullable().describe("The first later tick that is correct again"),
+        last_differing_step: step.optional().describe("The last wrong tick. Built-in labs only"),
         shift: z
           .strictObject({
             steps: z
               .union([z.literal(-1), z.literal(1)])
-              .describe("-1: each line has the hash of the tick before; 1: of the tick after"),
+              .describe(
+                "-1 if each line has the previous tick's hash, or 1 if it has the next tick's",
+              ),
             from: step,
             lines: z.int(),
             cause: z
               .enum(["numbering", "run", "undecided"])
               .describe(
-                "numbering: the lines are numbered from 1 instead of 0; run: the program is a tick behind or ahead; undecided: one of these",
+                "`numbering`: the lines are numbered from 1 instead of 0. `run`: the program is one tick behind or ahead. `undecided`: it could be either",
               ),
           })
           .nullable()
           .describe(
-            "Set if every line from the first wrong one on has the hash of a neighbouring tick",
+            "Set if the first wrong line and every line after it have the hash of a neighbouring tick",
           ),
       })
       .nullable(),
@@ -101,14 +104,14 @@ export const digestsReportSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and mutations reproduce every line, or else the known bug that reproduces the most; null if no line is wrong, if the lines are only numbered " +
-          "differently, and if none was asked for",
+        "The known bugs and mutations that reproduce every line or, failing that, the known bug that reproduces " +
+          "the most. null if no line is wrong, if only the numbering differs, or if no diagnosis was requested",
       ),
     versions: versionsSchema,
     reproduce: z.strictObject({
       origin: originSchema,
       program: z.string(),
-      curl: z.string().nullable().describe("null if no oracle was asked over HTTP"),
+      curl: z.string().nullable().describe("null if no oracle was contacted over HTTP"),
     }),
   })
   .meta({ id: "ListingReport" });

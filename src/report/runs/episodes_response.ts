@@ -8,12 +8,14 @@ import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
 
 const episodeSchema = z.strictObject({
-  kind: z.string().describe("Such as election, leadership or cut; each lab has its own"),
-  from: z.int().min(0).describe("Its first tick (operation)"),
-  until: z.int().min(0).describe("The first tick after it"),
-  nodes: z.array(z.int().min(0)).describe("The nodes in it"),
+  kind: z
+    .string()
+    .describe("The kind of episode, such as election, leadership or cut. Each lab defines its own"),
+  from: z.int().min(0).describe("The episode's first tick or operation"),
+  until: z.int().min(0).describe("The first tick after the episode"),
+  nodes: z.array(z.int().min(0)).describe("The nodes involved"),
   title: z.string(),
-  sentences: z.array(z.string()).describe("What happens in it"),
+  sentences: z.array(z.string()).describe("What happens during the episode"),
 });
 
 export const episodesSchema = z
@@ -23,7 +25,7 @@ export const episodesSchema = z
     episodes: z
       .array(episodeSchema)
       .describe(
-        `By their beginning; if there are more than ${LIMITS.listed_episodes}, those that end first`,
+        `The episodes, ordered by start time. If there are more than ${LIMITS.listed_episodes}, only those that end first are listed`,
       ),
     episodes_total: z.int(),
     versions: versionsSchema,

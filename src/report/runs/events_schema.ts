@@ -4,7 +4,7 @@ import type { MessageForm, ValueForm } from "../../labs/parts/message_shapes.ts"
 import { ownEventSchemas } from "./trace_schema.ts";
 
 const u32 = z.int().min(0).max(0xffff_ffff);
-const tick = u32.describe("The tick (operation), from 0");
+const tick = u32.describe("The tick or operation, counting from 0");
 const node = u32;
 
 const schemas = new WeakMap<Lab, z.ZodType>();
@@ -28,7 +28,7 @@ function messageSchema({ name, contents }: MessageForm): z.ZodType {
       .enum(["sent", "delivered", "lost"])
       .describe("Whether the message is sent, arrives, or is lost"),
     tick,
-    seq: u32.describe("Its number, from 0, in the order of sending"),
+    seq: u32.describe("The message's sequence number in send order, counting from 0"),
     from: node,
     to: node,
     type: z.literal(name),

@@ -28,7 +28,7 @@ const timerSchema = z.strictObject({
 const labEventSchema = z
   .object({ kind: z.string(), tick: step, node })
   .catchall(z.union([z.string(), z.number(), z.boolean(), z.null()]))
-  .describe("An event of this lab; the schema of its trace has the kinds");
+  .describe("A lab-specific event. The lab's trace schema lists the kinds");
 
 const eventSchema = z.union([messageSchema, timerSchema, labEventSchema]).meta({ id: "RunEvent" });
 
@@ -70,7 +70,9 @@ export const stepSummarySchema = z
         z.strictObject({
           field: z
             .string()
-            .describe("A path; an element with a key has the key instead of an index"),
+            .describe(
+              "The field's path. Elements that have a key are identified by key instead of by index",
+            ),
           before: value,
           after: value,
         }),
@@ -121,17 +123,17 @@ function buildTraceLineSchema(lab: Lab): z.ZodType {
       nodes: z
         .array(
           z.strictObject({
-            node: node.describe(`The number of the ${row_name}`),
+            node: node.describe(`The ${row_name} number`),
             ...ofColumns,
             ...ofHidden,
           }),
         )
-        .describe("The state after the step, a row for each node"),
+        .describe("The state after the step, with one row per node"),
       changed: z.array(node).describe("The nodes that the step changes"),
       events: z
         .array(eventSchemaOf(lab))
         .optional()
-        .describe("What happened in the step, if events were asked for"),
+        .describe("What happened in the step, if events were requested"),
     })
     .meta({ id: `TraceLine_${id}` });
 }
