@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import * as z from "zod";
+import { LEGACY_ANCHORS } from "../scripts/docs/route_anchors.ts";
+import { listFields } from "../scripts/docs/route_fields.ts";
 import { routeReference } from "../scripts/docs/route_reference.ts";
 import { DECLARED_ENDPOINTS } from "../src/api/routes/index.ts";
 import { LABS } from "../src/labs/index.ts";
+import { anchorOfHeading } from "../src/report/diagnosis/specification_address.ts";
 
 const PAGE = routeReference();
 const [, ...SECTIONS] = PAGE.split(/^## /m);
@@ -21,8 +25,8 @@ test("expected and verify come first", () => {
 
 test.each(DECLARED_ENDPOINTS)(
   "$operationId lists exactly its formats and parameters, and each is explained",
-  ({ summary, takes, query: { format, ...others } }) => {
-    const section = sectionOf(summary);
+  ({ method, path, takes, query: { format, ...others } }) => {
+    const section = sectionOf(`\`${method} ${path.replace(/:(\w+)/g, "{$1}")}\``);
     const names = Object.keys(others);
     expect(listed(section, "Formats").toSorted()).toEqual(format?.type.values?.toSorted() ?? []);
     expect(listed(section, "Parameters")).toEqual(takes === "state" ? ["after", ...names] : names);
@@ -31,14 +35,42 @@ test.each(DECLARED_ENDPOINTS)(
   },
 );
 
-test.each(LABS)("each parameter of $id stands once", ({ id, parameters }) => {
+test.each(LABS)("each parameter of $id is listed once", ({ id, parameters }) => {
   const tables = sectionOf("Scenarios")
     .split(/^### /m)
-    .filter((part) => new RegExp(`^Parameters of .*\\b${id}\\b`).test(part));
+    .filter((part) => new RegExp(`^Parameters for .*\\b${id}\\b`).test(part));
   expect(tables.flatMap(rowNames).toSorted()).toEqual(Object.keys(parameters).toSorted());
 });
 
-test("no two sections have the same heading, so each link has one target", () => {
-  const headings = PAGE.match(/^#+ .*/gm) ?? [];
-  expect(headings).toEqual([...new Set(headings)]);
+test("anchors are unique, and include every legacy anchor", () => {
+  const anchors = [...PAGE.matchAll(/^#+ (.*)|<a id="(.*)">/gm)].map(
+    ([, title = "", id]) => id ?? anchorOfHeading(title),
+  );
+  expect(anchors).toEqual([...new Set(anchors)]);
+  expect(anchors).toEqual(expect.arrayContaining(Object.values(LEGACY_ANCHORS)));
+  expect(PAGE).toContain('<a id="one-lab"></a>\n\n## `GET /v1/labs/{lab}`\n');
+});
+
+test("every body field has a type and a description", () => {
+  expect(sectionOf("`POST /v1/lab-files`")).toContain("| `paths` | string[] |");
+  expect(PAGE.match(/^.*\| (any)? \|.*$/gm)).toBeNull();
+});
+
+test("field types come from the schemas, and a field in both JSON and a form is listed once", () => {
+  const testCase = z
+    .object({ exit: z.int().describe("Exit code").nullish() })
+    .meta({ id: "TestCase" });
+  const json = z.object({
+    cases: z.array(testCase).optional(),
+    of: z.enum(["dump", "digest"]).default("dump"),
+    hashes: z.array(z.string().nullable()),
+    dump: z.string().describe("The dump"),
+  });
+  expect(listFields([json, z.object({ dump: z.file() })])).toEqual([
+    { name: "cases", types: ["object[]"], description: "" },
+    { name: "cases[].exit", types: ["integer", "null"], description: "Exit code" },
+    { name: "of", types: ['`"dump"`', '`"digest"`'], description: "" },
+    { name: "hashes", types: ["(string or null)[]"], description: "" },
+    { name: "dump", types: ["string", "file"], description: "The dump" },
+  ]);
 });

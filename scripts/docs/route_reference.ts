@@ -5,11 +5,12 @@ import { LABS } from "../../src/labs/index.ts";
 import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
 import { sizeText } from "./limit_tables.ts";
 import { code, table } from "./reference.ts";
+import { LEGACY_ANCHORS } from "./route_anchors.ts";
 import {
+  buildFieldCells,
   formatRow,
   formatsOf,
   labParameterRows,
-  memberRows,
   pathRows,
   type RouteRows,
   type Row,
@@ -26,15 +27,23 @@ const SCENARIOS = "Scenarios";
 /** These need no line of their own: `If-None-Match` explains 304, and `fail` explains 422. */
 const USUAL_STATUSES = ["200", "304", "422"];
 
+/** The headings of the examples outside the generated part of the page, by operation id. */
+const EXAMPLES: Readonly<Record<string, string>> = {
+  getExpected: "Get an expected hash",
+  verify: "Verify a dump",
+  scoreSuite: "Score a program on a suite",
+  diff: "Compare two files",
+};
+
 export function routeReference(): string {
   const endpoints = DECLARED_ENDPOINTS;
   const shared = sharedRows(endpoints.map(routeRows));
-  const index = endpoints.map((one) => [code(routeOf(one)), linkTo(one.summary)]);
+  const index = endpoints.map((endpoint) => [linkTo(code(routeOf(endpoint))), endpoint.summary]);
   return paragraphs(
     table(["route", "purpose"], index),
     ...endpoints.map((endpoint) => routeSection(endpoint, shared)),
     `## ${SHARED}`,
-    rowTable("in the path", pathRows()),
+    rowTable("path parameter", pathRows()),
     ...rowTables({ ...shared, query: [formatRow(endpoints), ...shared.query] }),
     scenarioSection(endpoints.find(hasPostVariant) as Endpoint),
   ).replace(/\b(\d+) bytes\b/g, (text, count) => (count % 1024 === 0 ? sizeText(+count) : text));
@@ -48,11 +57,15 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
     rows[kind].map((row) => (isOwn(kind, row) ? code(row.name) : linkTo(SHARED, code(row.name))));
   const formats = formatsOf(endpoint);
   const types = Object.keys(endpoint.responses[200]?.content ?? {});
+  const legacyAnchor = LEGACY_ANCHORS[endpoint.operationId];
+  const example = EXAMPLES[endpoint.operationId];
   return paragraphs(
-    `## ${endpoint.summary}`,
-    code(routeOf(endpoint)),
+    legacyAnchor === undefined ? "" : renderAnchor(legacyAnchor),
+    `## ${code(routeOf(endpoint))}`,
+    sentence(endpoint.summary),
     endpoint.description,
     factList({
+      Example: example === undefined ? [] : [linkTo(example)],
       Labs: labsOf(endpoint),
       Parameters: [...scenarioLinks(endpoint), ...names("query")],
       Formats: formats,
@@ -68,7 +81,7 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
 
 function labsOf({ takes, isForAnyLab }: Endpoint): string[] {
   if (takes === "nothing") return [];
-  return [isForAnyLab ? "built-in and your own" : "only built-in"];
+  return [isForAnyLab ? "built-in and custom" : "built-in only"];
 }
 
 function scenarioLinks({ takes }: Endpoint): string[] {
@@ -88,10 +101,11 @@ function otherStatuses({ responses }: Endpoint): Record<string, string[]> {
 function bodyOf({ requestBody }: Endpoint): string {
   if (requestBody === undefined) return "";
   const { description, content } = requestBody;
+  const fields = buildFieldCells(Object.values(content));
   return paragraphs(
     `**Body:** ${description}`,
     `**Content-Type:** ${Object.keys(content).map(code).join(", ")}`,
-    rowTable("in the body", memberRows(Object.values(content))),
+    fields.length === 0 ? "" : table(["field", "type", "meaning"], fields),
   );
 }
 
@@ -100,10 +114,11 @@ function scenarioSection(endpoint: Endpoint): string {
   const post = postVariantOf(endpoint);
   return paragraphs(
     `## ${SCENARIOS}`,
-    "A scenario is one run of a lab's simulation. Name it in the query, by its id or by the lab's parameters.",
+    "A scenario is one run of a lab's simulation. Specify it in the query string, either by id or with the lab's parameters.",
     rowTable("parameter", scenarioRows()),
     ...labParameterSections(),
-    "### A scenario as the body",
+    renderAnchor("a-scenario-as-the-body"),
+    "### Send a scenario in the request body",
     `Every GET route that takes a scenario also accepts POST. ${post.description}`,
     bodyOf(post),
   );
@@ -118,11 +133,15 @@ function labParameterSections(): string[] {
       .join(", "),
   );
   return [...byLabs].map(([labs, own]) =>
-    paragraphs(`### Parameters of ${labs}`, rowTable("parameter", own)),
+    paragraphs(
+      renderAnchor(anchorOfHeading(`Parameters of ${labs}`)),
+      `### Parameters for ${labs}`,
+      rowTable("parameter", own),
+    ),
   );
 }
 
-/** The rows that several routes have. They stand once, in the shared section. */
+/** Rows that several routes have in common. They are listed once, in the shared section. */
 function sharedRows(routes: readonly RouteRows[]): RouteRows {
   const repeated = (kind: keyof RouteRows) => {
     const rows = routes.flatMap((route) => route[kind]);
@@ -141,6 +160,10 @@ function distinct(rows: readonly Row[]): Row[] {
 
 function routeOf({ method, path }: Endpoint): string {
   return `${method} ${path.replace(/:(\w+)/g, "{$1}")}`;
+}
+
+function renderAnchor(id: string): string {
+  return `<a id="${id}"></a>`;
 }
 
 function linkTo(heading: string, text = heading): string {

@@ -1,4 +1,3 @@
-import * as z from "zod";
 import type { Content } from "../../src/api/routes/declarations.ts";
 import type { Endpoint } from "../../src/api/routes/endpoint.ts";
 import {
@@ -10,8 +9,11 @@ import {
 import type { Lab } from "../../src/labs/lab.ts";
 import type { ParameterType } from "../../src/labs/parts/parameter_types.ts";
 import { code } from "./reference.ts";
+import { listFields } from "./route_fields.ts";
 
-/** Describes the parameters, headers, members and formats of the routes, for route_reference.ts. */
+/** Describes the parameters, headers, fields and formats of the routes, for route_reference.ts. */
+
+const ALTERNATIVES = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 export interface Row {
   readonly name: string;
@@ -28,7 +30,7 @@ export function routeRows({ query, headers = {}, responses }: Endpoint): RouteRo
   return {
     query: parameters.map(([name, { description, type, older_name: older }]) => ({
       name,
-      meaning: `${sentence(description)} ${valuesOf(type)}${older ? ` Older name: ${code(older)}.` : ""}`,
+      meaning: `${sentence(description)} ${valuesOf(type)}${older ? ` Former name: ${code(older)}.` : ""}`,
     })),
     request: rowsOf(headers),
     response: rowsOf(responses[200]?.headers ?? {}),
@@ -46,7 +48,7 @@ export function scenarioRows(): Row[] {
 export function labParameterRows({ parameters }: Lab): Row[] {
   return Object.entries(parameters).map(([name, parameter]) => {
     const { description, type, is_view: isView } = parameter;
-    const view = isView ? " It can be combined with `scenario`." : "";
+    const view = isView ? " Can be combined with `scenario`." : "";
     return {
       name,
       meaning: `${description} ${valuesOf(type)} ${describeDefault(parameter)}${view}`,
@@ -69,35 +71,23 @@ export function formatRow(endpoints: readonly Endpoint[]): Row {
   );
   return {
     name: "format",
-    meaning: `One of the formats that the route lists. Without it, the header \`Accept\` chooses: ${[...types].join(", ")}.`,
+    meaning: `One of the formats listed for the route. If you omit it, the \`Accept\` header selects the format: ${[...types].join(", ")}.`,
   };
 }
 
-/** The described members of a body's JSON and the parts of its form. A name that both have stands once. */
-export function memberRows(contents: readonly Content[]): Row[] {
-  const rows = contents.flatMap((content) =>
-    "schema" in content && typeof content.schema !== "function"
-      ? membersOf(content.schema, "")
-      : [],
+/** The name, type and meaning of each field in a JSON body or form, as table cells. */
+export function buildFieldCells(contents: readonly Content[]): string[][] {
+  const schemas = contents.flatMap((content) =>
+    "schema" in content && typeof content.schema !== "function" ? [content.schema] : [],
   );
-  return rows.filter((row, i) => rows.findIndex(({ name }) => name === row.name) === i);
+  return listFields(schemas).map(({ name, types, description }) => [
+    code(name),
+    ALTERNATIVES.format(types),
+    description && sentence(withFlagsAsCode(description)),
+  ]);
 }
 
-function membersOf(schema: z.core.$ZodType, path: string): Row[] {
-  if (schema instanceof z.ZodArray) return membersOf(schema.element, `${path}[]`);
-  if (schema instanceof z.ZodUnion) return schema.options.flatMap((one) => membersOf(one, path));
-  if (!(schema instanceof z.ZodObject)) return [];
-  return Object.entries<z.ZodType>(schema.shape).flatMap(([key, member]) => {
-    const name = path === "" ? key : `${path}.${key}`;
-    const { description } = member;
-    return [
-      ...(description ? rowsOf({ [name]: withFlagsAsCode(description) }) : []),
-      ...membersOf(member, name),
-    ];
-  });
-}
-
-/** Schemas describe their members in plain text. */
+/** Schema descriptions don't always put flags in backticks. */
 function withFlagsAsCode(text: string): string {
   return text.replace(/`[^`]*`|--[a-z][a-z-]*/g, (found) =>
     found[0] === "`" ? found : code(found),
