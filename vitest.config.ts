@@ -14,7 +14,7 @@ const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/commands/serve.node.
 const ISOLATED = "test/cli/ring.node.test.ts";
 
 /** These install the packed tarball. */
-const INSTALLING = "test/cli/packaged/{package,miniflare,git_install,old_node}.node.test.ts";
+const INSTALLING = "test/cli/packaged/{package,guide,miniflare,git_install,old_node}.node.test.ts";
 
 /** Needs a browser. */
 const PAGES = "test/web/**/*.node.test.ts";

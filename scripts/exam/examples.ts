@@ -1,9 +1,10 @@
 import { exec } from "node:child_process";
 import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { DeepRun } from "./deep_part.ts";
+import { installFromClone, PATH_WITH_NODE } from "./installation.ts";
 import { formatScore, printRow } from "./table.ts";
 import { withServer } from "./with_server.ts";
 
@@ -17,9 +18,14 @@ interface Example {
   readonly output: string;
 }
 
+interface Shell {
+  readonly folder: string;
+  readonly searchPath: string;
+}
+
 /** Files that the examples need. The first line is a comment with the file's name. */
 const FILES = /^```(?:yaml|bash)\n(# ([\w.]+)\n.*?)^```$/gms;
-/** A document with this block gets its oracle from that command, as its reader does. */
+/** A document with this block is followed inside a clone, without installing, and gets its oracle from that command. */
 const OWN_ORACLE = /^```sh\n(npm start)\n```$/m;
 const BLOCKS = /^```console\n(.*?)^```$/gms;
 
@@ -45,15 +51,14 @@ function examplesOf(block: string): Example[] {
     });
 }
 
-/** Runs a command in a shell that finds `assay`. Returns the output, with the documented URL in place of the real one. */
-function runExample(command: string, origin: string, folder: string): Promise<string> {
+/** Runs a command and returns its output, with the documented URL in place of the real one. */
+function runExample(command: string, origin: string, shell: Shell): Promise<string> {
   const localCommand = command.replaceAll(DOCUMENTED_ORIGIN, origin);
-  const path = [join(ROOT, "bin"), dirname(process.execPath), process.env["PATH"]].join(delimiter);
   const options = {
-    cwd: folder,
+    cwd: shell.folder,
     shell: "bash",
     timeout: TIMEOUT_MILLISECONDS,
-    env: { ...process.env, PATH: path },
+    env: { ...process.env, PATH: shell.searchPath },
   };
   return new Promise((resolve) => {
     const child = exec(`exec 2>&1; ${localCommand}`, options, (_, printed) => {
@@ -72,18 +77,21 @@ function sameOnEveryMachine(printed: string): string {
     .replace(/^# assay \w+: (first failure, in .*|.* after \d+ s)\n/gm, "");
 }
 
-/** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */
-const LINKED_FOLDERS = ["bin", "conformance"];
-
+/**
+ * A document's examples share a folder that contains only the files it prints. An example that relies on the clone's files therefore
+ * fails here, as it would for a reader who installed the package.
+ */
 async function inTemporaryFolder<T>(
   document: string,
-  work: (folder: string) => Promise<T>,
+  installedPath: string,
+  work: (shell: Shell) => Promise<T>,
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "assay-examples-"));
-  for (const name of LINKED_FOLDERS) symlinkSync(join(ROOT, name), join(folder, name));
+  const isInClone = OWN_ORACLE.test(document);
+  if (isInClone) symlinkSync(join(ROOT, "bin"), join(folder, "bin"));
   for (const [name, text] of filesOf(document)) writeFileSync(join(folder, name), text);
   try {
-    return await work(folder);
+    return await work({ folder, searchPath: isInClone ? PATH_WITH_NODE : installedPath });
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -91,6 +99,7 @@ async function inTemporaryFolder<T>(
 
 /** Runs every example in the documents, in order, and compares its output. */
 export async function examineExamples({ tally, origin }: DeepRun): Promise<void> {
+  const installedPath = installFromClone();
   let all = 0;
   for (const path of documentPaths()) {
     const document = readFileSync(join(ROOT, path), "utf8");
@@ -98,11 +107,11 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
     if (examples.length === 0) continue;
     all += examples.length;
     const countPasses = (url: string) =>
-      inTemporaryFolder(document, async (folder) => {
+      inTemporaryFolder(document, installedPath, async (shell) => {
         let count = 0;
         for (const { command, output } of examples) {
-          const printed = await runExample(command, url, folder);
-          const what = `${path} (npm run docs writes it anew): ${command}\n  printed:\n${printed}`;
+          const printed = await runExample(command, url, shell);
+          const what = `${path} (npm run docs regenerates it): ${command}\n  printed:\n${printed}`;
           if (tally.check(printed === output, what)) count++;
         }
         return count;
@@ -116,15 +125,19 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
   tally.check(all > 5, `only ${all} examples were found in the documents`);
 }
 
-/** The document with the current output of every example. */
-export function withExamples(document: string, origin: string): Promise<string> {
-  return inTemporaryFolder(document, async (folder) => {
+/** The document with the current output of every example. `installedPath` is the PATH after the installation step. */
+export function withExamples(
+  document: string,
+  origin: string,
+  installedPath = installFromClone(),
+): Promise<string> {
+  return inTemporaryFolder(document, installedPath, async (shell) => {
     let written = "";
     let end = 0;
     for (const match of document.matchAll(BLOCKS)) {
       const examples: string[] = [];
       for (const { command } of examplesOf(match[1] ?? "")) {
-        const printed = await runExample(command, origin, folder);
+        const printed = await runExample(command, origin, shell);
         examples.push(`$ ${command}\n${printed}${printed === "" ? "" : "\n"}`);
       }
       written += `${document.slice(end, match.index)}\`\`\`console\n${examples.join("")}\`\`\``;

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { beforeAll, expect, inject, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
+import { installFromClone } from "../../../scripts/exam/installation.ts";
 import { install } from "../../../scripts/package/packed.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { writeOrchard } from "../../support/orchard.ts";
@@ -68,8 +69,9 @@ async function expectWrongDumpToFail(args: string[], cwd: string): Promise<void>
 
 test("the pasted commands lead from a clone to the example for node:test, which fails only a wrong dump", async () => {
   const cwd = linkedClone();
-  const env = await serveMiniflareRegistry();
-  const pasted = await run("sh", ["-ec", exampleWith("npm run tarball")], { cwd, env });
+  const env = { ...(await serveMiniflareRegistry()), PATH: installFromClone() };
+  const script = exampleWith("npm run tarball") + exampleWith("npm init");
+  const pasted = await run("sh", ["-ec", script], { cwd, env });
   expect(pasted.code, pasted.stdout + pasted.stderr).toBe(0);
   expect(pasted.stdout).toMatch(/ pass 1$/m);
   const created = join(cwd, "../first-test");
@@ -99,7 +101,8 @@ test.each(["node:test", "vitest"])(
 
 test("the lines of shell learn the oracle's URL, and stop it", async () => {
   const script = `${exampleWith("assay serve --port 0")}echo " $ORACLE $server"`;
-  const env = { PATH: [dirname(process.execPath), process.env.PATH].join(delimiter) };
+  const bin = join(project, "node_modules/.bin");
+  const env = { PATH: [bin, dirname(process.execPath), process.env.PATH].join(delimiter) };
   const { status, stdout } = spawnSync("sh", ["-c", script], {
     cwd: project,
     env,
