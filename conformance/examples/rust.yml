@@ -1,7 +1,7 @@
-# Examines your program written in Rust. Copy this file to .github/workflows/conformance.yml in your repository.
-# Replace two words: OWNER is the owner of the Assay repository that you use, and COMMIT the full hash of a commit there
-# (git rev-parse HEAD). The commit pins the action and the oracle, since there is no release yet.
-# The suite auto expects Assay's specification. For a program written from the course, use three_ports.yml, or the suite published.
+# Tests your Rust program. Copy this file to .github/workflows/conformance.yml in your repository.
+# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit hash
+# (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and the oracle.
+# The `auto` suite follows Assay's specification. If you followed the course, use three_ports.yml or the `published` suite.
 name: Conformance
 
 on: [push, pull_request]
