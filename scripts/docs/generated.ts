@@ -1,6 +1,7 @@
 import { LABS } from "../../src/labs/index.ts";
 import { knownBugsSection, updateBugLinks } from "./bug_links.ts";
 import { goTest, shortReply } from "./client_example.ts";
+import { buildCommandReference } from "./command_reference.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
 import { errorsPage, runbooksPage } from "./reference.ts";
@@ -15,6 +16,7 @@ export function generatedDocuments(): Readonly<Record<string, string>> {
 /** The parts between `<!-- generated: name -->` and `<!-- end -->`. */
 function generatedParts(): ReadonlyMap<string, string> {
   return new Map([
+    ["commands", buildCommandReference()],
     ["suites", suiteTable()],
     ["reply", shortReply()],
     ["go test", goTest()],

@@ -1,8 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import {
-  COMPARE_OPTIONS,
-  type CompareOption,
   type CompareOptions,
   type OptionFile,
   optionsFrom,
@@ -42,22 +40,4 @@ function ancestorFolders(file: string): string[] {
     folders.push(dirname(at));
   }
   return folders;
-}
-
-const INDENT = 29;
-/** Wraps a flag's description at spaces, into lines of at most 96 characters. */
-const HELP_LINE = /\S.{0,95}(?= |$)/g;
-
-/** The flags of a comparison, as lines of a help text. */
-export function compareFlagsHelp(): string {
-  return COMPARE_OPTIONS.flatMap(helpOf).join("\n");
-}
-
-function helpOf({ name, kind, forms }: CompareOption): string[] {
-  return forms.map(([value, meaning], i) => {
-    const flag = `  --${name} ${value.includes(" ") ? `'${value}'` : value}`;
-    const text = kind === "list" && i === 0 ? `${meaning}. Repeatable.` : meaning;
-    const lines = text.match(HELP_LINE) ?? [];
-    return `${flag.padEnd(INDENT - 1)} ${lines.join(`\n${" ".repeat(INDENT)}`)}`;
-  });
 }

@@ -25,30 +25,6 @@ import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay bisect --program CMD --lab LAB (--scenario ID | parameters) [options]
-
-Finds the first tick (operation) after which your program's state is wrong. Prints which fields are wrong, and what a
-correct run does in that tick.
-
-In a built-in lab, the hash is enough: this run, or another that fails, is made shorter.
-With --dump-after and --digests, every state is compared. With --dump-after alone, a long run gets a binary
-search: the tick found is wrong and the one before it correct, but earlier ones may be wrong too.
-In JSON dumps, a wrong value is reported before a different member order.
-
-  --program CMD         the command that runs your program, as a shell takes it
-  --endpoint URL        ask an oracle over HTTP instead of the built-in engine
-  --reference CMD       for a lab in a folder: the program that gives the correct states. Both need --dump-after.
-                        Without it, recorded digests show the first wrong step, but not its fields.
-  --suite FILE          for a lab in a folder: the file that has the case, as for assay exam
-  --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
-  --ignore NAME         for a lab in a folder: what may differ, as for assay diff
-                        --tolerance, --as, --proto and --message apply too
-  --budget SECONDS      if something may differ: for comparing the dumps of steps whose digests differ (default 120)
-  --without NAMES       flags that the program never gets, as for assay exam. A reference gets all flags.
-  --timeout SECONDS     for each run of the program (default 60)
-  --format F, --output FILE, --color WHEN   as for assay exam
-`;
-
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
   if (folder === null) return bisectSimulatedLab(call);

@@ -17,23 +17,6 @@ import { programOf } from "../program/program_command.ts";
 import { checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
 import { EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]
-
-Checks that your program keeps the contract (conformance/README.md): its flags, the form of what it prints, and whether
-its outputs agree with each other. It doesn't check whether they are correct. Flags are checked in the lab's first
-scenario, and hash, dump and digests in its largest suite. --scenario checks only that one.
-Optional flags may be missing.
-
-Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
-
-  --program CMD         the command that runs your program, as a shell takes it
-  --without NAMES       flags that the program never gets, as for assay exam
-  --jobs N              how many programs run at a time (default: one for each core)
-  --timeout SECONDS     for each run of the program (default 60)
-  --format F            text or json
-  --output FILE         the file for the preceding --format; repeat the pair for both formats
-`;
-
 const RENDERERS: Renderers<[Contract]> = {
   text: renderContractText,
   json: (contract) => `${JSON.stringify(contract, null, 2)}\n`,

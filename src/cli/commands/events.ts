@@ -18,24 +18,6 @@ import { programOf } from "../program/program_command.ts";
 import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
-export const help = `assay events --lab LAB (--scenario ID | parameters) [options]
-
-Prints every message, timer and proposal of a correct run, one line of JSON each, as a program does with --events
-(conformance/README.md). With --program, finds your program's first wrong event instead, and its cause.
-
-If a handler changes something and sends nothing, the first wrong event is the next message with the wrong value:
-assay trace --fields all shows the states in between. There is no verdict if your program has no --events, or prints a
-line in another form.
-
-  --program CMD         the command that runs your program; Assay adds --events
-  --from T, --until T   from tick (operation) T, up to before T (default: the whole run)
-  --without NAMES       flags that the program never gets, as for assay exam
-  --timeout SECONDS     for the run of the program (default 60)
-  --details             also print the state and the events before, and the versions
-  --format F            of the report on your program: text or json
-  --output FILE         one after each --format; one format may go to standard output
-`;
-
 const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportSummary]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,

@@ -7,15 +7,6 @@ import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "..
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
-export const help = `assay expected --lab LAB (--scenario ID | parameters) [--format hash|dump|annotated|digests] [--output FILE]
-
-Prints what a correct program gives in a scenario: the hash, the dump's bytes, every field with its value, or a digest for
-each step.
-With --after T, it is the state after tick (operation) T, counted from 0.
-For a lab in a folder, --reference CMD runs that program instead of reading recorded dumps. Any flags for it may follow --.
---suite FILE names the file that has the case, as for assay exam.
-`;
-
 const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
 export async function run(call: Invocation): Promise<number> {

@@ -21,23 +21,6 @@ import { openLabFolder, printLabWarnings, withLabFileErrors } from "../lab_folde
 import { type CommandLine, labOf, readCommandLine } from "../options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
-export const help = `assay export --lab LAB [--suite NAME] [--test go|rust|cpp] FOLDER
-assay export --lab LAB_FOLDER [--test go|rust|cpp [FOLDER]]
-
-Writes a built-in lab into FOLDER: cases.tsv, lab.yaml, golden/, and a layout.ksy with the runbook as its hints. To expect
-what your own program gives, run assay record --update '*'; a hash is enough. If your dump has other fields, edit the
-layout first. Only golden/offsets.tsv is ever overwritten.
-
-  --suite NAME      one of the lab's suites, or a suite file (default: the lab's first suite)
-  --require NAMES   add cases for these optional flags, such as outage. Without it, auto has only the published flags.
-  --test LANGUAGE   add a test for go test, cargo test or ctest, which runs offline and without Node. You fill in one
-                    function, from flags to bytes. The test compares only final dumps, not digests. It reads
-                    golden/offsets.tsv, which assay record renews.
-
-The second form adds a test to any lab in a folder that compares exact bytes. It goes into FOLDER, or else into the lab.
-Without --test, or if the lab has that test already, it only renews golden/offsets.tsv.
-`;
-
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, ["lab", "suite", "require", "test"], { positionals: 1 });
   const languages = [...new Set(line.texts("test"))].map(languageOf);

@@ -11,18 +11,6 @@ import { plainName, readTypes } from "../struct_layout/type_text.ts";
 import { writeLayout } from "../struct_layout/write_layout.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
-export const help = `assay layout PROGRAM TYPE [--output FILE]
-
-Writes a layout for programs that dump a struct as it lies in memory. PROGRAM is built with debug information (-g) from
-C, C++ or Rust; TYPE is the struct: State, game::State. The layout ignores pointers and known padding.
-All other bytes are compared, also in unions and in gaps that the debug information doesn't explain.
-
-This needs gdb, best with Python. Without gdb, you get a command to run on a machine that has it. Then give that command's
-output as PROGRAM.
-
-Exit codes: 0 the layout is written, 2 it isn't.
-`;
-
 /** Each round asks gdb about the types that the previous round's output refers to. */
 const MAX_ROUNDS = 32;
 

@@ -13,19 +13,6 @@ import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay mutant [--lab] LAB BUG FLAGS…
-
-Runs a built-in program with a known bug. It takes the flags of the lab's program, or --scenario ID, and prints what
-a program with this bug prints. Use it to see whether a suite or a CI job notices the bug:
-
-  assay exam --lab LAB --program 'assay mutant LAB BUG'
-
-  BUG                   the id of a bug (assay bugs lists them), or none for a correct program
-  BUG:N                 variant N of the bug, counted from 0
-  BUG+BUG               several bugs at once, at most one of them in the encoding of the dump
-  timers-40-150-150     other timer constants: heartbeat interval, minimum election timeout, its random span
-`;
-
 /** The bugs to inject into a correct program. */
 interface InjectedBugs {
   readonly options: RunOptions;

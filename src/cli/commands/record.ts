@@ -32,34 +32,6 @@ import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay record --lab FOLDER --program CMD [options]
-
-Runs your reference program on every case of a lab in a folder, and keeps its dumps in FOLDER/golden: commit them. From
-then on, assay exam --lab FOLDER compares other programs with them.
-
-FOLDER has cases.tsv, a case a line: the program's flags, a tab, a name. layout.ksy names the fields, if there is one.
-Quotes keep a word of the flags together, and nothing is expanded. The program takes the flags and --dump, and writes its
-dump to standard output. Each case runs twice, to find fields that change from run to run.
-If lab.yaml names input files instead, the program gets each on standard input, or its path for {input}, and no flags.
-It gets no --dump if lab.yaml has output: stdout (it just writes its dump) or output: hash (it prints the dump's
-SHA-256), or if {dump} in the command or the flags names a file for the dump.
-With output: either, which assay export writes, it may print the hash, or take --dump, or both.
-If cases.tsv has a case's hash, only bytes with that hash are recorded, even with --update.
-
-A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
-A change in ignored fields alone doesn't count. If another assay record works in the folder, this one waits.
-
-  --program CMD         the command that runs the reference program, as a shell takes it
-  --update GLOB         replace the dumps and digests of these cases; '*' is all. Digests that the program can't
-                        renew are removed. Other cases stay, and a report shows what changed.
-  --force               record a dump even if the layout doesn't fit
-  --scenario GLOB       record only cases whose name matches; * is any text, ? any character
-  --without NAMES       flags that the program never gets, as for assay exam. Without dump, only hashes are recorded.
-  --jobs N              how many programs run at a time (default: one for each core)
-  --timeout SECONDS     for each run of the program (default 60)
-  --format F, --output FILE, --color WHEN   as for assay exam
-`;
-
 const OUTCOMES = {
   new: "passed",
   updated: "passed",

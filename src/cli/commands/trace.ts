@@ -14,20 +14,6 @@ import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
-export const help = `assay trace --lab LAB (--scenario ID | parameters) [options]
-
-Shows what a correct run does: the state of every node after each tick (operation).
-
-  --from T, --until T   from tick T, up to before tick T (default: the whole run)
-  --step N              every N-th tick
-  --changes             only ticks that change something; * marks the nodes that change
-  --events              also messages, timers and proposals
-  --fields all          also what no dump shows: votes, deadlines, acknowledgements, waiting messages
-  --format F            text (a table), ndjson, or svg: a drawing of a few ticks
-  --mark T              mark tick T in the drawing, and draw the ticks around it
-  --output FILE         one after each --format; one format may go to standard output
-`;
-
 const RENDERERS: Renderers<[Scenario, CommandLine]> = {
   text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
   ndjson: (scenario, line) =>

@@ -54,7 +54,7 @@ const OPTIONS = {
     isOnlyForDiff: true,
     label: "Layout",
     expected: "a layout, such as layout.ksy",
-    forms: [["LAYOUT.ksy", "names the fields, in the language of Kaitai Struct"]],
+    forms: [["LAYOUT.ksy", "a Kaitai Struct layout that describes the fields"]],
   },
   as: {
     kind: "text",
@@ -64,11 +64,11 @@ const OPTIONS = {
     forms: [
       [
         "FORMAT",
-        `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or lab takes precedence`,
+        `parse both files as one of ${FORMAT_NAMES.join(", ")} (default: detected from their names and contents). A layout or lab takes precedence`,
       ],
       [
         "ENCODING",
-        "hex, base64 or numbers: decodes the texts and compares their bytes. Naming a binary format also decodes them. A format may follow: base64,json",
+        "decode both files from hex, base64 or numbers, and compare the bytes. Choosing a binary format also decodes them. You can add a format after the encoding, as in base64,json",
       ],
     ],
   },
@@ -78,14 +78,19 @@ const OPTIONS = {
     label: "Protobuf schema",
     expected: "a schema, such as order.proto",
     forms: [
-      ["FILE.proto", "reads both files as protobuf, with the names and types of this schema"],
+      ["FILE.proto", "parse both files as protobuf, using the names and types in this schema"],
     ],
   },
   message: {
     kind: "text",
     label: "Protobuf message",
     expected: "a message, such as shop.Order",
-    forms: [["NAME", "the message of the schema that the files hold (default: its only one)"]],
+    forms: [
+      [
+        "NAME",
+        "the protobuf message type that the files contain (default: the schema's only message)",
+      ],
+    ],
   },
   ignore: {
     kind: "list",
@@ -95,21 +100,18 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "this field of a layout, or member of JSON or of a binary format, may differ: units[2].x, or units[].x for all units. In JSON Lines, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
+        "ignore a field in a layout, JSON or a binary format, such as units[2].x, or units[].x for all units. Use line[].x in JSON Lines, and the column name in CSV. To ignore a whole line of CSV or other text, use a path such as line[3]",
       ],
-      [
-        "member order",
-        "the members of objects and maps, and the entries of archives, may be in any order",
-      ],
+      ["member order", "ignore the order of object fields, map keys and archive entries"],
       [
         "value spelling",
-        "the same value may be written in another way: 1.0 for 1, another width, another compression, a default value of protobuf",
+        "ignore how a value is encoded: 1.0 versus 1, its width, its compression, or whether a protobuf default is written out",
       ],
-      ["line ends", "lines may end in LF or CR LF, and the final newline is optional"],
-      ["text encoding", "a text may be UTF-8 or UTF-16, with or without a byte order mark"],
-      ["timestamps", "times such as 2026-01-31T10:00:00Z or 10:00:00.123 may differ in text"],
-      ["NAME=", "the value of a word may differ in text: pid= for pid=4033"],
-      ["FROM..TO", "these bytes may differ, both included"],
+      ["line ends", "treat LF and CRLF as equal, and ignore a missing final newline"],
+      ["text encoding", "treat UTF-8 and UTF-16 as equal, with or without a byte order mark"],
+      ["timestamps", "ignore timestamps in text, such as 2026-01-31T10:00:00Z or 10:00:00.123"],
+      ["NAME=", "ignore a named value in text. For example, pid= matches pid=4033"],
+      ["FROM..TO", "ignore this range of bytes (inclusive)"],
     ],
   },
   only: {
@@ -121,7 +123,7 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "compares only this field of a layout, member of JSON or column of CSV, such as units[].hp. Bytes that the layout doesn't name or can't read are still compared",
+        "compare only this layout field, JSON field or CSV column, such as units[].hp. Bytes that the layout doesn't cover or can't parse are still compared",
       ],
     ],
   },
@@ -131,11 +133,14 @@ const OPTIONS = {
     label: "Tolerance",
     expected: TOLERANCE_FORMS,
     forms: [
-      ["rel=NUMBER", "floats may differ by this fraction of the larger value, such as rel=1e-9"],
-      ["abs=NUMBER", "floats may differ by this much"],
+      [
+        "rel=NUMBER",
+        "allow floats to differ by this fraction of the larger value, such as rel=1e-9",
+      ],
+      ["abs=NUMBER", "allow floats to differ by this much"],
       [
         "ulp=NUMBER",
-        "floats may differ by this many units in the last place. With several bounds, meeting one is enough",
+        "allow floats to differ by this many units in the last place. If you set several bounds, a value only has to meet one",
       ],
     ],
   },
@@ -147,7 +152,7 @@ const OPTIONS = {
     forms: [
       [
         "LAB",
-        "the lab that the dumps are from (default: recognised by their first bytes). It names the fields. If only the second file is a valid dump, it is used as the expected file",
+        "the lab that the dumps come from, which provides the field names (default: detected from their first bytes). If only the second file is a valid dump, it is used as the expected file",
       ],
     ],
   },
@@ -159,7 +164,7 @@ const OPTIONS = {
     forms: [
       [
         "",
-        `lists up to ${LIMITS.listed_details} lines or values that differ, not just the first, and adds hashes and versions`,
+        `list up to ${LIMITS.listed_details} differing lines or values instead of just the first, and include hashes and versions`,
       ],
     ],
   },

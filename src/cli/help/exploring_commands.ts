@@ -1,0 +1,96 @@
+import { labNames } from "../options.ts";
+import type { CommandHelp } from "./command_help.ts";
+import { EXAMPLE_LAB, SHARED } from "./shared_options.ts";
+
+const LABS: CommandHelp = {
+  name: "labs",
+  summary: "List the built-in labs with their parameters and scenarios",
+  usage: [""],
+  paragraphs: [
+    "Lists the built-in labs. For each one, it shows the program you need to write, its parameters, and the scenarios in its suites with their expected hashes.",
+  ],
+  options: {},
+};
+
+const EPISODES: CommandHelp = {
+  name: "episodes",
+  summary: "Describe the elections, leaders and cut links in a correct run",
+  usage: ["--lab LAB (--scenario ID | parameters) [options]"],
+  paragraphs: [
+    "Describes a correct run in plain English: what triggered each election, which node leads during which ticks, and which links are cut. Use `assay trace` to see the same ticks as a table.",
+  ],
+  options: { Options: [SHARED.builtInLab, SHARED.scenario, SHARED.format, SHARED.output] },
+};
+
+const TRACE: CommandHelp = {
+  name: "trace",
+  summary: "Show a correct run tick by tick, as a table or a diagram",
+  usage: ["--lab LAB (--scenario ID | parameters) [options]"],
+  paragraphs: ["Shows the state of every node after each tick or operation of a correct run."],
+  options: {
+    Options: [
+      SHARED.builtInLab,
+      SHARED.scenario,
+      SHARED.from,
+      SHARED.until,
+      ["--step N", "Show every Nth tick."],
+      ["--changes", "Show only ticks where something changes. `*` marks the changed nodes."],
+      ["--events", "Include messages, timers and proposals."],
+      [
+        "--fields all",
+        "Include state that dumps leave out: votes, deadlines, acknowledgements and pending messages.",
+      ],
+      ["--mark T", "Highlight tick `T` in the diagram, and draw the ticks around it."],
+      [
+        "--format FORMAT",
+        "The output format: text (a table, the default), ndjson, or svg (a diagram of a few ticks).",
+      ],
+      SHARED.output,
+    ],
+  },
+};
+
+const BUGS: CommandHelp = {
+  name: "bugs",
+  summary: "List the known bugs, their fixes, and the scenarios that catch them",
+  usage: ["[ID] [--lab LAB] [options]"],
+  paragraphs: [
+    "Lists the known bugs and the scenarios that catch each one. Pass a bug's `ID` to see its effect, cause and fix.",
+    "Some entries aren't mistakes, just differences from Assay's specification: the course either teaches that behaviour or leaves it unspecified.",
+  ],
+  options: {
+    Options: [
+      ["--lab LAB", `List only the bugs for ${labNames()} (default: all labs).`],
+      SHARED.format,
+      SHARED.output,
+    ],
+  },
+};
+
+const MUTANT: CommandHelp = {
+  name: "mutant",
+  summary: "Run a built-in program with a known bug, to try out the other commands",
+  usage: ["[--lab] LAB BUG FLAGS…"],
+  paragraphs: [
+    "Runs a built-in program with a known bug, and prints what your program would print if it had that bug. Use it to check that a suite or a CI job catches the bug.",
+  ],
+  options: {
+    Arguments: [
+      ["LAB", SHARED.builtInLab[1]],
+      ["BUG", "A bug ID from `assay bugs`, or `none` for a correct program."],
+      ["BUG:N", "Variant `N` of the bug, counting from 0."],
+      ["BUG+BUG", "Several bugs at once. At most one can be a bug in the dump's encoding."],
+      [
+        "timers-40-150-150",
+        "In place of a bug, use different timer constants: the heartbeat interval, the minimum election timeout, and that timeout's random range.",
+      ],
+      ["FLAGS", "The flags that the lab's program takes, or `--scenario ID`."],
+    ],
+  },
+  examples: [
+    `assay mutant ${EXAMPLE_LAB} none --scenario A`,
+    "assay exam --lab LAB --program 'assay mutant LAB BUG'",
+  ],
+};
+
+export const EXPLORING_COMMANDS = [LABS, EPISODES, TRACE, BUGS, MUTANT];

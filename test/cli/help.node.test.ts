@@ -1,0 +1,44 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { COMMAND_HELP, formatHelp } from "../../src/cli/help/index.ts";
+import { OPTION_NAMES } from "../../src/cli/options.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { parameterOption } from "../../src/report/words/local_commands.ts";
+import { ROOT, runCli } from "./support.ts";
+
+const NAMES = COMMAND_HELP.map(({ name }) => name);
+const REFERENCE = readFileSync(join(ROOT, "docs/reference/commands.md"), "utf8");
+const CUSTOM_LAB = join(ROOT, "conformance/examples/depot");
+const PARAMETERS = new Set(LABS.flatMap((lab) => Object.keys(lab.parameters).map(parameterOption)));
+
+/** Reads the options that a command accepts from its error about an unknown option. */
+async function findAcceptedOptions(...args: string[]): Promise<string[]> {
+  const { stderr } = await runCli([...args, "--zzzzzz"]);
+  const options: string[] = stderr.split("; expected")[1]?.match(/(?<= --)\S+/g) ?? [];
+  // The parameters of a scenario are documented with each lab.
+  return options.includes("scenario") ? options.filter((name) => !PARAMETERS.has(name)) : options;
+}
+
+test.each([undefined, ...NAMES])("help fits in 100 columns: %s", (name) => {
+  expect(formatHelp(name).match(/^.{101,}/gm)).toBeNull();
+});
+
+// `assay mutant` takes the flags of a lab's program instead of options.
+test.each(NAMES.filter((name) => name !== "mutant"))(
+  "--help and the reference list exactly the options that %s accepts",
+  async (name) => {
+    const accepted = new Set([
+      ...(await findAcceptedOptions(name)),
+      ...(await findAcceptedOptions(name, "--lab", CUSTOM_LAB)),
+    ]);
+    const { stdout } = await runCli([name, "--help"]);
+    const section = REFERENCE.split(/^## /m).find((text) => text.startsWith(`assay ${name}\n`));
+    expect(new Set(stdout.match(/(?<=^ {2}--)[\w-]+/gm))).toEqual(accepted);
+    expect(new Set(section?.match(/(?<=^\| `--)[\w-]+/gm))).toEqual(accepted);
+  },
+);
+
+test("the reference covers every option that the parser defines", () => {
+  expect(new Set(REFERENCE.match(/(?<=^\| `--)[\w-]+/gm))).toEqual(new Set(OPTION_NAMES));
+});
