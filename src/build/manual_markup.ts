@@ -5,6 +5,7 @@ import { Marked, type Token, type Tokens } from "marked";
 import type { Labs } from "../labs/lab_entry.ts";
 import type { RuleId } from "../labs/parts/rule_id.ts";
 import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
+import { renderCodeBlock } from "./manual_code.ts";
 import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
 import { escapeHtml } from "./markup.ts";
 import { writtenRules } from "./specification_steps.ts";
@@ -14,6 +15,11 @@ const LOCAL_ORACLE = "http://127.0.0.1:8787";
 /** Stands for the oracle in a served command, because a static file doesn't know its host. A browser's script replaces it. */
 const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
+/** A relative link. Code is matched too, so that it can be skipped. */
+const CODE_OR_LINK =
+  /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)\s]*)?\)/gm;
+/** Paragraphs that contain only anchors, and the opening tag of the heading below them, if any. */
+const OLD_ANCHORS = /((?:<p>(?:<a id="[^"]+"><\/a>\s*)+<\/p>\s*)+)(<h\d[^>]*>|)/g;
 /** The start of a table with at least six columns. */
 const WIDE_TABLE = /<table(?=>\s*<thead>\s*<tr>(?:\s*<t[hd].*){6})/g;
 
@@ -41,6 +47,8 @@ export interface LinkTargets {
   readonly labs: Labs;
   /** The address of each served file, by its path in the repository. */
   readonly addresses: ReadonlyMap<string, string>;
+  /** The same, but with the address of each page's Markdown version. */
+  readonly textAddresses: ReadonlyMap<string, string>;
 }
 
 export function renderPage(file: string, targets: LinkTargets): RenderedPage {
@@ -67,6 +75,7 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
         const link = markup.includes("<a ") ? markup : `<a href="#${id}">${markup}</a>`;
         return `<h${depth} id="${id}">${link}</h${depth}>\n`;
       },
+      code: ({ text, lang }) => renderCodeBlock(text, lang),
       codespan({ text }) {
         const isLong = text.split(" ").some((word) => word.length > MAX_UNBROKEN_LENGTH);
         // Browsers break a line after each hyphen of a flag.
@@ -90,11 +99,30 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
     .parser(tokens.filter((token) => !isTableOfContents(token)))
     // A heading without text confuses screen readers.
     .replaceAll("<th></th>", "<td></td>")
-    // Output and wide tables scroll on a phone, so the keyboard must reach them.
+    // Wide tables scroll on a phone, so the keyboard must reach them.
     .replaceAll(WIDE_TABLE, '<table class="wide" tabindex="0"')
-    .replaceAll(/<pre(?=><code class="language-console")/g, '<pre class="output" tabindex="0"')
+    // Inside the heading, its old anchors take up no space and scroll to the same place.
+    .replaceAll(
+      OLD_ANCHORS,
+      (_, anchors: string, heading: string) => heading + anchors.replace(/<\/?p>|\n/g, ""),
+    )
     .replaceAll(SOME_ORACLE, '<span class="oracle">$&</span>');
-  return { text, title: headings[0]?.text ?? "", headings, markup };
+  return {
+    text: resolveTextLinks(text, folder, targets),
+    title: headings[0]?.text ?? "",
+    headings,
+    markup,
+  };
+}
+
+/** Points Markdown links at the served files, whose paths differ from those in the repository. */
+function resolveTextLinks(text: string, folder: string, { textAddresses }: LinkTargets): string {
+  return text.replace(CODE_OR_LINK, (match, label: string, path?: string, anchor = "") => {
+    if (path === undefined) return match;
+    const file = join(folder, path);
+    const address = textAddresses.get(file);
+    return address === undefined ? `${label} (\`${file}\`)` : `[${label}](${address}${anchor})`;
+  });
 }
 
 /** Gives each rule and step an anchor. A rule's anchor is at the next step, unless its heading has the same one. */

@@ -1,6 +1,7 @@
 /** Builds the static files of the manual that every oracle serves: the guide, the reference and the specification. */
 
 import { createHash } from "node:crypto";
+import { transformSync } from "rolldown/utils";
 import type { Labs } from "../labs/lab_entry.ts";
 import { type RenderedPage, renderPage } from "./manual_markup.ts";
 import {
@@ -11,15 +12,7 @@ import {
   type Section,
 } from "./manual_sources.ts";
 
-/** Applies the theme chosen in the web UI before the first paint, and puts this oracle's address into the commands. */
-const SCRIPT = `try {
-  const theme = localStorage.getItem("assay-theme");
-  if (theme === "light" || theme === "dark") document.documentElement.dataset.theme = theme;
-} catch {}
-addEventListener("DOMContentLoaded", () => {
-  for (const oracle of document.querySelectorAll(".oracle")) oracle.textContent = location.origin;
-});
-`;
+const SCRIPT_SOURCE = "src/web/manual.ts";
 
 type BuiltPage = Page & RenderedPage;
 
@@ -34,12 +27,19 @@ export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, stri
     ...sections.flatMap(({ pages }) => pages.map(({ file, address }) => [file, address] as const)),
     ...attached,
   ]);
+  const textAddresses = new Map([
+    ...sections.flatMap(({ pages }) =>
+      pages.map(({ file, stems }) => [file, `${stems[0]}.txt`] as const),
+    ),
+    ...attached,
+  ]);
   const style = String(readSource("src/web/style/manual.css"));
   const stylePath = hashedAssetPath("css", style);
-  const scriptPath = hashedAssetPath("js", SCRIPT);
+  const script = transformSync(SCRIPT_SOURCE, String(readSource(SCRIPT_SOURCE))).code;
+  const scriptPath = hashedAssetPath("js", script);
   const files = new Map<string, string | Buffer>([
     [stylePath, style],
-    [scriptPath, SCRIPT],
+    [scriptPath, script],
     ...[...attached].map(([file, address]) => [address, readSource(file)] as const),
   ]);
   const head = [
@@ -51,7 +51,7 @@ export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, stri
     const tabs = tabsOf(sections, section);
     const pages = section.pages.map((page) => ({
       ...page,
-      ...renderPage(page.file, { labs, addresses }),
+      ...renderPage(page.file, { labs, addresses, textAddresses }),
     }));
     for (const page of pages) {
       const document = documentOf(page, { head, tabs, contents: contentsOf(pages, page) });

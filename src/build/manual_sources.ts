@@ -36,7 +36,7 @@ const CONTRACT: Page = {
 
 export function manualSections(): Section[] {
   return [
-    sectionOf("Guide", "docs", MANUAL),
+    sectionOf("Docs", "docs", MANUAL),
     sectionOf("Reference", "docs/reference", manualPageOf("reference")),
     sectionOf("Specification", SPECIFICATION_FOLDER, SPECIFICATION, CONTRACT),
   ];

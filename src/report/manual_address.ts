@@ -6,5 +6,5 @@ export function manualPageOf(name: string): string {
   return `${MANUAL}/${name}`;
 }
 
-/** The web UI's tab API. */
+/** Where links to `#api` in the web UI lead. */
 export const API_PAGE = manualPageOf("api");

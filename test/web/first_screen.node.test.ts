@@ -227,7 +227,7 @@ describe("the first screen", () => {
   test("redirects old links to the API tab to the API manual", async () => {
     const page = await open();
     await page.goto(`${ORACLE}/#api?lab=kv`);
-    await page.getByRole("heading", { name: "The API", exact: true }).waitFor();
+    await page.waitForURL(`${ORACLE}/docs/api`);
   });
 
   test("has one inline script, which the Content-Security-Policy allows by its hash", () => {

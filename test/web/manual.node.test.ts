@@ -1,7 +1,9 @@
+import { marked } from "marked";
 import { expect, test } from "vitest";
-import { manualSections } from "../../src/build/manual_sources.ts";
+import { attachments, manualSections, readSource } from "../../src/build/manual_sources.ts";
 import { testRows } from "../support/deep.ts";
 import { overflowsWindow, violations } from "./axe.ts";
+import { copiedBy } from "./page_clock.ts";
 import { ORACLE, openUrl } from "./pages.ts";
 
 /** The manual that an oracle serves. */
@@ -56,10 +58,81 @@ test("commands have this oracle's address in a browser, and a placeholder elsewh
   }
 });
 
+async function findDeadLinks(urls: Iterable<string>): Promise<string[]> {
+  const dead: string[] = [];
+  for (const url of urls) if (!(await fetch(url, { method: "HEAD" })).ok) dead.push(url);
+  return dead;
+}
+
+test("every link in the served Markdown works", async () => {
+  const stems = manualSections().flatMap(({ pages }) => pages.flatMap((page) => page.stems));
+  const urls = new Set<string>();
+  for (const stem of stems) {
+    const address = `${ORACLE}${stem}.txt`;
+    urls.add(`${ORACLE}${stem}.md`);
+    marked.walkTokens(marked.lexer(await (await fetch(address)).text()), (token) => {
+      if (token.type !== "link" && token.type !== "image") return;
+      const { origin, pathname } = new URL(token.href, address);
+      if (origin === ORACLE) urls.add(origin + pathname);
+    });
+  }
+  expect(urls).toContain(`${ORACLE}/docs/examples/action.yml.txt`);
+  expect(await findDeadLinks(urls)).toEqual([]);
+});
+
+test("the pages that the example workflows mention are served", async () => {
+  const examples = [...attachments().keys()].map(readSource).join("\n");
+  const paths = examples.match(/\bdocs\/[\w/]+\.md/g) ?? [];
+  expect(paths).toContain("docs/course.md");
+  expect(await findDeadLinks(paths.map((path) => `${ORACLE}/${path}`))).toEqual([]);
+});
+
+test("a copy button copies the commands with this oracle's address, and no output", async () => {
+  const page = await openUrl(`${ORACLE}/docs/api`);
+  const snippet = page.locator(".snippet:has(.output .oracle)").first();
+  const commands = (await snippet.locator("pre").innerText()).match(/(?<=^\$ ).*/gm);
+  const copied = await copiedBy(snippet.getByRole("button"));
+  expect(copied.split("\n")).toEqual(commands);
+  expect(copied).toContain(`${ORACLE}/v1/`);
+});
+
+test.each([
+  [true, "Copied"],
+  [false, "Can't copy. Select the text instead."],
+])(
+  "without the Clipboard API, the button copies a selection (allowed: %s)",
+  async (isAllowed, name) => {
+    const page = await openUrl(`${ORACLE}/docs/reference/commands`);
+    await page.evaluate((result) => {
+      Object.defineProperty(navigator, "clipboard", { value: undefined });
+      document.execCommand = () => {
+        document.title = String(getSelection());
+        return result;
+      };
+    }, isAllowed);
+    await page.getByRole("button", { name: "Copy" }).first().press("Enter");
+    await page.getByRole("button", { name }).and(page.locator(":focus")).waitFor();
+    expect(await page.title()).toBe("assay --help");
+  },
+);
+
+test.each([
+  ["commands", "command-line"],
+  ["asking-an-oracle", "using-a-remote-oracle"],
+])("the old anchor #%s scrolls to #%s, and adds no paragraph", async (oldId, id) => {
+  const page = await openUrl(`${ORACLE}/docs/reference/commands#${oldId}`);
+  await expect
+    .poll(async () => Math.abs((await page.locator(`#${id}`).boundingBox())?.y ?? 100))
+    .toBeLessThan(16);
+  expect(await page.locator(`#${id} > #${oldId}`).count()).toBe(1);
+  expect(await page.title()).toBe("Command line - Assay");
+});
+
 test.each([
   ["/docs/", "/docs"],
   ["/docs/reference/", "/docs/reference"],
   ["/docs/deploy.html", "/docs/deploy"],
+  ["/docs/course.md", "/docs/course.txt"],
   ["/specification/", "/specification"],
   ["/specification/README", "/specification"],
   ["/specification/api", "/docs/api"],
@@ -70,7 +143,7 @@ test.each([
   expect(await actual.text()).toBe(await expected.text());
 });
 
-test.each(["/docs/none", "/docs/reference/none.txt", "/docs/images"])(
+test.each(["/docs/none", "/docs/none.md", "/docs/reference/none.txt", "/docs/images"])(
   "%s is not found",
   async (path) => {
     expect((await fetch(ORACLE + path)).status).toBe(404);

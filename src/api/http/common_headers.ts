@@ -18,6 +18,6 @@ export const commonHeaders: Middleware = async (c, next) => {
 function headersOf(path: string) {
   if (path === "/" || path.startsWith(PAGE_FILES)) return PAGE_HEADERS;
   const isOfManual = MANUAL_FOLDERS.some((folder) => path.startsWith(folder));
-  if (isOfManual && !path.endsWith(".txt")) return PAGE_HEADERS;
+  if (isOfManual && !/\.(txt|md)$/.test(path)) return PAGE_HEADERS;
   return path.endsWith(".svg") ? SVG_HEADERS : API_HEADERS;
 }

@@ -14,7 +14,8 @@ export const MANUAL_FOLDERS = [MANUAL, SPECIFICATION];
 
 /** Serves a file of the manual; null if it doesn't exist. A page's URL omits `.html`, and a folder's URL shows its README. */
 export async function manualFile(c: AppContext): Promise<Response | null> {
-  const path = c.req.path.replace(/\/$/, "");
+  // The example workflows refer to pages by their repository paths, such as docs/course.md.
+  const path = c.req.path.replace(/\/$/, "").replace(/\.md$/, ".txt");
   if (path.includes(".")) return pageFile(c, path, DOCUMENT_CACHE);
   const page = await pageFile(c, `${path}.html`, DOCUMENT_CACHE);
   return page ?? pageFile(c, `${path}/README.html`, DOCUMENT_CACHE);

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { API_PAGE } from "../../report/manual_address.ts";
+import { MANUAL } from "../../report/manual_address.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, TABS, type Tab } from "../../report/page_url.ts";
 
 export const TITLES: Readonly<Record<Tab, string>> = {
@@ -7,7 +7,7 @@ export const TITLES: Readonly<Record<Tab, string>> = {
   explore: "Explore",
   compare: "Compare",
   suites: "Suites",
-  api: "API",
+  api: "Docs",
 };
 
 /** The frame around every view. It has no state, because the build writes it into the HTML. */
@@ -28,7 +28,7 @@ export function Frame({
   children: ComponentChildren;
 }) {
   const addressOf = (targetTab: Tab): string => {
-    if (targetTab === "api") return API_PAGE;
+    if (targetTab === "api") return MANUAL;
     return fragmentOf(
       targetTab === "verify" ? checked : { ...EMPTY_STATE, tab: targetTab, ...sharedState },
     );

@@ -1,0 +1,58 @@
+/** The script for the served manual. It runs before the first paint as a classic script, so it can't import anything. */
+
+const COPY_FEEDBACK_MS = 2000;
+
+function applySavedTheme(): void {
+  try {
+    const theme = localStorage.getItem("assay-theme");
+    if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
+  } catch {
+    // Storage is blocked, so the system theme applies.
+  }
+}
+
+/** Returns whether the text reached the clipboard. */
+async function copyToClipboard(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    // Pages served over plain HTTP have no Clipboard API, but can still copy a selection.
+    const field = Object.assign(document.createElement("textarea"), {
+      className: "copy-buffer",
+      readOnly: true,
+      value: text,
+    });
+    document.body.append(field);
+    field.select();
+    const isCopied = document.execCommand("copy");
+    field.remove();
+    return isCopied;
+  }
+}
+
+function addCopyButton(snippet: Element): void {
+  const inputs = [...snippet.querySelectorAll("[data-copy]")];
+  if (inputs.length === 0) return;
+  const button = Object.assign(document.createElement("button"), {
+    type: "button",
+    className: "quiet",
+    textContent: "Copy",
+  });
+  button.setAttribute("aria-live", "polite");
+  let timer: number | undefined;
+  button.addEventListener("click", async () => {
+    const isCopied = await copyToClipboard(inputs.map((input) => input.textContent).join("\n"));
+    button.focus();
+    button.textContent = isCopied ? "Copied" : "Can't copy. Select the text instead.";
+    clearTimeout(timer);
+    if (isCopied) timer = window.setTimeout(() => button.replaceChildren("Copy"), COPY_FEEDBACK_MS);
+  });
+  snippet.append(button);
+}
+
+applySavedTheme();
+addEventListener("DOMContentLoaded", () => {
+  for (const oracle of document.querySelectorAll(".oracle")) oracle.textContent = location.origin;
+  for (const snippet of document.querySelectorAll(".snippet")) addCopyButton(snippet);
+});
