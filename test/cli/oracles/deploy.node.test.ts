@@ -3,6 +3,7 @@ import { unstable_readConfig } from "wrangler";
 import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "../../../scripts/ci/worker_size.ts";
 import { durableObjectsIn } from "../../../src/api/http/bindings.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../../src/base/limits.ts";
+import { manualSources } from "../../../src/build/manual_sources.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */
 
@@ -10,6 +11,7 @@ const ENVIRONMENTS = ["", "paid", "local"] as const;
 
 interface Config {
   readonly name: string;
+  readonly build: { readonly watch_dir: readonly string[] };
   readonly cache?: { readonly enabled: boolean };
   readonly vars: Readonly<Record<string, unknown>>;
   readonly ratelimits: readonly {
@@ -21,6 +23,13 @@ interface Config {
 function read(env: string): Config {
   return unstable_readConfig({ config: "wrangler.toml", env }) as Config;
 }
+
+test("npm run dev watches every source of the manual, but not the built pages", () => {
+  const watched = read("local").build.watch_dir;
+  const isWatched = (file: string) => watched.some((path) => `${file}/`.startsWith(`${path}/`));
+  expect(manualSources().filter((file) => !isWatched(file))).toEqual([]);
+  expect(isWatched("build/web/index.html")).toBe(false);
+});
 
 test.each(ENVIRONMENTS)(
   "a client is told to wait as long as the rate limit's period: env %j",
