@@ -58,7 +58,7 @@ function buildPathAccess(path: string): PathAccess {
   const endpoints = ENDPOINTS.filter((endpoint) => endpoint.path === path);
   return {
     methods: endpoints.flatMap(({ method }) => (method === "GET" ? ["GET", "HEAD"] : [method])),
-    isForOwnPages: endpoints.some((endpoint) => endpoint.isForOwnPages),
+    allowsLocalOrigins: endpoints.some((endpoint) => endpoint.allowsLocalOrigins),
   };
 }
 

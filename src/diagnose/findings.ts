@@ -30,22 +30,22 @@ export type FindingEvidence =
   | { readonly kind: "listed-hash"; readonly lab: Lab; readonly scenario: SuiteScenario }
   /** The submission begins like the dumps of another lab. `scenario` is the most similar one; null if none was compared. */
   | { readonly kind: "other-magic"; readonly lab: Lab; readonly scenario: SuiteScenario | null }
-  | { readonly kind: "other-scenarios"; readonly found: readonly Omit<RelatedDump, "bytes">[] }
+  | { readonly kind: "other-scenarios"; readonly matches: readonly Omit<RelatedDump, "bytes">[] }
   /**
    * The submission is the state after each of these steps, and not after `asked`. -1 means before the first step, and `total` after one
    * step too many.
    */
   | {
       readonly kind: "other-steps";
-      readonly found: readonly number[];
+      readonly matches: readonly number[];
       readonly asked: number;
       readonly total: number;
     }
-  /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
+  /** The bug explains all evidence in `extent`. That may be less than all `observedCount` scenarios if the budget ran out. */
   | {
       readonly kind: "evidence";
       readonly extent: EvidenceExtent;
-      readonly seen: number;
+      readonly observedCount: number;
       readonly hasShorterRuns: boolean;
     }
   /** The bug gives the final dumps of all scenarios. Its digests weren't compared. */

@@ -14,7 +14,7 @@ import { labSettings } from "./lab_settings.ts";
 export interface ServedCase {
   readonly origin: string;
   readonly lab: RecordedLab;
-  readonly one: RecordedCase;
+  readonly testCase: RecordedCase;
 }
 
 export function commandOf(testCase: RecordedCase): string {
@@ -23,7 +23,7 @@ export function commandOf(testCase: RecordedCase): string {
 }
 
 /** The URL of a case's endpoint, such as `verify`. */
-export function caseUrl({ origin, lab, one: testCase }: ServedCase, endpoint: string): string {
+export function caseUrl({ origin, lab, testCase }: ServedCase, endpoint: string): string {
   return `${origin}/v1/labs/${lab.id}/${endpoint}?scenario=${queryValue(testCase.name)}`;
 }
 
@@ -34,7 +34,7 @@ export async function checkServed(
   submission: Uint8Array | string,
   runContext?: RunContext,
 ): Promise<Report> {
-  const { lab, one: testCase } = served;
+  const { lab, testCase } = served;
   const reproduce = commandsFor(served);
   if (typeof submission === "string")
     return checkRecordedHash(lab, testCase, expected, submission, reproduce);
@@ -56,7 +56,7 @@ export async function checkServed(
 }
 
 function commandsFor(served: ServedCase): Report["reproduce"] {
-  const { origin, lab, one: testCase } = served;
+  const { origin, lab, testCase } = served;
   const command = commandOf(testCase);
   return {
     program: testCase.input

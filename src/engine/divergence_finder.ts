@@ -47,9 +47,9 @@ interface DivergenceGroup extends DivergenceDescription {
   readonly scenario: Scenario;
   readonly name: string | undefined;
   readonly command: string;
-  readonly seen: Set<string>;
+  readonly seenIn: Set<string>;
   /** The flags of the scenarios in which this is the first divergence. */
-  readonly first: Set<string>;
+  readonly firstIn: Set<string>;
   /** Whether at least one scenario proves this divergence. */
   readonly isCertain: boolean;
 }
@@ -69,7 +69,7 @@ export class DivergenceFinder {
   private readonly probe: ProgramProbe;
   /** Used to avoid requesting outputs that the program doesn't support. */
   private offers: Offers;
-  private readonly found = new Map<string, DivergenceGroup>();
+  private readonly groupsByKind = new Map<string, DivergenceGroup>();
   /** The timer constants that fit the event logs, repeated for each log that they fit. */
   private readonly fits: string[] = [];
   /** Whether the program supports --events, but prints its own format. */
@@ -99,13 +99,13 @@ export class DivergenceFinder {
 
   /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
   get divergences(): readonly RunDivergence[] {
-    const allGroups = [...this.found.values()];
+    const allGroups = [...this.groupsByKind.values()];
     // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
     const isRetimed = allGroups.some(({ timer }) => timer?.constants);
     const groups = allGroups.filter(
       ({ timer, deadline }) => !isRetimed || !(timer || deadline) || timer?.constants,
     );
-    const rules = likeliestRules(groups.map(({ rule, first }) => ({ rule, scenarios: first })));
+    const rules = likeliestRules(groups.map(({ rule, firstIn }) => ({ rule, scenarios: firstIn })));
     return groups
       .map((group, i) => ({ ...group, ...(rules[i] as (typeof rules)[number]) }))
       .toSorted(
@@ -118,14 +118,14 @@ export class DivergenceFinder {
           Number(a.is_digest ?? false) - Number(b.is_digest ?? false) ||
           Number(b.digest_shift !== undefined) - Number(a.digest_shift !== undefined) ||
           Number(a.isFinal ?? false) - Number(b.isFinal ?? false) ||
-          Number(b.first.size > 0) - Number(a.first.size > 0) ||
+          Number(b.firstIn.size > 0) - Number(a.firstIn.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
           b.support - a.support ||
           Number(isOpenTimer(a)) - Number(isOpenTimer(b)) ||
           a.suspects - b.suspects ||
           (a.shorter_runs?.events.length ?? 0) - (b.shorter_runs?.events.length ?? 0) ||
-          b.first.size - a.first.size ||
-          b.seen.size - a.seen.size ||
+          b.firstIn.size - a.firstIn.size ||
+          b.seenIn.size - a.seenIn.size ||
           a.scenario.steps - b.scenario.steps,
       )
       .map((group) => ({ ...group, quoted: quoteOf(group.path) }))
@@ -144,7 +144,7 @@ export class DivergenceFinder {
         ...(group.is_digest && { is_digest: group.is_digest }),
         ...(group.digest_shift && { digest_shift: group.digest_shift }),
         ...(group.isFinal && { is_final: true as const }),
-        scenarios: group.seen.size,
+        scenarios: group.seenIn.size,
         ...(i === 0 && this.broken && { broken: this.broken }),
         ...(group.name !== undefined && { case: group.name }),
         ...(group.shorter_runs && { shorter_runs: group.shorter_runs }),
@@ -187,7 +187,7 @@ export class DivergenceFinder {
   /** Searches a failing run. Calls `onNew` for each new kind of divergence. */
   async add(wrongRun: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
     const run = wrongRun.scenario.steps > 0 ? await this.observe(wrongRun) : null;
-    if (run !== null) this.group(run, await this.divergencesIn(run), onNew);
+    if (run !== null) this.group(run, await this.findRunDivergences(run), onNew);
   }
 
   /**
@@ -204,7 +204,8 @@ export class DivergenceFinder {
     }
     if (searched[0] && lacks(this.offers, "events") && !without.includes("events") && prepare([]))
       this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
-    for (const run of isPending() ? [] : observed) this.group(run, await this.divergencesIn(run));
+    for (const run of isPending() ? [] : observed)
+      this.group(run, await this.findRunDivergences(run));
     if (!isPending() && runContext?.diagnosis_work === undefined)
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
     // Request a job's shorter runs right away, unless pending digests or events are likely to
@@ -244,7 +245,7 @@ export class DivergenceFinder {
     wrong: readonly WrongRun[],
     onNew?: (sentence: string) => void,
   ): Promise<void> {
-    const located = [...this.found.values()].filter(({ isFinal }) => !isFinal);
+    const located = [...this.groupsByKind.values()].filter(({ isFinal }) => !isFinal);
     if (located.some(({ is_digest }) => !is_digest)) return;
     // If the digests are miscomputed, only a wrong dump shows that a state is wrong too.
     const searched = wrong.filter(({ hasWrongDump }) => located.length === 0 || hasWrongDump);
@@ -267,10 +268,10 @@ export class DivergenceFinder {
   ): void {
     for (const [i, { divergence, command }] of divergences.entries()) {
       this.fits.push(...(divergence.timer?.fits ?? []));
-      const known = this.found.get(divergence.kind);
-      const { seen: seenIn, first: firstIn } = known ?? {
-        seen: new Set<string>(),
-        first: new Set<string>(),
+      const known = this.groupsByKind.get(divergence.kind);
+      const { seenIn, firstIn } = known ?? {
+        seenIn: new Set<string>(),
+        firstIn: new Set<string>(),
       };
       if (i === 0) firstIn.add(scenario.flags);
       if (known === undefined) onNew?.(divergence.sentence);
@@ -280,7 +281,7 @@ export class DivergenceFinder {
       const isClearer =
         known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
       const clearest = isClearer ? { ...divergence, scenario, name, command } : known;
-      this.found.set(divergence.kind, { ...clearest, seen: seenIn, first: firstIn, isCertain });
+      this.groupsByKind.set(divergence.kind, { ...clearest, seenIn, firstIn, isCertain });
     }
   }
 
@@ -304,7 +305,7 @@ export class DivergenceFinder {
    * Finds a run's divergences. A state that goes wrong before the first wrong event is listed
    * first, since no event explains it.
    */
-  private async divergencesIn(run: ObservedRun): Promise<ReproducibleDivergence[]> {
+  private async findRunDivergences(run: ObservedRun): Promise<ReproducibleDivergence[]> {
     const { scenario, event, step, hasDigests = false, report } = run;
     const { program } = this.probe;
     const eventDivergences: ReproducibleDivergence[] = [];
@@ -327,7 +328,7 @@ export class DivergenceFinder {
     const state =
       step === null && report?.first_divergence
         ? this.finalState(scenario, report)
-        : await this.wrongState(run);
+        : await this.findWrongState(run);
     return state === null ? eventDivergences : [state, ...eventDivergences];
   }
 
@@ -353,7 +354,7 @@ export class DivergenceFinder {
     return divergence && { divergence, command };
   }
 
-  private async wrongState(run: ObservedRun): Promise<ReproducibleDivergence | null> {
+  private async findWrongState(run: ObservedRun): Promise<ReproducibleDivergence | null> {
     const { scenario, step } = run;
     if (lacks(this.offers, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
@@ -369,12 +370,12 @@ export class DivergenceFinder {
       );
       if (divergence !== null) return divergence;
     }
-    const digest = await this.wrongDigest(run, step);
+    const digest = await this.findWrongDigest(run, step);
     return digest && run.hasWrongDump ? this.checkDump(scenario, "--dump", "") : digest;
   }
 
   /** Detects a miscomputed digest: the step's digest is wrong although its dump is correct. */
-  private async wrongDigest(
+  private async findWrongDigest(
     { scenario, findShift }: WrongRun,
     step: number,
   ): Promise<ReproducibleDivergence | null> {
@@ -416,7 +417,7 @@ export class DivergenceFinder {
     };
     const located = await checkUntil("place");
     // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
-    if (located === null || this.found.has(located.divergence.kind)) return located;
+    if (located === null || this.groupsByKind.has(located.divergence.kind)) return located;
     return (await checkUntil("bugs")) ?? located;
   }
 }

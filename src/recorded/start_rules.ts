@@ -101,11 +101,14 @@ export const UNDECIDED =
 export function adviceOnRules(
   manifest: Manifest | null,
   folder: string,
-  results: readonly { readonly one: RecordedCase; readonly result: { readonly outcome: string } }[],
+  results: readonly {
+    readonly testCase: RecordedCase;
+    readonly result: { readonly outcome: string };
+  }[],
 ): string[] {
   const reasons = new Set<string>();
   const edits: string[] = [];
-  for (const { one: testCase, result } of results) {
+  for (const { testCase, result } of results) {
     const known = manifest?.cases.get(testCase.name);
     if (known === undefined || result.outcome === "passed") continue;
     const isError = result.outcome === "trouble";

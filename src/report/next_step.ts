@@ -142,7 +142,7 @@ export function summarizeDiagnosis(
   if (diagnosis === null) return EMPTY_SUMMARY;
   const summary = {
     ...EMPTY_SUMMARY,
-    seen: searchTarget,
+    searchTarget,
     causes: weigh(closestCauses(diagnosis)),
     untried: describeUntried(diagnosis),
   };

@@ -26,7 +26,7 @@ export interface ReportSummary {
   /** Causes that may fit by chance. Only the details name them. */
   readonly doubtful?: readonly Cause[];
   /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
-  readonly seen: string | null;
+  readonly searchTarget: string | null;
   /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
   readonly untried?: string | undefined;
   /** Whether to say that the program may be correct by the course (course/whose_rule.ts). */
@@ -48,7 +48,7 @@ export const EMPTY_SUMMARY: ReportSummary = {
   wrong: null,
   rule: null,
   causes: [],
-  seen: null,
+  searchTarget: null,
   next: null,
 };
 
@@ -151,7 +151,7 @@ export function summarizeReport(report: Report): ReportSummary {
     report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
   const summary = {
     ...EMPTY_SUMMARY,
-    seen: searchTarget,
+    searchTarget,
     causes: isOfExam ? causes : fromOneScenario(causes, report),
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),

@@ -55,8 +55,8 @@ export function diff(
 
 /** An expected node and an actual node at the same position. Either may be NONE. */
 interface NodePair {
-  readonly one: number;
-  readonly other: number;
+  readonly expectedNode: number;
+  readonly actualNode: number;
   readonly place: TreePosition;
   readonly scope: Scope;
 }
@@ -113,14 +113,19 @@ class Differ {
       above: null,
       depth: 0,
       isElement: false,
-      one: expected.root,
-      other: actual.root,
+      expectedNode: expected.root,
+      actualNode: actual.root,
       key: null,
       isTooLong: false,
       step: () => ANY,
     };
-    const root = { one: expected.root, other: actual.root, place, scope: this.selection.root };
-    if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root) ?? [];
+    const root = {
+      expectedNode: expected.root,
+      actualNode: actual.root,
+      place,
+      scope: this.selection.root,
+    };
+    if (!this.haveSameBytes(root.expectedNode, root.actualNode)) yield* this.compare(root) ?? [];
     const unread = ({ bytes, parseError }: Tree) =>
       bytes.subarray(parseError?.offset ?? bytes.length);
     const isRestSame =
@@ -131,19 +136,14 @@ class Differ {
   /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
   private compare(originalPair: NodePair): Work<void> | null {
     const { expected, actual } = this;
-    const { one: expectedNode, other: actualNode, place, scope } = originalPair;
+    const { expectedNode, actualNode, place, scope } = originalPair;
     const reason = ignoreReason(actual, actualNode, scope);
     if (reason !== null && ignoreReason(expected, expectedNode, scope) !== null) {
       // Bit fields share their bytes with others.
       const isSame = this.areWholeBytes(originalPair)
         ? this.haveSameScatteredBytes(expectedNode, actualNode)
         : expected.show(expectedNode) === actual.show(actualNode);
-      if (!isSame)
-        this.ignore(
-          { what: "changed", one: expectedNode, other: actualNode, place },
-          reason,
-          scope,
-        );
+      if (!isSame) this.ignore({ what: "changed", expectedNode, actualNode, place }, reason, scope);
       return null;
     }
     const pair = scope.leftOutBy === null ? originalPair : { ...originalPair, scope: FULL_SCOPE };
@@ -162,13 +162,13 @@ class Differ {
     }
     if (isAlike && shape === "value") this.compareValues(pair);
     else if (!isAlike || place.depth === this.maxDepth) {
-      this.findings.add({ what: "changed", one: expectedNode, other: actualNode, place });
+      this.findings.add({ what: "changed", expectedNode, actualNode, place });
     } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
     return null;
   }
 
   /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
-  private isTooDeep({ one: expectedNode, other: actualNode, scope }: NodePair): boolean {
+  private isTooDeep({ expectedNode, actualNode, scope }: NodePair): boolean {
     if (!this.expected.isDeep?.(expectedNode) || !this.actual.isDeep?.(actualNode)) return false;
     const { selection } = this;
     const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
@@ -178,7 +178,7 @@ class Differ {
   /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
   private *agree(pair: NodePair): Work<boolean | null> {
     const { expected, actual, findings, options } = this;
-    const { one: expectedNode, other: actualNode } = pair;
+    const { expectedNode, actualNode } = pair;
     this.trialBytesLeft -=
       1 +
       expected.end(expectedNode) -
@@ -198,12 +198,12 @@ class Differ {
   /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
   private compareStyles(pair: NodePair, isRespelled = false): void {
     const { expected, actual } = this;
-    const { one: expectedNode, other: actualNode, place, scope } = pair;
+    const { expectedNode, actualNode, place, scope } = pair;
     if (expected.about?.(expectedNode).interleaving !== actual.about?.(actualNode).interleaving) {
       const finding = {
         what: "respelled",
-        one: expectedNode,
-        other: actualNode,
+        expectedNode,
+        actualNode,
         place,
         form: MEMBER_ORDER,
       } as const;
@@ -223,12 +223,12 @@ class Differ {
   }
 
   private *comparePacked(pair: NodePair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
-    const { one: expectedNode, other: actualNode, place, scope } = pair;
+    const { expectedNode, actualNode, place, scope } = pair;
     // null if both unpack to the same bytes.
     const inner = yield* packed({ nodes: [expectedNode, actualNode], path: pathOf(place), scope });
     const [expectedSpan, actualSpan] = [
-      spanOf(this.expected, pair.one),
-      spanOf(this.actual, pair.other),
+      spanOf(this.expected, pair.expectedNode),
+      spanOf(this.actual, pair.actualNode),
     ];
     if (inner !== null)
       this.findings.include(inner, pair.place, [expectedSpan.start, actualSpan.start]);
@@ -240,7 +240,7 @@ class Differ {
 
   private compareValues(pair: NodePair): void {
     const { expected, actual, values, findings } = this;
-    const { one: expectedNode, other: actualNode, place } = pair;
+    const { expectedNode, actualNode, place } = pair;
     const marked = expected.about?.(expectedNode).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
     // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
@@ -257,7 +257,7 @@ class Differ {
     findings.hasOtherPadding ||= isTolerated && !isPaddedAlike;
     isTolerated &&= isPaddedAlike;
     if (!isSame) {
-      const finding = { what: "changed", one: expectedNode, other: actualNode, place } as const;
+      const finding = { what: "changed", expectedNode, actualNode, place } as const;
       if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
       else if (this.isTooDeep(pair)) findings.isTooDeep = true;
       else findings.add(finding);
@@ -275,10 +275,11 @@ class Differ {
   }
 
   private compareRecords(pair: NodePair): Work<void> | null {
-    const changed = this.expected.changedParts?.(pair.one, this.actual, pair.other) ?? null;
+    const changed =
+      this.expected.changedParts?.(pair.expectedNode, this.actual, pair.actualNode) ?? null;
     if (changed !== null) return this.compareChanged(pair, changed, 0);
-    const expected = new Members(this.expected, pair.one);
-    const actual = new Members(this.actual, pair.other);
+    const expected = new Members(this.expected, pair.expectedNode);
+    const actual = new Members(this.actual, pair.actualNode);
     const partners = expected.partnersInPlace(actual);
     if (partners === null) return this.compareOtherMembers(pair, expected, actual);
     return this.compareParts(pair, pairedMembers(pair, expected, actual, partners, false), null);
@@ -299,8 +300,8 @@ class Differ {
       const name = this.expected.name(expectedNode);
       const place = memberPosition(whole.place, name, noRepeat, expectedNode, actualNode);
       const rest = this.compare({
-        one: expectedNode,
-        other: actualNode,
+        expectedNode,
+        actualNode,
         place,
         scope: whole.scope.member(name),
       });
@@ -331,14 +332,14 @@ class Differ {
       return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
     const isByIndex = this.options.isByIndex || scope.choosesIndexes;
-    const expected = whole(this.expected, pair.one, this.hashes[0]);
+    const expected = whole(this.expected, pair.expectedNode, this.hashes[0]);
     // Equal last elements need not belong together if one of them may be left out.
     const mayLeaveOut =
       scope.namesElements &&
       expected.size > 0 &&
       !this.expected.about?.(elementAt(expected, 0)).mustBeThere;
     const differing = withoutEqualEnds(
-      [expected, whole(this.actual, pair.other, this.hashes[1])],
+      [expected, whole(this.actual, pair.actualNode, this.hashes[1])],
       this.bytes,
       isByIndex || mayLeaveOut || this.isCutShort(pair),
     );
@@ -374,8 +375,8 @@ class Differ {
         above,
         depth: above.depth + 1,
         isElement: true,
-        one: i < 0 ? NONE : elementAt(inExpected, i),
-        other: j < 0 ? NONE : elementAt(inActual, j),
+        expectedNode: i < 0 ? NONE : elementAt(inExpected, i),
+        actualNode: j < 0 ? NONE : elementAt(inActual, j),
         key,
         isTooLong,
         step,
@@ -390,7 +391,7 @@ class Differ {
       this.findings.addTally(tally, place);
     }
     const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
-    const of = this.expected.about?.(pair.one).hasEntries ? "entries" : "elements";
+    const of = this.expected.about?.(pair.expectedNode).hasEntries ? "entries" : "elements";
     const order =
       isMoved && !isIncreasing(ordered)
         ? this.addOrder(pair, { ...paired, partners: ordered }, of, key)
@@ -405,8 +406,8 @@ class Differ {
     if (!scope.namesElements) return pair(lists);
     const agree = (i: number, j: number) =>
       this.agree({
-        one: elementAt(lists[0], i),
-        other: elementAt(lists[1], j),
+        expectedNode: elementAt(lists[0], i),
+        actualNode: elementAt(lists[1], j),
         // A kind holds the groups of its findings, so each trial needs its own.
         place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
@@ -417,7 +418,8 @@ class Differ {
   private *pairElements(lists: TwoLists, whole: NodePair): Work<ListPairing> {
     const { scope } = whole;
     // The search would mistake the point where a limit cut a list for its real end.
-    if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key) return pairByIndex(lists);
+    if (this.isCutShort(whole) && !this.expected.about?.(whole.expectedNode).key)
+      return pairByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
     if (partnersOf !== undefined) {
       const nodesOf = (list: ListSlice) =>
@@ -465,7 +467,7 @@ class Differ {
       const isLeadSame = this.haveSameLead(expectedNode, actualNode);
       if (isSame && isLeadSame) continue;
       const { place, scope } = paired.locate(i, j);
-      const pair = { one: expectedNode, other: actualNode, place, scope };
+      const pair = { expectedNode, actualNode, place, scope };
       const before = findings.wrong;
       if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
@@ -500,7 +502,7 @@ class Differ {
     const [has, lacks] = isMissing
       ? [paired.expected, paired.actual]
       : [paired.actual, paired.expected];
-    const around = isMissing ? whole.other : whole.one;
+    const around = isMissing ? whole.actualNode : whole.expectedNode;
     // The other file may have the part beyond the limit where parsing stopped.
     if (isCutShort(lacking, around)) return;
     const after = lacks.parts[lacks.from + next];
@@ -514,8 +516,8 @@ class Differ {
     const { place, scope } = paired.locate(i, j);
     const finding: DiffFinding = {
       what: isMissing ? "missing" : "added",
-      one: isMissing ? node : NONE,
-      other: isMissing ? NONE : node,
+      expectedNode: isMissing ? node : NONE,
+      actualNode: isMissing ? NONE : node,
       place,
       holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
       at,
@@ -550,7 +552,7 @@ class Differ {
 
   /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
   private addOrder(
-    { one: expectedNode, other: actualNode, place }: NodePair,
+    { expectedNode, actualNode, place }: NodePair,
     { expected, actual, partners }: PairedParts,
     of: OrderDifference["of"],
     key: string | null,
@@ -588,8 +590,8 @@ class Differ {
     };
     const finding = {
       what: "moved",
-      one: expectedNode,
-      other: actualNode,
+      expectedNode,
+      actualNode,
       place,
       order,
       partners,
@@ -610,8 +612,8 @@ class Differ {
     j: number,
   ): void {
     if (whole.scope.isOnly || this.expected.hasFreeGaps) return;
-    const expectedSpan = gapBefore(this.expected, whole.one, expected.parts, i);
-    const actualSpan = gapBefore(this.actual, whole.other, actual.parts, j);
+    const expectedSpan = gapBefore(this.expected, whole.expectedNode, expected.parts, i);
+    const actualSpan = gapBefore(this.actual, whole.actualNode, actual.parts, j);
     const isGap = ({ start, end }: Span) =>
       Number.isInteger(start) && Number.isInteger(end) && start <= end;
     if (!isGap(expectedSpan) || !isGap(actualSpan)) return;
@@ -622,7 +624,7 @@ class Differ {
 
   private compareLead(pair: NodePair): void {
     const { expected, actual } = this;
-    if (ignoreReason(actual, pair.other, pair.scope) !== null) return;
+    if (ignoreReason(actual, pair.actualNode, pair.scope) !== null) return;
     const spanBefore = (tree: Tree, node: number) => ({
       start: leadOf(tree, node),
       end: tree.start(node),
@@ -630,14 +632,14 @@ class Differ {
     this.compareSpelling(
       "lead",
       pair,
-      spanBefore(expected, pair.one),
-      spanBefore(actual, pair.other),
+      spanBefore(expected, pair.expectedNode),
+      spanBefore(actual, pair.actualNode),
     );
   }
 
   private compareSpelling(
     region: Region,
-    { one: expectedNode, other: actualNode, place }: NodePair,
+    { expectedNode, actualNode, place }: NodePair,
     expectedSpan: Span,
     actualSpan: Span,
     excused: string | null = null,
@@ -652,8 +654,8 @@ class Differ {
       if (form === excused) continue;
       const finding = {
         what: "respelled",
-        one: expectedNode,
-        other: actualNode,
+        expectedNode,
+        actualNode,
         place,
         form,
       } as const;
@@ -703,7 +705,7 @@ class Differ {
     );
   }
 
-  private isCutShort({ one: expectedNode, other: actualNode }: NodePair): boolean {
+  private isCutShort({ expectedNode, actualNode }: NodePair): boolean {
     return isCutShort(this.expected, expectedNode) || isCutShort(this.actual, actualNode);
   }
 
@@ -720,7 +722,7 @@ class Differ {
     );
   }
 
-  private areWholeBytes({ one: expectedNode, other: actualNode }: NodePair): boolean {
+  private areWholeBytes({ expectedNode, actualNode }: NodePair): boolean {
     const { expected, actual } = this;
     return isByteAligned(expected, expectedNode) && isByteAligned(actual, actualNode);
   }

@@ -12,7 +12,9 @@ function playSizes(sizes: readonly number[], found: unknown) {
       const findings: unknown[] = [];
       for (const [i, size] of sizes.entries()) {
         const request = { name: `${i}.events`, flags: String(size) };
-        findings.push(posted.start(request) && (await posted.finding(request, async () => found)));
+        findings.push(
+          posted.start(request) && (await posted.analyseOnce(request, async () => found)),
+        );
       }
       posted.deliverFindings();
       return findings;
@@ -53,10 +55,10 @@ test("a damaged note is refused", async () => {
   const starts = new Map([[request.name, { code: 0, stderr: "", output }]]);
   const post = (files, notes) => new PostedSuite({ program: "p", starts, files, notes }, false);
   const first = post(new Map([[request.name, bytes]]), new Map());
-  await first.finding(request, async () => ({ tick: 3 }));
+  await first.analyseOnce(request, async () => ({ tick: 3 }));
   const [[name, word]] = first.instructions.notes;
   const read = (note: string) =>
-    post(new Map(), new Map([[name, note]])).finding(request, async () => null);
+    post(new Map(), new Map([[name, note]])).analyseOnce(request, async () => null);
   expect(await read(word)).toEqual({ tick: 3 });
   for (const note of [word.slice(0, -1), word.slice(1), "1"])
     await expect(read(note)).rejects.toMatchObject({ code: "invalid-body" });

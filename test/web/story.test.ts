@@ -40,8 +40,8 @@ test("a leader that steps down is drawn as a follower as soon as the message arr
   expect(events[0]?.changes).toContainEqual({
     node: 1,
     name: "role",
-    one: "Leader",
-    other: "Follower",
+    first: "Leader",
+    second: "Follower",
   });
   const timeline = timelineOf(scenario);
   expect(nodeAppearance(timeline, scenario.lab, 1, momentAfterEvent(events, 0, scope)).state).toBe(
@@ -71,7 +71,9 @@ test.each(["raft", "paxos", "zab"])(
     const { scope } = scenario.lab;
     const { tracks, support } = timelineOf(scenario);
     const { events } = storyOf(scenario, 0);
-    const won = events.findIndex(({ changes }) => changes.some(({ other }) => /^Lead/.test(other)));
+    const won = events.findIndex(({ changes }) =>
+      changes.some(({ second }) => /^Lead/.test(second)),
+    );
     const [node = -1] = events[won]?.nodes ?? [];
     const voters = support?.tracks[node] ?? { steps: [], values: [] };
     const votes = events

@@ -6,7 +6,7 @@ import { isOwnOrigin } from "./origin.ts";
 export interface PathAccess {
   readonly methods: readonly string[];
   /** Whether same-origin and localhost pages may read responses to POST. */
-  readonly isForOwnPages: boolean;
+  readonly allowsLocalOrigins: boolean;
 }
 
 /** Any origin may read responses to GET, and to its POST variant for long scenarios. Dumps are only posted by programs. */
@@ -46,9 +46,9 @@ const ownOriginPreflight = cors({
 });
 
 /** The handler of OPTIONS for a path. */
-export function preflight({ methods, isForOwnPages }: PathAccess) {
+export function preflight({ methods, allowsLocalOrigins }: PathAccess) {
   const allow = [...methods, "OPTIONS"].join(", ");
-  const others = isForOwnPages ? ownOriginPreflight : null;
+  const others = allowsLocalOrigins ? ownOriginPreflight : null;
   const corsHandler = methods.includes("GET") ? preflightOf([...methods]) : others;
   return async (c: AppContext): Promise<Response> => {
     const response = (await corsHandler?.(c, async () => {})) ?? c.body(null, 204);
@@ -58,9 +58,9 @@ export function preflight({ methods, isForOwnPages }: PathAccess) {
 }
 
 /** Records which origin may read the response to a POST, including an error response. */
-export function allowOrigin({ methods, isForOwnPages }: PathAccess): Middleware {
+export function allowOrigin({ methods, allowsLocalOrigins }: PathAccess): Middleware {
   return (c, next) => {
-    const origin = isForOwnPages ? c.req.header("Origin") : undefined;
+    const origin = allowsLocalOrigins ? c.req.header("Origin") : undefined;
     if (methods.includes("GET")) c.set("allowedOrigin", ORIGIN);
     else if (origin !== undefined && isOwnOrigin(origin, c.req.url)) c.set("allowedOrigin", origin);
     return next();

@@ -99,7 +99,7 @@ export async function offerRecorded(
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
-    runOf: async (parameters, missing) =>
+    resolveRun: async (parameters, missing) =>
       recordedRun(c, lab, caseOf(lab, parameters, missing), runContext),
   };
 }
@@ -154,7 +154,7 @@ function recordedRun(
 ): OfferedRun {
   const { id, ignored } = lab;
   const command = commandOf(testCase);
-  const served = { origin: originOf(c.req.url), lab, one: testCase };
+  const served = { origin: originOf(c.req.url), lab, testCase };
   const dump = () => withLabFileErrors(id, readGoldenDump(lab, testCase));
   const expectedDigests = async (): Promise<DigestList> => {
     const digests = await withLabFileErrors(id, readGoldenDigests(lab, testCase));

@@ -72,7 +72,7 @@ export function offerSimulated(
     },
     flagsOf: (id) => scenarioById(lab, id).flags,
     parameters: (subject) => scenarioParameters(lab, subject),
-    runOf: async (parameters, missingMessage) =>
+    resolveRun: async (parameters, missingMessage) =>
       createSimulatedRun(
         c,
         registry,

@@ -53,7 +53,7 @@ export interface OfferedLab {
    * Resolves query parameters to a run. If they don't specify one, the error starts with
    * `missingMessage`.
    */
-  runOf(parameters: ReadonlyMap<string, string>, missingMessage: string): Promise<OfferedRun>;
+  resolveRun(parameters: ReadonlyMap<string, string>, missingMessage: string): Promise<OfferedRun>;
 }
 
 /**

@@ -58,7 +58,7 @@ export interface EndpointDoc<
    * Lets same-origin and localhost pages read POST responses. If the path also supports GET, every
    * origin can read them regardless.
    */
-  readonly isForOwnPages?: true;
+  readonly allowsLocalOrigins?: true;
   /** Descriptions of the request headers that affect the response, by name. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly responses: Readonly<Record<number, ResponseDoc>>;
@@ -177,7 +177,7 @@ async function parseRequest(
   const parameters = body === null ? rest : readQuery(`form:?${body}`, {}, scenarioKeys).rest;
   // The client may have put the scenario in the body by mistake, so the error points to the URL.
   const missingMessage = requestBody ? `${NO_SCENARIO} in the URL, where it belongs` : NO_SCENARIO;
-  const run = takesScenario ? await lab.runOf(parameters, missingMessage) : null;
+  const run = takesScenario ? await lab.resolveRun(parameters, missingMessage) : null;
   const bodyType =
     requestBody === undefined
       ? ""

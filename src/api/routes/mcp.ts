@@ -33,7 +33,7 @@ export const mcp = defineEndpoint({
     description: `A JSON-RPC 2.0 message, or a batch of up to ${LIMITS.mcp_batch_messages} messages. The size limit is ${LIMITS.mcp_body_bytes} bytes.`,
     content: { "application/json": { example: null, is: "a message of JSON-RPC 2.0" } },
   },
-  isForOwnPages: true,
+  allowsLocalOrigins: true,
   headers: {
     Origin: "If present, it must be the oracle's own origin or a localhost origin",
   },

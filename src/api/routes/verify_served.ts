@@ -29,7 +29,7 @@ export async function verifyInServedLabs(
       : error;
   });
   if (recognition === null) return null;
-  const { lab, one: testCase } = recognition;
+  const { lab, testCase } = recognition;
   if (testCase === null) {
     const detail = `the body identifies no case of ${lab.id}, which replaces ${lab.source?.lab.id} here; name yours with POST /v1/labs/${lab.id}/verify?scenario=ID`;
     throw new Problem("invalid-body", [{ detail }]);
@@ -37,7 +37,7 @@ export async function verifyInServedLabs(
   await runContext.queue();
   const expected = await withLabFileErrors(lab.id, readGoldenDump(lab, testCase));
   const checking = checkServed(
-    { origin: originOf(c.req.url), lab, one: testCase },
+    { origin: originOf(c.req.url), lab, testCase },
     expected,
     submission,
     runContext,

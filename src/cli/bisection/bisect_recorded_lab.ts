@@ -194,7 +194,7 @@ class ReferenceSteps implements SteppedCase {
   readonly step_name = "step";
   private readonly context: RecordedLabContext;
   private readonly program: UserProgram;
-  private readonly one: RecordedCase;
+  private readonly testCase: RecordedCase;
   /** The number of steps that the user gives; null to take it from the digests. */
   private readonly steps: number | null;
   /** The seconds for comparing the dumps of steps that the digests don't prove. */
@@ -226,13 +226,13 @@ class ReferenceSteps implements SteppedCase {
     this.command = program.dumpCommand(testCase);
     this.context = context;
     this.program = program;
-    this.one = testCase;
+    this.testCase = testCase;
     this.steps = steps;
     this.budget = budget;
   }
 
   async begin() {
-    const { context, program, one: testCase } = this;
+    const { context, program, testCase } = this;
     const expected = await context.expectedDumps.digestsOf(testCase);
     const failure = context.expectedDumps.digestsFailure(testCase);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
@@ -298,7 +298,7 @@ class ReferenceSteps implements SteppedCase {
   }
 
   async checkEnd() {
-    const { context, program, one: testCase, digests } = this;
+    const { context, program, testCase, digests } = this;
     const dump = await program.dump(testCase);
     if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
     const report = await checkRecordedDump(
@@ -371,7 +371,7 @@ class ReferenceSteps implements SteppedCase {
   }
 
   private async reportOn(step: number, note: string): Promise<BisectResult> {
-    const { context, program, one: testCase } = this;
+    const { context, program, testCase } = this;
     const { expected, dump } = this.wrong as StatePair;
     const difference = await stateDifference(context, expected.dump, dump);
     const { only = [], line = null } = difference ?? {};
@@ -425,7 +425,7 @@ class ReferenceSteps implements SteppedCase {
   }
 
   private async statesAfter(step: number): Promise<StatePair> {
-    const { context, one: testCase, program } = this;
+    const { context, testCase, program } = this;
     const [expected, dump] = await Promise.all([
       context.expectedDumps.dumpOf(testCase, step),
       program.dump(testCase, step),

@@ -73,7 +73,7 @@ async function recordIn(
   }
   const all = lab.cases.map((recordedCase) => folderCase(lab, recordedCase));
   const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const updated = new Set(named.map(({ one: recordedCase }) => recordedCase.name));
+  const updated = new Set(named.map(({ recordedCase }) => recordedCase.name));
   const context = await createLabContext(line, folder, lab);
   const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab);
@@ -82,10 +82,10 @@ async function recordIn(
   const selected = select(all, { scenario: line.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
-    selected.map(({ one: recordedCase }) => recordedCase),
+    selected.map(({ recordedCase }) => recordedCase),
     jobsOf(line),
   );
-  const recorded = selected.map(({ name, one: recordedCase }, i) => {
+  const recorded = selected.map(({ name, recordedCase }, i) => {
     const recording = recordings[i] as Recording;
     return {
       name: shownName(name),
@@ -103,7 +103,7 @@ async function recordIn(
   );
   const changed = selected
     .filter((_, i) => recordings[i]?.kind === "changed")
-    .map((testCase) => testCase.one.name);
+    .map((testCase) => testCase.recordedCase.name);
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
     renderRecordingText(

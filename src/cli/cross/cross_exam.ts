@@ -38,11 +38,11 @@ export async function runCrossExam<TCase extends NamedCase>(
   const check = (result: Case) =>
     known ? mergeOutcomes(known.check(rowOf(result)), names) : result;
 
-  const isLast = ([result]: ResultRow) =>
+  const shouldStopAfter = ([result]: ResultRow) =>
     line.has("fail-fast") && isBad(check(result as Case).outcome);
   const logFailure = firstFailureLogger("exam");
   const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
-  const schedule = { jobs: jobsOf(line), interruption, isLast, onRow };
+  const schedule = { jobs: jobsOf(line), interruption, shouldStopAfter, onRow };
   clearOutputs(line);
   const plan = new Map(await examiner.open(schedule));
   const hasLargeRun = large && plan.delete(large);

@@ -102,7 +102,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
   async examineAll(suite: SuitePlan<TCase>, schedule: ExamSchedule): Promise<Map<TCase, Case>> {
-    const { jobs, interruption, isLast, onRow } = schedule;
+    const { jobs, interruption, shouldStopAfter, onRow } = schedule;
     const isInterrupted = () => interruption?.isOver === true;
     const cases = [...suite];
     // Only the whole suite shows whether a requirement is met.
@@ -116,15 +116,15 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       if (result.outcome === "failed" && plan.dumpsIfWrong)
         result = afterSecondRun(result, await this.examine(testCase, WITH_DUMP));
       onRow?.([result]);
-      isStopped ||= isLast?.([result]) === true;
+      isStopped ||= shouldStopAfter?.([result]) === true;
       showProgress(++done, cases.length);
-      return { one: testCase, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
+      return { testCase, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
     });
     const ran = all.flat();
     const revised = new Set<(typeof ran)[number]>();
     for (const [i, participant] of this.programs.entries()) {
       const outputsByCase = new Map(
-        ran.map(({ one: testCase, outputs }) => [testCase, outputs[i] as CaseOutputs]),
+        ran.map(({ testCase, outputs }) => [testCase, outputs[i] as CaseOutputs]),
       );
       const before = participant.tally;
       const { required } = this.planner.settings;
@@ -151,11 +151,11 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     }
     // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
     await inParallel([...revised], jobs, async (run) => {
-      const collected = await this.collect(run.one, run.plan, run.outputs);
-      if (collected !== null) run.result = await this.group(run.one, collected);
+      const collected = await this.collect(run.testCase, run.plan, run.outputs);
+      if (collected !== null) run.result = await this.group(run.testCase, collected);
     });
     showProgress(cases.length, cases.length);
-    return new Map(ran.map(({ one: testCase, result }) => [testCase, result]));
+    return new Map(ran.map(({ testCase, result }) => [testCase, result]));
   }
 
   /** Runs every program on a case; null after Ctrl-C. */
@@ -200,7 +200,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   /** Repeats a failed case, preferably one in which this program is the odd one. A program is only looked into once. */
   private async lookForDifferingRuns(
     participant: Participant<TCase>,
-    ran: readonly { readonly one: TCase; readonly result: Case }[],
+    ran: readonly { readonly testCase: TCase; readonly result: Case }[],
     outputs: ReadonlyMap<TCase, CaseOutputs>,
   ): Promise<void> {
     const { name, program } = participant;
@@ -210,9 +210,9 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     if (suspect === undefined || participant.differingRuns !== undefined) return;
     participant.differingRuns = await this.lab.findDifferingRuns(
       program,
-      suspect.one,
+      suspect.testCase,
       suspect.result,
-      outputs.get(suspect.one) as CaseOutputs,
+      outputs.get(suspect.testCase) as CaseOutputs,
     );
   }
 

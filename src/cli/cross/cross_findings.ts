@@ -70,7 +70,7 @@ function runToLog<TCase extends NamedCase>(
   const published = cases.find(({ isPublished }) => isPublished);
   const { flags } = splits.find(({ difference }) => isOfPair(difference, from, name)) ?? {};
   if (published === undefined && flags !== undefined) return { name: "", flags };
-  return lab.caseOf((published ?? cases[0]).one);
+  return lab.caseOf((published ?? cases[0]).testCase);
 }
 
 function isOfPair(difference: GroupDifference, ...names: readonly string[]): boolean {
@@ -91,7 +91,7 @@ function differingPairs<TCase extends NamedCase>(
     const hashOf = (name: string) => cross.outputs?.find((output) => output.name === name)?.sha256;
     return cross.differences.map((difference) => ({
       ...difference,
-      one: testCase,
+      testCase,
       peers: cross.groups[0] ?? [],
       hasOtherHash: hashOf(difference.from) !== hashOf(difference.name),
       isPublished: cross.baseline?.provenance === "published",

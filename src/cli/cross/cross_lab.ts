@@ -80,7 +80,7 @@ export interface DifferingPair<TCase> extends Pick<GroupDifference, "from" | "na
 }
 
 export interface DifferingCase<TCase> extends GroupDifference {
-  readonly one: TCase;
+  readonly testCase: TCase;
   readonly hasOtherHash: boolean;
   readonly isPublished: boolean;
 }

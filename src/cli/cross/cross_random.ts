@@ -39,7 +39,7 @@ export async function crossRandomScenarios(
   const schedule = {
     jobs: jobsOf(line),
     interruption,
-    isLast,
+    shouldStopAfter,
     onRow: firstFailureLogger("random"),
   };
   clearOutputs(line);
@@ -88,13 +88,13 @@ export async function crossRandomFlags(
     const batchResults = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
       jobs,
       interruption,
-      isLast,
+      shouldStopAfter,
     });
     for (const [testCase, result] of batchResults) {
       if (isRefusedByAll(result)) refused.push(result);
       else results.set(testCase, result);
     }
-    return !isLast([...batchResults.values()]);
+    return !shouldStopAfter([...batchResults.values()]);
   });
   const cases = await shrinkFailures(examiner, results, async ({ drawn }, fails) =>
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
@@ -113,7 +113,7 @@ export async function crossRandomFlags(
 }
 
 /** If the shell can't start a program, there is no point in trying other flags. */
-function isLast(results: readonly (Case | null)[]): boolean {
+function shouldStopAfter(results: readonly (Case | null)[]): boolean {
   return results.some((result) =>
     result?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),
   );

@@ -26,17 +26,17 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     versions: recordedVersions(lab),
     stepName: "step",
     hasSpecifiedDigests: false,
-    caseOf: ({ one: recordedCase }) => recordedCase,
-    commandOf: (program, { one: recordedCase }, verdict) =>
+    caseOf: ({ recordedCase }) => recordedCase,
+    commandOf: (program, { recordedCase }, verdict) =>
       commandForCase(program, recordedCase)(verdict),
-    collect: (program, { one: recordedCase }) =>
+    collect: (program, { recordedCase }) =>
       collectCase(program, recordedCase, { wantsDigests: ignoresNothing(settings) }),
     decideAll: (program, outputs, before) =>
       decideWithValidInput(program, lab.cases, outputs, before),
-    findDifferingRuns: async (program, { one: recordedCase }, result) =>
+    findDifferingRuns: async (program, { recordedCase }, result) =>
       (await detectNondeterminism(context, program, recordedCase, result)) ?? null,
 
-    async compare({ one: recordedCase }, a, b) {
+    async compare({ recordedCase }, a, b) {
       if (a.sha256 === b.sha256) return null;
       if ([a, b].some((output) => printedHashOf(recordedCase, dumpOf(output)) !== null))
         return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
@@ -64,7 +64,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       return differenceIn({ report, is_swapped: isSwapped });
     },
 
-    async baselineOf({ one: recordedCase }, outputs) {
+    async baselineOf({ recordedCase }, outputs) {
       const isKnown =
         recordedCase.expected ||
         recordedCase.sha256 ||
@@ -97,7 +97,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
         ? "trouble"
         : "failed";
       const unmet =
-        agreeing.length === 0 ? [{ one: { one: recordedCase }, result: { outcome } }] : [];
+        agreeing.length === 0 ? [{ testCase: { recordedCase }, result: { outcome } }] : [];
       for (const advice of context.expectedDumps.adviceOn(unmet)) {
         if (!advised.has(advice)) warn(`assay: ${advice}`);
         advised.add(advice);

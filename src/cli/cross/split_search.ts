@@ -32,13 +32,13 @@ export async function searchSplits(
   const splits: Split[] = [];
   const notes: string[] = [];
   for (const { from, name, cases } of pairs) {
-    const differing = cases.flatMap(({ one: { scenario }, hasOtherHash, digests }) =>
+    const differing = cases.flatMap(({ testCase: { scenario }, hasOtherHash, digests }) =>
       hasOtherHash ? scenario : (endedInStep(scenario, digests?.first_step ?? null, offers) ?? []),
     );
     const split = await findSplit([peerOf(from), peerOf(name)], differing, offers, (shorter) =>
       runner.comparePair({ name: "", scenario: shorter }, from, name),
     );
-    const { step_name } = cases[0].one.scenario.lab;
+    const { step_name } = cases[0].testCase.scenario.lab;
     const mayAddDigests =
       lacks(offers, "digests") && !runner.lab.settings.without.includes("digests");
     const advice = mayAddDigests ? "; --digests in both would" : "";

@@ -27,14 +27,14 @@ export function batchedExaminer(
   const digestChecker = new DigestChecker(direct, stateOracleOf(undefined));
   const local = { ...direct, checker: oracle.checker, digestChecker };
   const [here, remote] = [examinerOf(local), examinerOf(direct)];
-  const undecided = new WeakMap<CaseOutputs, { one: SuiteCase; plan: CasePlan | undefined }>();
+  const undecided = new WeakMap<CaseOutputs, { testCase: SuiteCase; plan: CasePlan | undefined }>();
   let isDirect = false;
   return {
     examination: () => (isDirect ? direct : local),
     async run(testCase, plan) {
       if (isDirect) return remote.run(testCase, plan);
       const run = await here.run(testCase, plan);
-      undecided.set(run.outputs, { one: testCase, plan });
+      undecided.set(run.outputs, { testCase, plan });
       return run;
     },
     diagnose: (...args) => (isDirect ? remote : here).diagnose(...args),
@@ -42,7 +42,7 @@ export function batchedExaminer(
       const asked = runs.flatMap(({ outputs }) => {
         const known = undecided.get(outputs);
         undecided.delete(outputs);
-        return known ? { ...known, scenario: known.one.scenario, outputs } : [];
+        return known ? { ...known, scenario: known.testCase.scenario, outputs } : [];
       });
       const confirmed = await oracle.confirm(asked);
       const doubted = new Map(
@@ -52,7 +52,7 @@ export function batchedExaminer(
       return inParallel(runs, jobs, async (run) => {
         const again = doubted.get(run.outputs);
         if (again === undefined) return run;
-        const rerun = interruption?.isOver ? null : await remote.run(again.one, again.plan);
+        const rerun = interruption?.isOver ? null : await remote.run(again.testCase, again.plan);
         if (!interruption?.isOver) return rerun;
         // Only the oracle can pass a case, but a report should still show what failed here.
         return isBad(decideCase(run.outputs).outcome) ? run : null;

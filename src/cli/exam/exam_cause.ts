@@ -47,8 +47,8 @@ export async function findCause(
   const { lab } = context;
   // Every hypothesis would have to simulate the large run.
   const scenarioResults = results
-    .filter(({ one: testCase, result }) => !testCase.is_large || result.outcome !== "passed")
-    .map(({ one: { scenario, part }, result }) => ({ scenario, result, part }));
+    .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
+    .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
   const cause = await chooseCause(lab, scenarioResults, inquiryOf(context, results));
   return membersOfCause(
     lab,
@@ -105,7 +105,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
 
 /** The failed runs with their known results, so that they needn't run again. */
 function wrongRunsIn(results: Results): WrongRun[] {
-  return results.flatMap(({ one: { scenario }, result }) => {
+  return results.flatMap(({ testCase: { scenario }, result }) => {
     const { outcome, seconds } = result;
     const isShort = (seconds ?? 0) < MAX_RERUN_SECONDS;
     if (!isFailure(outcome) || !isShort) return [];
@@ -119,7 +119,7 @@ async function differingRunsIn(
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const sorted = results
-    .map(({ one: { scenario }, result }) => ({ scenario, ...result }))
+    .map(({ testCase: { scenario }, result }) => ({ scenario, ...result }))
     .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (interruption.isOver) return null;
   const suspect = sorted.find(mayBeUninitialised);

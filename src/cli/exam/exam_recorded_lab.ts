@@ -71,10 +71,10 @@ export async function examRecordedLab(
     suite,
     cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
     leftOut: lab.leftOut,
-    plannerFor: async (selected) => ownLabPlanner(selected, programSettings),
-    commandOf: (program, { one: recordedCase }) => createProgram(program).dumpCommand(recordedCase),
+    createPlanner: async (selected) => ownLabPlanner(selected, programSettings),
+    commandOf: (program, { recordedCase }) => createProgram(program).dumpCommand(recordedCase),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
-    async examinersOf(programs) {
+    async createExaminers(programs) {
       if (
         expectedDumps.reference === null &&
         lab.manifest === null &&
@@ -217,7 +217,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     );
   }
 
-  async run({ one: recordedCase }: FolderCase): Promise<CaseRun> {
+  async run({ recordedCase }: FolderCase): Promise<CaseRun> {
     const commandFor = commandForCase(this.program, recordedCase);
     try {
       const expected = recordedCase.isRejected ? null : await this.expectedOf(recordedCase);
@@ -251,16 +251,16 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
     if (interruption.isOver) return { ...facts, folder: folder(false) };
     if (failed === undefined) {
-      const suspect = results.find(({ result }) => mayBeUninitialised(result))?.one;
+      const suspect = results.find(({ result }) => mayBeUninitialised(result))?.testCase;
       const uninitialised =
-        suspect && (await findUninitialisedMemoryOf(context, program, suspect.one));
+        suspect && (await findUninitialisedMemoryOf(context, program, suspect.recordedCase));
       return {
         ...facts,
         folder: folder(false),
         ...(uninitialised && { differing_runs: uninitialised }),
       };
     }
-    const { one: recordedCase } = failed.one;
+    const { recordedCase } = failed.testCase;
     const nondeterminism = await detectNondeterminism(
       context,
       program,

@@ -56,11 +56,11 @@ export async function simulatedExam(
     suite,
     cases,
     large: asked ? undefined : large,
-    plannerFor: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
+    createPlanner: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
-    async examinersOf(programs, interruption) {
+    async createExaminers(programs, interruption) {
       const checker = await checkerOf(line);
       const oracle = await batchOracleOf(line, lab);
       const jobs = jobsOf(line);
@@ -72,7 +72,7 @@ export async function simulatedExam(
           async conclude(results, _, tally) {
             const findings = findingsOfCases(
               lab,
-              results.map(({ one: testCase, result }) => [testCase, result]),
+              results.map(({ testCase, result }) => [testCase, result]),
               tally.opening,
             );
             const context = {
@@ -93,7 +93,7 @@ export async function simulatedExam(
               await requestSuite(lab, auto, casesInSuite, settings),
               tally.opening,
             );
-            const ran = results.map(({ one: testCase }) => testCase);
+            const ran = results.map(({ testCase }) => testCase);
             const scored = suiteOfChoice(
               auto,
               [...new Set([...whole.keys(), ...ran])],

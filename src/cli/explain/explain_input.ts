@@ -6,7 +6,7 @@ import type { ExplainOracle } from "../oracles/explain_oracle.ts";
 export interface ExplainInput {
   readonly lab: Lab;
   /** A scenario to look at beside the suites, because the user says that the program fails it. */
-  readonly own: Scenario | null;
+  readonly userScenario: Scenario | null;
   readonly examination: Examination;
   readonly oracle: ExplainOracle;
   readonly jobs: number;

@@ -8,7 +8,7 @@ import { hasExpectedEvents } from "./observed_runs.ts";
 
 /** The user's scenario, if the program is wrong in it and no suite has it. */
 export async function failingUserScenario(
-  { own: userScenario, jobs }: ExplainInput,
+  { userScenario, jobs }: ExplainInput,
   observer: ProgramObserver,
 ): Promise<Scenario[]> {
   if (userScenario === null || observer.fullObservation(userScenario) !== null) return [];

@@ -40,7 +40,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
   const walk = new DumpWalk(layout, dump).withInstances().withValues();
   try {
     while (spans.length < LIMITS.exported_fields && walk.next()) {
-      const { found: parsedField } = walk;
+      const { parsedField } = walk;
       const { start, end } = parsedField;
       const span = {
         start,

@@ -48,13 +48,13 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
 
   /** Notes on failures that may be due to the recording, not to the program. */
   adviceOn(
-    results: readonly { one: { one: RecordedCase }; result: { outcome: string } }[],
+    results: readonly { testCase: { recordedCase: RecordedCase }; result: { outcome: string } }[],
   ): string[] {
     const folder = isServedLab(this.folder) ? `./${this.lab.id}` : this.folder;
     return adviceOnRules(
       this.manifest,
       folder,
-      results.map(({ one: { one: recordedCase }, result }) => ({ one: recordedCase, result })),
+      results.map(({ testCase: { recordedCase }, result }) => ({ testCase: recordedCase, result })),
     );
   }
 

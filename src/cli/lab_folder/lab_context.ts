@@ -140,11 +140,11 @@ export async function readLabContext(
 /** A case with the name by which it is selected and reported: `orchard/spring`. */
 export interface FolderCase {
   readonly name: string;
-  readonly one: RecordedCase;
+  readonly recordedCase: RecordedCase;
 }
 
 export function folderCase({ id }: RecordedLab, testCase: RecordedCase): FolderCase {
-  return { name: `${id}/${testCase.name}`, one: testCase };
+  return { name: `${id}/${testCase.name}`, recordedCase: testCase };
 }
 
 /** A case that isn't in the lab. */

@@ -35,7 +35,7 @@ export class ProgramObserver {
   readonly run: Set<string>;
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
-  private readonly seen = new Map<string, StoredObservation>();
+  private readonly outputsByFlags = new Map<string, StoredObservation>();
   private readonly collector: OutputCollector;
   private readonly timeouts = new TimeoutLimit();
   /** The program isn't asked again for what it lacks. */
@@ -56,7 +56,7 @@ export class ProgramObserver {
   }
 
   get observations(): readonly Observation[] {
-    return [...this.seen.values()].map(({ printed: _, ...runOutput }) => runOutput);
+    return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
   /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
@@ -66,17 +66,17 @@ export class ProgramObserver {
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
   fullObservation({ flags }: Scenario): Observation | null {
-    const { printed = null, ...runOutput } = this.seen.get(flags) ?? {};
+    const { printed = null, ...runOutput } = this.outputsByFlags.get(flags) ?? {};
     return "scenario" in runOutput ? { ...runOutput, digests: printed } : null;
   }
 
   /** Runs the program on the scenarios that have no observation yet. Interrupted runs are discarded. */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
-    const fresh = scenarios.filter((scenario) => !this.seen.has(scenario.flags));
+    const fresh = scenarios.filter((scenario) => !this.outputsByFlags.has(scenario.flags));
     await inParallel(fresh, jobs, async (scenario) => {
       const runOutput =
         this.isOver() || this.timeouts.isReached ? null : await this.runScenario(scenario);
-      if (runOutput !== null && !this.isOver()) this.seen.set(scenario.flags, runOutput);
+      if (runOutput !== null && !this.isOver()) this.outputsByFlags.set(scenario.flags, runOutput);
     });
   }
 
@@ -84,10 +84,10 @@ export class ProgramObserver {
   includeDigests(scenarios: readonly Scenario[]): boolean {
     let hasShown = false;
     for (const { flags } of scenarios) {
-      const runOutput = this.seen.get(flags);
+      const runOutput = this.outputsByFlags.get(flags);
       if (runOutput === undefined || runOutput.printed === null || runOutput.digests !== null)
         continue;
-      this.seen.set(flags, { ...runOutput, digests: runOutput.printed });
+      this.outputsByFlags.set(flags, { ...runOutput, digests: runOutput.printed });
       hasShown = true;
     }
     return hasShown;

@@ -45,7 +45,7 @@ export async function examOfRuns(
   const failingFlags: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
-    const { one: testCase, result } = await smallestCase(plan, examined, program, group, tally);
+    const { testCase, result } = await smallestCase(plan, examined, program, group, tally);
     const { flags } = testCase;
     // Two groups may shrink to the same flags.
     if (failingFlags.some((known) => known.flags === flags)) continue;
@@ -86,9 +86,9 @@ async function smallestCase(
   const { lab } = plan.context;
   const testCase = caseOfFlags(flagText(await smallestFlags(plan, program, group, traits)), lab);
   const result = await examined.examine(testCase, traits);
-  if (!plan.isInterrupted()) return { one: testCase, result };
+  if (!plan.isInterrupted()) return { testCase, result };
   const first = caseOfFlags(flagText(group.flags), lab);
-  return { one: first, result: examined.caseOf(first, group.outputs, traits) };
+  return { testCase: first, result: examined.caseOf(first, group.outputs, traits) };
 }
 
 function smallestFlags(

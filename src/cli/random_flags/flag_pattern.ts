@@ -55,8 +55,8 @@ export function readPattern(args: readonly string[]): FlagPattern {
       bracket = typed;
       text = text.slice(1);
     }
-    const isLast = bracket !== null && text.endsWith("]");
-    if (isLast) text = text.slice(0, -1);
+    const shouldStopAfter = bracket !== null && text.endsWith("]");
+    if (shouldStopAfter) text = text.slice(0, -1);
     if (text !== "" || bracket === null) {
       const word = readWord(text);
       const isInside = bracket !== null && !isFirst;
@@ -64,7 +64,7 @@ export function readPattern(args: readonly string[]): FlagPattern {
       if (isInside || isValue) groups.at(-1)?.words.push(word);
       else groups.push({ words: [word], isOptional: bracket !== null });
     }
-    if (isLast) bracket = null;
+    if (shouldStopAfter) bracket = null;
   }
   if (bracket !== null) throw new UsageError(`${bracket} has no end; expected [--flag VALUE]`);
   if (!groups.some(({ words, isOptional }) => isOptional || words.some(varies))) {

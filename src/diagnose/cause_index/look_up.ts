@@ -115,7 +115,7 @@ async function readCauses(
 }
 
 function matches<T>([tried, leftOut]: SearchExtent, matching: readonly T[]): Matches<T> {
-  return { found: matching, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
+  return { matching, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
 }
 
 /** Memory budget for recently used finished runs. */

@@ -50,7 +50,7 @@ export interface SkippedSearch {
 
 /** The causes of one kind that reproduce a submission, the likeliest first, with what the search tried and skipped. */
 export interface Matches<T> {
-  readonly found: readonly T[];
+  readonly matching: readonly T[];
   readonly tried: number;
   readonly leftOut: readonly SkippedSearch[];
 }

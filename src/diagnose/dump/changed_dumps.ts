@@ -43,7 +43,7 @@ export class ChangedDumps {
     const matching: Hypothesis[] = [];
     let tried = 0;
     const stopEarly = (what: "every-change" | "more-changes", why: SkippedSearch["why"]) => {
-      return { found: matching, tried, leftOut: [{ what, why }] };
+      return { matching, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
     if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
@@ -68,7 +68,7 @@ export class ChangedDumps {
       }
       tried += change.changes;
     }
-    return { found: matching, tried, leftOut: [] };
+    return { matching, tried, leftOut: [] };
   }
 
   /** The hash of the wrong dump that a change gives; null if it gives none. */

@@ -289,7 +289,7 @@ class DumpDiagnoser {
     const isChance = ({ support }: Finding) =>
       this.hasTriedAllSteps &&
       support.kind === "other-steps" &&
-      !support.found.some((step) => step === -1 || step === support.total - 1);
+      !support.matches.some((step) => step === -1 || step === support.total - 1);
     return [...findings.filter((finding) => !isChance(finding)), ...findings.filter(isChance)];
   }
 
@@ -325,7 +325,7 @@ class DumpDiagnoser {
     await this.recogniseByHash();
     const otherScenarios = this.recordSearch("scenarios", await causes.scenarios());
     if (otherScenarios.length > 0)
-      this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found: otherScenarios });
+      this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", matches: otherScenarios });
     this.addStepMatches(await causes.nearSteps());
     this.hasTriedAllSteps = this.bugMatches.length === 0;
     if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
@@ -337,7 +337,7 @@ class DumpDiagnoser {
   private recordSearch<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
     this.tried[kind] += matches.tried;
     for (const skipped of matches.leftOut) this.leftOut.add(skipped);
-    return matches.found;
+    return matches.matching;
   }
 
   private async matchesSubmission(matcher: SubmissionMatcher, bytes: Uint8Array): Promise<boolean> {
@@ -431,7 +431,7 @@ class DumpDiagnoser {
     const { steps: total, after } = this.expected.scenario;
     this.addMatch([WRONG_STEP], {
       kind: "other-steps",
-      found: matchingSteps,
+      matches: matchingSteps,
       asked: after ?? total - 1,
       total,
     });
@@ -463,16 +463,16 @@ class DumpDiagnoser {
     if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
     const { field_map } = this.lab;
     const scorer = new DumpScorer(field_map, this.expected.dump, bytes);
-    const scored: { suspect: SuspectDump; found: PartialMatch }[] = [];
+    const scored: { suspect: SuspectDump; partialMatch: PartialMatch }[] = [];
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
       const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
       const partialMatch = scorer.score(map, suspect.bytes);
-      if (partialMatch !== null) scored.push({ suspect, found: partialMatch });
+      if (partialMatch !== null) scored.push({ suspect, partialMatch });
     }
-    scored.sort((a, b) => a.found.differing - b.found.differing);
+    scored.sort((a, b) => a.partialMatch.differing - b.partialMatch.differing);
     // Only keep the best variant of each bug.
     const best = new Map(
       scored.toReversed().map((candidate) => [candidate.suspect.bugs[0], candidate]),
@@ -480,7 +480,7 @@ class DumpDiagnoser {
     return scored
       .filter((candidate) => best.get(candidate.suspect.bugs[0]) === candidate)
       .slice(0, LIMITS.consistent_findings)
-      .map(({ suspect, found: partialMatch }) => partialFinding(suspect.bugs, partialMatch));
+      .map(({ suspect, partialMatch }) => partialFinding(suspect.bugs, partialMatch));
   }
 
   /** Findings from the pattern of the differences and from the runbook. */

@@ -38,24 +38,24 @@ export function searchCauses(
       if (isFound) matching.push(suspect);
       previous = suspect.bytes;
     }
-    return { found: matching, tried: all.length, leftOut };
+    return { matching, tried: all.length, leftOut };
   }
   async function steps(work: Work<SuspectGroup<StepDump>>): Promise<Matches<number>> {
     const states = await matches(work);
-    return { ...states, found: states.found.map(({ step }) => step) };
+    return { ...states, matching: states.matching.map(({ step }) => step) };
   }
   return {
     async bugs() {
       const kinds = [await matches(suspects.encodings()), await matches(suspects.protocols())];
       return {
-        found: kinds.flatMap(({ found: matching }) => matching.flatMap(({ bugs }) => bugs)),
+        matching: kinds.flatMap(({ matching }) => matching.flatMap(({ bugs }) => bugs)),
         tried: suspects.triedBugs.size,
         leftOut: kinds.flatMap(({ leftOut }) => leftOut),
       };
     },
     async scenarios() {
       const others = await matches(suspects.relatedDumps());
-      return { ...others, found: others.found.map(({ bytes: _, ...other }) => other) };
+      return { ...others, matching: others.matching.map(({ bytes: _, ...other }) => other) };
     },
     nearSteps: () => steps(suspects.neighbours()),
     allSteps: () => steps(suspects.states()),

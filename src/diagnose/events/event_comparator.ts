@@ -258,7 +258,7 @@ export class EventComparator {
       return readPrintedEvent(this.lab, text);
     } catch (error) {
       if (error instanceof LineParseError)
-        throw this.submitted.malformed(error.found, error.expected);
+        throw this.submitted.malformed(error.problem, error.expected);
       throw error;
     }
   }

@@ -26,8 +26,8 @@ export interface Reaction {
 export interface DifferingValue {
   readonly node: number;
   readonly name: string;
-  readonly one: ScopeValue;
-  readonly other: ScopeValue;
+  readonly first: ScopeValue;
+  readonly second: ScopeValue;
 }
 
 /** The current values of all nodes in a run. */
@@ -48,9 +48,9 @@ export function differingValues(
   rightNodes: readonly NodeValues[],
 ): DifferingValue[] {
   return leftNodes.flatMap((values, node) =>
-    Object.entries(values).flatMap(([name, left]) => {
-      const right = rightNodes[node]?.[name] ?? left;
-      return left === right ? [] : [{ node, name, one: shown(left), other: shown(right) }];
+    Object.entries(values).flatMap(([name, first]) => {
+      const second = rightNodes[node]?.[name] ?? first;
+      return first === second ? [] : [{ node, name, first: shown(first), second: shown(second) }];
     }),
   );
 }

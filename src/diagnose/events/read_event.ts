@@ -6,13 +6,13 @@ import { type EventRecord, MESSAGE_EVENT_KINDS } from "./event_lines.ts";
 
 /** An invalid line in an event log. The message completes a sentence that begins with the line's number. */
 export class LineParseError extends Error {
-  readonly found: string;
+  readonly problem: string;
   readonly expected: string;
 
   constructor(problem: string, expected: string) {
     super(`${problem}; expected ${expected}`);
     this.name = "LineParseError";
-    this.found = problem;
+    this.problem = problem;
     this.expected = expected;
   }
 }

@@ -150,7 +150,7 @@ function differingReaction(
 function fieldsOf(values: readonly DifferingValue[]): DifferingField[] {
   return values
     .slice(0, LIMITS.shown_members)
-    .map(({ node, name, one: expected, other: actual }) => ({ node, name, expected, actual }));
+    .map(({ node, name, first: expected, second: actual }) => ({ node, name, expected, actual }));
 }
 
 /** Finds differences that no column shows, such as the contents of a log. */

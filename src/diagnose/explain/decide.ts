@@ -15,7 +15,7 @@ export interface DecidingScenario {
 
 export interface DecidingOptions {
   /** The flags of scenarios that were already run. */
-  readonly seen: ReadonlySet<string>;
+  readonly observedIds: ReadonlySet<string>;
   /** Whether the program reveals every state, or only the final dump. */
   readonly of: "states" | "end";
   /** The maximum number of messages and steps of the scenario. */
@@ -31,7 +31,7 @@ const DEFAULT_WORK = 30_000;
 export async function findDecidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
-  { seen: observedIds, of, work = DEFAULT_WORK }: DecidingOptions,
+  { observedIds, of, work = DEFAULT_WORK }: DecidingOptions,
   runContext?: RunContext,
 ): Promise<DecidingScenario | null> {
   const { lab } = runs;

@@ -103,9 +103,12 @@ class Confirmation {
       const key = JSON.stringify([candidates.map(candidateKey), equivalents, of]);
       const deciding = inseparable.has(key)
         ? null
-        : await distinguishEquivalents(runs, diagnosis, { seen: asked, of }, runContext);
+        : await distinguishEquivalents(runs, diagnosis, { observedIds: asked, of }, runContext);
       if (deciding === null) inseparable.add(key);
-      const drawn = await freshScenarios(this.seen, candidates, runs, { asked, runContext });
+      const drawn = await freshScenarios(this.currentEvidence, candidates, runs, {
+        asked,
+        runContext,
+      });
       const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;
       for (const { flags } of fresh) asked.add(flags);
@@ -115,12 +118,12 @@ class Confirmation {
     return diagnosis;
   }
 
-  private get seen(): Evidence {
+  private get currentEvidence(): Evidence {
     return { ...this.evidence, cases: [...this.cases.values()] };
   }
 
   private async diagnose(): Promise<EvidenceDiagnosis | null> {
-    this.latest = await checkProgram(this.seen, this.options);
+    this.latest = await checkProgram(this.currentEvidence, this.options);
     return this.latest;
   }
 
@@ -129,7 +132,7 @@ class Confirmation {
     const observations = await this.program.observe(scenarios);
     for (const runOutput of observations) {
       const { flags } = runOutput.scenario;
-      const { seen: caseEvidence, work } = await this.checker.of(runOutput);
+      const { caseEvidence, work } = await this.checker.of(runOutput);
       const earlier = this.cases.get(flags);
       if (earlier !== undefined) inheritMatches(this.options.memory, earlier, caseEvidence);
       if (work > 0) cacheWorkOfCorrectRun(caseEvidence.scenario, work);

@@ -23,7 +23,7 @@ export interface Observation {
 export interface CheckedObservation {
   readonly observation: Observation;
   /** The observation as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
-  readonly seen: CaseEvidence;
+  readonly caseEvidence: CaseEvidence;
   readonly isWrong: boolean;
   /** The first step with a wrong digest; null if the digests are correct or unknown. */
   readonly first_wrong_step: number | null;
@@ -91,7 +91,7 @@ export class ObservationChecker {
     const wrong = states.find(({ agrees }) => !agrees);
     return {
       observation,
-      seen: { scenario, final, digestsHash, states, events },
+      caseEvidence: { scenario, final, digestsHash, states, events },
       isWrong: wrong !== undefined || digestsHash?.agrees === false || final?.agrees === false,
       first_wrong_step: wrong?.step ?? null,
       work: expected.work,
@@ -162,7 +162,7 @@ export class ObservationChecker {
 const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
 
 export function evidenceOf(lab: Lab, observed: readonly CheckedObservation[]): Evidence {
-  return { lab, cases: observed.map(({ seen: caseEvidence }) => caseEvidence).filter(hasAnyHash) };
+  return { lab, cases: observed.map(({ caseEvidence }) => caseEvidence).filter(hasAnyHash) };
 }
 
 function hasAnyHash({ final, digestsHash, states }: CaseEvidence): boolean {

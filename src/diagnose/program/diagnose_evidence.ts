@@ -41,7 +41,7 @@ export async function diagnoseEvidence(
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis> {
   const {
-    found: reproducing,
+    reproducing,
     on: evidence,
     tried,
     left_out,
@@ -51,7 +51,7 @@ export async function diagnoseEvidence(
   const observedRuns = allRunsOf(all);
   const classes = groupHypotheses(reproducing);
   if (messages === "other")
-    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen: observedRuns });
+    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, observedRuns });
   const candidates = classes.map((equivalenceClass): Candidate => {
     const variant = reproducing.find(
       ({ changes, bugs }) => changes === 0 && bugs[0] === equivalenceClass.bugs[0],
@@ -96,8 +96,8 @@ async function stateOnlyDiagnosis(
   {
     tried,
     left_out,
-    seen: observedRuns,
-  }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: readonly CaseEvidence[] },
+    observedRuns,
+  }: Pick<Reproduction, "tried" | "left_out"> & { readonly observedRuns: readonly CaseEvidence[] },
 ): Promise<EvidenceDiagnosis> {
   const named = classes.filter(({ bugs }) => bugs.length > 0);
   return {
@@ -123,7 +123,7 @@ function findingsOf(
   const support = {
     kind: "evidence",
     extent: extentOf(evidence),
-    seen: observedRuns.length,
+    observedCount: observedRuns.length,
     hasShorterRuns,
   } as const;
   return findingsOfClasses(evidence.lab, classes, certainty, support, seenScenarios(evidence));

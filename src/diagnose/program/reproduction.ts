@@ -21,13 +21,13 @@ import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./ev
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
-  readonly found: readonly Hypothesis[];
+  readonly reproducing: readonly Hypothesis[];
   /** The evidence that was checked: all of it, unless the budget ran out. */
   readonly on: Evidence;
   /** The numbers of known bugs and mutations that were tried. */
   readonly tried: { readonly bugs: number; readonly changes: number };
   readonly left_out: readonly SkippedSearch[];
-  /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `found`. */
+  /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `reproducing`. */
   readonly messages: EventsMatch;
   /** Whether mutations were only compared by their final dumps, although the evidence has digests. */
   readonly hasUncheckedDigests?: boolean;
@@ -113,7 +113,7 @@ export function inheritMatches(
 
 /** A case of the evidence, and the work of its correct run. */
 interface CostedCase {
-  readonly seen: CaseEvidence;
+  readonly caseEvidence: CaseEvidence;
   readonly work: number;
 }
 
@@ -150,7 +150,13 @@ async function reproduceByIndex(
     bugs: new Set(bugs.map((hypothesis) => hypothesis.bugs[0])).size,
     changes: changes.reduce((sum, hypothesis) => sum + hypothesis.changes, 0),
   };
-  const answer = { found: certain, on: evidence, tried, left_out: [], messages: "unseen" } as const;
+  const answer = {
+    reproducing: certain,
+    on: evidence,
+    tried,
+    left_out: [],
+    messages: "unseen",
+  } as const;
   if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
   if (runContext?.diagnosis_work === undefined) return null;
   // Without a wrong final dump, only a mutation's recorded outcomes speak for it. That makes it a rival, but no cause by itself.
@@ -159,7 +165,7 @@ async function reproduceByIndex(
     known.size > 0 && (certain.includes(hypothesis) || hypothesis.part.of === "simulation");
   return {
     ...answer,
-    found: hasWrongDump ? fitting : fitting.filter(isRival),
+    reproducing: hasWrongDump ? fitting : fitting.filter(isRival),
     left_out: [{ what: "more-hypotheses", why: "small-budget" }],
     hasUncheckedDigests: hasDigests,
   };
@@ -167,7 +173,7 @@ async function reproduceByIndex(
 
 /** With a small budget nothing is tried, because it takes hundreds of runs. */
 const NOT_TRIED: Omit<Reproduction, "on"> = {
-  found: [],
+  reproducing: [],
   tried: { bugs: 0, changes: 0 },
   messages: "unseen",
   left_out: [{ what: "every-hypothesis", why: "small-budget" }],
@@ -215,9 +221,7 @@ class Reproducer {
       indexed?.flatMap((hypothesis) => (hypothesis.changes === 0 ? hypothesis.bugs : [])),
     );
     let on = this.evidence;
-    const suites = cases.filter(
-      ({ seen: caseEvidence }) => caseEvidence.scenario.listed !== null,
-    ).length;
+    const suites = cases.filter(({ caseEvidence }) => caseEvidence.scenario.listed !== null).length;
     // Most hypotheses are run only on the first case, the cheapest wrong one.
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
@@ -225,8 +229,7 @@ class Reproducer {
       const isExcluded = indexed?.includes(hypothesis) === false && !timers.includes(hypothesis);
       const isIndexedBug = indexed && hypothesis.bugs.some((bug) => indexedBugs.has(bug));
       const isKnown =
-        isIndexedBug &&
-        !cases.some(({ seen: caseEvidence }) => isContradicted(hypothesis, caseEvidence));
+        isIndexedBug && !cases.some(({ caseEvidence }) => isContradicted(hypothesis, caseEvidence));
       const matching = isExcluded
         ? null
         : isKnown
@@ -238,12 +241,12 @@ class Reproducer {
         // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
         const matchesFailedCase = cases
           .slice(0, matching.cases)
-          .some(({ seen: caseEvidence }) => isWrong(caseEvidence));
+          .some(({ caseEvidence }) => isWrong(caseEvidence));
         const isWorthReporting = matchesFailedCase && 2 * matching.cases >= suites;
         if (reproducing.length > 0 || !isWorthReporting) break;
         this.leftOut.push({ what: "more-observations", why: "work-spent" });
         const matchedCases = new Set(
-          cases.slice(0, matching.cases).map(({ seen: caseEvidence }) => caseEvidence),
+          cases.slice(0, matching.cases).map(({ caseEvidence }) => caseEvidence),
         );
         on = { ...on, cases: on.cases.filter((caseEvidence) => matchedCases.has(caseEvidence)) };
       }
@@ -255,10 +258,10 @@ class Reproducer {
     }
     const byEvents = await this.filterByEvents(reproducing, cases);
     // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
-    const listed = byEvents.found.filter((hypothesis) => !timers.includes(hypothesis));
+    const listed = byEvents.reproducing.filter((hypothesis) => !timers.includes(hypothesis));
     return {
       ...byEvents,
-      ...(listed.length > 0 && coversAllSuites(on) && { found: listed }),
+      ...(listed.length > 0 && coversAllSuites(on) && { reproducing: listed }),
       on,
       tried: { bugs: tried.bugs.size, changes: tried.changes },
       left_out: this.leftOut,
@@ -268,14 +271,14 @@ class Reproducer {
   /** Drops the hypotheses that a further run refutes. If the budget doesn't suffice, the result doesn't claim those runs. */
   async narrowByFurtherRuns(reproduction: Reproduction): Promise<Reproduction> {
     const { further = [] } = this.evidence;
-    if (further.length === 0 || reproduction.found.length === 0) return reproduction;
+    if (further.length === 0 || reproduction.reproducing.length === 0) return reproduction;
     const on = { ...reproduction.on, further: [] };
     if (this.runContext?.diagnosis_work !== undefined) return { ...reproduction, on };
     const cases = await this.sortCases(further);
     const reproducing: Hypothesis[] = [];
     const confirmed = new Set<Bug>();
     let isSpent = false;
-    for (const hypothesis of reproduction.found) {
+    for (const hypothesis of reproduction.reproducing) {
       const { changes, bugs } = hypothesis;
       // A mutation that equals a known bug in all suites is only listed beside that bug.
       if (changes > 0 && bugs.some((bug) => confirmed.has(bug))) {
@@ -288,7 +291,7 @@ class Reproducer {
       isSpent ||= matching.cases < cases.length;
       if (changes === 0) for (const bug of bugs) confirmed.add(bug);
     }
-    return { ...reproduction, found: reproducing, ...(isSpent && { on }) };
+    return { ...reproduction, reproducing, ...(isSpent && { on }) };
   }
 
   /** Records a known bug that reproduces all states, if it gives the events too. */
@@ -313,11 +316,10 @@ class Reproducer {
   private async filterByEvents(
     reproducing: readonly Hypothesis[],
     cases: readonly CostedCase[],
-  ): Promise<Pick<Reproduction, "found" | "messages">> {
+  ): Promise<Pick<Reproduction, "reproducing" | "messages">> {
     const listed = cases.filter(hasEvents);
-    if (listed.length === 0 || reproducing.length === 0)
-      return { found: reproducing, messages: "unseen" };
-    const wrong = listed.filter(({ seen: caseEvidence }) => isWrong(caseEvidence));
+    if (listed.length === 0 || reproducing.length === 0) return { reproducing, messages: "unseen" };
+    const wrong = listed.filter(({ caseEvidence }) => isWrong(caseEvidence));
     const matching: Hypothesis[] = [];
     let isSpent = false;
     for (const hypothesis of reproducing) {
@@ -335,9 +337,9 @@ class Reproducer {
       if (remaining.length > 0)
         matching.push(remaining.length < each.length ? only(remaining) : hypothesis);
     }
-    if (matching.length === 0) return { found: reproducing, messages: "other" };
+    if (matching.length === 0) return { reproducing, messages: "other" };
     if (isSpent) this.leftOut.push({ what: "more-events", why: "work-spent" });
-    return { found: matching, messages: isSpent ? "unseen" : "same" };
+    return { reproducing: matching, messages: isSpent ? "unseen" : "same" };
   }
 
   /** Null if the budget is spent before all cases have been compared. */
@@ -346,7 +348,7 @@ class Reproducer {
     cases: readonly CostedCase[],
   ): Promise<boolean | null> {
     for (const costedCase of cases) {
-      const { seen: caseEvidence, work } = costedCase;
+      const { caseEvidence, work } = costedCase;
       if (this.isSkimmed(hypothesis, caseEvidence)) continue;
       const matches = (options: ChangedRunOptions): Promise<boolean> =>
         reproducesEvents(
@@ -391,18 +393,19 @@ class Reproducer {
     const cases: CostedCase[] = [];
     for (const caseEvidence of all) {
       cases.push({
-        seen: caseEvidence,
+        caseEvidence,
         work: await workOfCorrectRun(caseEvidence.scenario, this.runContext),
       });
     }
-    const cost = ({ seen: caseEvidence, work }: CostedCase): number =>
+    const cost = ({ caseEvidence, work }: CostedCase): number =>
       (firstWrong(caseEvidence) === null ? HASHING_COST_FACTOR : 1) * work;
     // Cases that are too expensive to run for every hypothesis come last.
     const isExpensive = (costedCase: CostedCase): boolean => costedCase.work * MIN_RUNS > this.work;
     const rank = (costedCase: CostedCase): number => {
       if (isExpensive(costedCase)) return 4;
       return (
-        (costedCase.seen.scenario.listed === null ? 2 : 0) + (isWrong(costedCase.seen) ? 0 : 1)
+        (costedCase.caseEvidence.scenario.listed === null ? 2 : 0) +
+        (isWrong(costedCase.caseEvidence) ? 0 : 1)
       );
     };
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
@@ -414,12 +417,11 @@ class Reproducer {
     cases: readonly CostedCase[],
     firstPatience = 1,
   ): Promise<HypothesisMatch | null> {
-    if (cases.some(({ seen: caseEvidence }) => isContradicted(hypothesis, caseEvidence)))
-      return null;
+    if (cases.some(({ caseEvidence }) => isContradicted(hypothesis, caseEvidence))) return null;
     let remaining = hypothesis;
     for (const [index, costedCase] of cases.entries()) {
       // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
-      const { listed } = costedCase.seen.scenario;
+      const { listed } = costedCase.caseEvidence.scenario;
       const isPrecomputed = listed !== null && remaining.precomputedOutcome(listed.id) !== null;
       const members = isPrecomputed ? undefined : remaining.members;
       const matching: Hypothesis[] = [];
@@ -428,15 +430,17 @@ class Reproducer {
           return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? firstPatience : HIGH_PATIENCE;
-        const isSkimmed = this.isSkimmed(member, costedCase.seen);
+        const isSkimmed = this.isSkimmed(member, costedCase.caseEvidence);
         const key = `${member.id} ${patience} ${isSkimmed}`;
         const find = () =>
           this.matchesCase(
             member,
-            isSkimmed ? { ...costedCase, seen: onlyFinal(costedCase.seen) } : costedCase,
+            isSkimmed
+              ? { ...costedCase, caseEvidence: onlyFinal(costedCase.caseEvidence) }
+              : costedCase,
             patience,
           );
-        if (await this.memoise(costedCase.seen, key, find)) matching.push(member);
+        if (await this.memoise(costedCase.caseEvidence, key, find)) matching.push(member);
       }
       if (matching.length === 0) return null;
       if (members !== undefined && matching.length < members.each.length)
@@ -448,7 +452,7 @@ class Reproducer {
   /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
   private async matchesCase(
     hypothesis: Hypothesis,
-    { seen: caseEvidence, work }: CostedCase,
+    { caseEvidence, work }: CostedCase,
     patience: number,
   ): Promise<boolean> {
     // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
@@ -456,7 +460,7 @@ class Reproducer {
     if (isLikely) {
       const matches = (options: ChangedRunOptions) =>
         this.matchesPart(hypothesis, caseEvidence, options);
-      return this.matchesLikely(hypothesis, { seen: caseEvidence, work }, matches);
+      return this.matchesLikely(hypothesis, { caseEvidence, work }, matches);
     }
     const first = firstWrong(caseEvidence);
     const options = scaledLimits(work, patience);
@@ -472,7 +476,7 @@ class Reproducer {
    */
   private async matchesLikely(
     hypothesis: Hypothesis,
-    { seen: caseEvidence, work }: CostedCase,
+    { caseEvidence, work }: CostedCase,
     matches: (options: ChangedRunOptions) => Promise<boolean>,
   ): Promise<boolean> {
     if (
@@ -562,7 +566,7 @@ function isContradicted(hypothesis: Hypothesis, caseEvidence: CaseEvidence): boo
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
 
-function hasEvents({ seen: caseEvidence }: CostedCase): boolean {
+function hasEvents({ caseEvidence }: CostedCase): boolean {
   return (caseEvidence.events ?? null) !== null;
 }
 

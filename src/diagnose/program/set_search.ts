@@ -29,7 +29,7 @@ export interface ClosestSet {
   /** How far the set matches in that scenario. */
   readonly agreement: Agreement;
   /** The number of failing scenarios that the set reproduces. */
-  readonly given: number;
+  readonly reproducedCount: number;
   /** The number of failing scenarios in which the set was run. */
   readonly of: number;
 }
@@ -117,7 +117,7 @@ class SetSearch {
   private readonly leftOut: SkippedSearch[] = [];
   private readonly seen = new Set<string>();
   private readonly queue: SearchNode[] = [];
-  private readonly found = new Map<string, SearchNode>();
+  private readonly reproducingSets = new Map<string, SearchNode>();
   private readonly expanded = new Set<string>();
   /** One matcher per case: failing cases first, then by cost. */
   private matchers: readonly CaseMatcher[] = [];
@@ -160,8 +160,10 @@ class SetSearch {
     }
     const minimal = await this.keepMinimalSets();
     for (const node of minimal.length === 1 ? minimal : []) await this.findAlternatives(node);
-    if (this.found.size > 1) await this.keepMinimalSets();
-    const all = [...this.found.values()].filter(({ members }) => members.length === this.size);
+    if (this.reproducingSets.size > 1) await this.keepMinimalSets();
+    const all = [...this.reproducingSets.values()].filter(
+      ({ members }) => members.length === this.size,
+    );
     const sets: FoundSet[] = [];
     for (const { members } of all) sets.push(await this.foundSet(members, all.length === 1));
     if (sets.length === 0 && this.leftOut.length === 0) {
@@ -370,7 +372,7 @@ class SetSearch {
     }
     this.size = Math.min(this.size, members.length);
     const name = nameOfSet(members);
-    if (!this.found.has(name)) this.found.set(name, node);
+    if (!this.reproducingSets.has(name)) this.reproducingSets.set(name, node);
   }
 
   /** Scores a set by the sample. Returns whether it reproduces all of it. */
@@ -393,11 +395,11 @@ class SetSearch {
 
   /** Forgets the sets that are too large or have a change that isn't needed, and returns the others. */
   private async keepMinimalSets(): Promise<readonly SearchNode[]> {
-    for (const [name, node] of this.found) {
-      if (node.members.length > this.size) this.found.delete(name);
-      else if (!(await this.isMinimal(node))) this.found.delete(name);
+    for (const [name, node] of this.reproducingSets) {
+      if (node.members.length > this.size) this.reproducingSets.delete(name);
+      else if (!(await this.isMinimal(node))) this.reproducingSets.delete(name);
     }
-    return [...this.found.values()];
+    return [...this.reproducingSets.values()];
   }
 
   private async isMinimal({ parts }: SearchNode): Promise<boolean> {
@@ -439,7 +441,7 @@ class SetSearch {
       members: best.members,
       scenario,
       agreement: { agreeing, total, step },
-      given: reproducedCount,
+      reproducedCount,
       of: compared.length,
     };
   }

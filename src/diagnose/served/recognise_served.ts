@@ -9,7 +9,7 @@ import type { LabWithSource } from "./lab_source.ts";
 export interface ServedRecognition {
   readonly lab: LabWithSource;
   /** The likeliest case; null if the submission identifies none. */
-  readonly one: RecordedCase | null;
+  readonly testCase: RecordedCase | null;
 }
 
 /**
@@ -40,15 +40,15 @@ export async function recogniseServed(
       lab.source?.lab.suites.some(
         ({ ambiguous }) => former.length > 0 && former.every((id) => ambiguous?.includes(id)),
       );
-    return { lab, one: isAmbiguous ? null : current };
+    return { lab, testCase: isAmbiguous ? null : current };
   }
   const outdated =
     labMatches.find(({ changed }) => changed) ?? labMatches.find(({ former }) => former.length > 0);
-  if (outdated !== undefined) return { lab: outdated.lab, one: outdated.changed ?? null };
+  if (outdated !== undefined) return { lab: outdated.lab, testCase: outdated.changed ?? null };
   if (typeof submission === "string") return null;
   const builtIn = await recogniseLab(submission, registry);
   const lab = builtIn && labs.find(({ source }) => source?.lab.id === builtIn.lab.id);
-  return lab ? { lab, one: await mostSimilarCase(lab, builtIn.original) } : null;
+  return lab ? { lab, testCase: await mostSimilarCase(lab, builtIn.original) } : null;
 }
 
 /** Each dump that is read costs the Worker a subrequest. */
@@ -60,15 +60,15 @@ async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<Reco
       const size = expectationOf(lab, testCase)?.size_bytes;
       return size == null
         ? []
-        : { one: testCase, distance: Math.max(size - dump.length, dump.length - size) };
+        : { testCase, distance: Math.max(size - dump.length, dump.length - size) };
     })
     .sort((a, b) => a.distance - b.distance)
     .slice(0, MAX_COMPARED_CASES);
   const similarity = similarityTo(dump);
-  let best: { one: RecordedCase | null; score: number } = { one: null, score: 0 };
-  for (const { one: testCase } of nearest) {
+  let best: { testCase: RecordedCase | null; score: number } = { testCase: null, score: 0 };
+  for (const { testCase } of nearest) {
     const score = similarity((await readGoldenDump(lab, testCase)).dump);
-    if (score > best.score) best = { one: testCase, score };
+    if (score > best.score) best = { testCase, score };
   }
-  return best.one;
+  return best.testCase;
 }

@@ -41,7 +41,7 @@ export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
   const changes = new ByteChanges(layout);
   changes.addAll();
   addValueChanges(changes);
-  return changes.found;
+  return changes.mutations;
 }
 
 const BITS = [8, 16, 32, 64] as const;

@@ -122,7 +122,7 @@ export function numberOf({ value }: IntegerField<unknown>, from: unknown): numbe
 
 /** Collects the mutations of a layout. */
 export class LayoutMutations {
-  readonly found: ByteChange[] = [];
+  readonly mutations: ByteChange[] = [];
   readonly layout: readonly AnyField[];
 
   constructor(layout: Layout<never>) {
@@ -130,7 +130,7 @@ export class LayoutMutations {
   }
 
   add(id: string, kind: string, sentence: string, layout: readonly AnyField[]): void {
-    this.found.push({ id, kind, sentence, layout });
+    this.mutations.push({ id, kind, sentence, layout });
   }
 
   /** Adds a change of one kind of field that may affect others too. */

@@ -144,7 +144,7 @@ export class Comparer {
    * Finds the lab whose layout describes these files. Returns null if the user supplied a layout,
    * or if the files aren't a lab's dumps.
    */
-  async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
+  async detectLab(dumps: readonly Uint8Array[]): Promise<Lab | null> {
     if (this.layout !== null) return null;
     const { lab } = this;
     if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
@@ -204,7 +204,7 @@ export class Comparer {
     const argumentOf = (file: FileToCompare) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
-    const lab = await this.labOf(dumps);
+    const lab = await this.detectLab(dumps);
     // Identical files match, whatever their format.
     const mustDetectFormat =
       lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
@@ -265,7 +265,7 @@ export class Comparer {
     return { ...labComparison, lab, apart, ignored: ignore ?? [] };
   }
 
-  /** Whether `name` can be ignored in these files. `lab` is the result of {@link labOf}. */
+  /** Whether `name` can be ignored in these files. `lab` is the result of {@link detectLab}. */
   canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
     try {
       parseCompareSettings({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);

@@ -51,7 +51,7 @@ export async function baselineOfPeers(
   comparer: Comparer,
   files: readonly NamedFile[],
 ): Promise<Pick<Cross, "baseline">> {
-  const lab = await comparer.labOf(files.map(({ bytes }) => bytes));
+  const lab = await comparer.detectLab(files.map(({ bytes }) => bytes));
   if (lab === null || comparer.replacementOf(lab) !== null) return {};
   const hashes = await Promise.all(files.map(({ bytes }) => sha256Hex(bytes)));
   const matching = listedScenarios(lab).filter(({ sha256 }) => hashes.includes(sha256));

@@ -163,14 +163,14 @@ type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }
 
 /** Detects a typo among several --only names. Without a layout, the valid names are only known from the files. */
 export class OnlyNameChecker {
-  private readonly given: readonly string[];
+  private readonly requestedNames: readonly string[];
   /** The names not yet found in any file. */
   private absent: readonly string[];
   private hasHiddenDifference = false;
 
   constructor(only: readonly string[], hasLayout: boolean) {
-    this.given = hasLayout || only.length < 2 ? [] : only;
-    this.absent = this.given;
+    this.requestedNames = hasLayout || only.length < 2 ? [] : only;
+    this.absent = this.requestedNames;
   }
 
   /**
@@ -196,7 +196,7 @@ export class OnlyNameChecker {
   /** A name found in no file, provided that some pair matched despite different bytes; otherwise null. */
   get mistyped(): string | null {
     // If no name was found, the files are plain text, and all their lines were compared.
-    const hasNames = this.absent.length < this.given.length;
+    const hasNames = this.absent.length < this.requestedNames.length;
     return this.hasHiddenDifference && hasNames ? (this.absent[0] ?? null) : null;
   }
 }

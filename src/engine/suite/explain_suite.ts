@@ -124,11 +124,11 @@ function findBrokenDump(
       total += size;
       return true;
     })
-    .map((caseResult) => ({ one: caseResult, dump: requestDump(caseResult, context) }));
+    .map((caseResult) => ({ caseResult, dump: requestDump(caseResult, context) }));
   if (context.posted.isPending) return undefined;
   const isUnexcused = ({ invariant }: Violation) =>
     !courseMarkOfInvariant(lab, invariant).course_may_break;
-  return dumps.find(({ dump }) => violationsOf(lab, dump).some(isUnexcused))?.one;
+  return dumps.find(({ dump }) => violationsOf(lab, dump).some(isUnexcused))?.caseResult;
 }
 
 /** The driver for a job. It checks determinism on just one execution, and can't prove a cause. */

@@ -34,9 +34,9 @@ export async function findDivergence(
     : failed.filter((caseResult) => posted.has(requestFor(caseResult, "events")));
   const wrong = (logged.length > 0 ? logged : failed).map((caseResult) => ({
     ...wrongRunOfCase(caseResult.scenario, caseResult.result),
-    one: caseResult,
+    caseResult,
   }));
-  for (const { one: caseResult } of searchedRuns(wrong, runContext)) {
+  for (const { caseResult } of searchedRuns(wrong, runContext)) {
     await addFirstWrongStep(caseResult, caseResult.result, context);
     // The log shows the final dump of whichever case has the clearest divergence.
     if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
@@ -60,7 +60,7 @@ export async function compareHealedDigests(
 
 function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null {
   const start = posted.start(request);
-  return start && asStart(start).kind === "trouble" ? null : posted.bytes(request);
+  return start && asStart(start).kind === "trouble" ? null : posted.requestBytes(request);
 }
 
 export function probeOf(
@@ -118,7 +118,7 @@ export function probeOf(
       // Event logs are large, so a job sends one only once its size is known.
       const start = posted.start(request);
       if (start === undefined || asStart(start).kind === "trouble") return "none";
-      const firstEvent = await posted.finding(request, async (events) => {
+      const firstEvent = await posted.analyseOnce(request, async (events) => {
         const whole = { from: 0, until: scenario.steps, stride: 1 };
         const report = await unlessUnreadable(
           verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
@@ -152,18 +152,21 @@ export async function addFirstWrongStep(
 ): Promise<void> {
   const { listing } = result;
   if (listing?.verdict !== "mismatch" || listing.first_step !== null) return;
-  const digestsCheck = await posted.finding(requestFor(testCase, "digests"), async (digests) => {
-    const whole = { from: 0, until: testCase.scenario.steps, stride: 1 };
-    const checked = await unlessUnreadable(
-      verifyDigests(testCase.scenario, whole, (push) => push(digests), {
-        runContext,
-        diagnoses: false,
-      }),
-    );
-    if (checked === null) return null;
-    const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
-    return { ...locateWrongDigests(checked), extra_lines };
-  });
+  const digestsCheck = await posted.analyseOnce(
+    requestFor(testCase, "digests"),
+    async (digests) => {
+      const whole = { from: 0, until: testCase.scenario.steps, stride: 1 };
+      const checked = await unlessUnreadable(
+        verifyDigests(testCase.scenario, whole, (push) => push(digests), {
+          runContext,
+          diagnoses: false,
+        }),
+      );
+      if (checked === null) return null;
+      const extra_lines = checked.listing.extra_lines - checked.listing.missing_lines;
+      return { ...locateWrongDigests(checked), extra_lines };
+    },
+  );
   if (digestsCheck && !posted.isPending) result.listing = { ...listing, ...digestsCheck };
 }
 

@@ -133,7 +133,7 @@ export class PostedSuite {
    * Returns a full output. If it is missing, instructs the job to upload it, unless that would
    * exceed the request size limit.
    */
-  bytes(request: StartRequest): Uint8Array | null {
+  requestBytes(request: StartRequest): Uint8Array | null {
     const output = this.start(request)?.output;
     if (output && output.head.length === output.size) return output.head;
     if (output === null || !this.isJob) return null;
@@ -148,7 +148,7 @@ export class PostedSuite {
    * Applies `read` to a full output; returns undefined if the output isn't available. Where
    * possible, the result is saved as a note, so that the job uploads the output only once.
    */
-  async finding<Finding>(
+  async analyseOnce<Finding>(
     request: StartRequest,
     read: (bytes: Uint8Array) => Promise<Finding>,
   ): Promise<Finding | undefined> {
@@ -162,7 +162,7 @@ export class PostedSuite {
     }
     const { sends } = this.instructions;
     const isNeededWhole = sends.has(request.name);
-    const bytes = this.bytes(request);
+    const bytes = this.requestBytes(request);
     if (bytes === null) return undefined;
     const finding = await read(bytes);
     const encoded = isNeededWhole || !sends.has(request.name) ? null : formatFinding(finding);
@@ -196,7 +196,7 @@ export class PostedSuite {
    * Runs an expensive comparison once per job, and saves the result as a note. Comparisons beyond
    * the per-request limit are postponed to the next request.
    */
-  async once(
+  async compareOnce(
     request: StartRequest,
     compare: () => Promise<Output | undefined>,
   ): Promise<Output | undefined> {
@@ -209,20 +209,20 @@ export class PostedSuite {
     return output;
   }
 
-  /** For use inside {@link once}: calls `read` if the execution's result has been posted. */
+  /** For use inside {@link compareOnce}: calls `read` if the execution's result has been posted. */
   async withStart(request: StartRequest, read: (start: PostedStart) => Promise<Output>) {
     const start = this.start(request);
     return start === undefined ? PENDING : read(start);
   }
 
-  /** For use inside {@link once}: calls `compare` if the full output has been posted. */
+  /** For use inside {@link compareOnce}: calls `compare` if the full output has been posted. */
   async withBytes(request: StartRequest, compare: (bytes: Uint8Array) => Promise<Output>) {
     const size = this.start(request)?.output?.size ?? null;
     const max = LIMITS.recorded_body_bytes;
     if (size === null)
       return uncheckedOutput("the hash alone can't decide; send the output itself");
     if (size > max) return uncheckedOutput(`the output has more than ${max} bytes; use assay exam`);
-    const bytes = this.results.files.get(request.name) ?? this.bytes(request);
+    const bytes = this.results.files.get(request.name) ?? this.requestBytes(request);
     if (bytes !== null) return compare(bytes);
     return this.instructions.sends.has(request.name) ? PENDING : this.postpone(request);
   }
@@ -248,7 +248,7 @@ export class PostedSuite {
     if (postsParts) this.addToPart(request.name, size);
     // If this request needed files, the next one likely does too.
     else if (files.size > 0 && this.instructions.sends.size < this.maxComparisons)
-      this.bytes(request);
+      this.requestBytes(request);
     return PENDING;
   }
 

@@ -72,23 +72,24 @@ export async function verifyRecordedSuite(
 
   const { verdicts, tally } = decideSuite(outputs, startTally(context));
   const results = all.map((testCase) => ({
-    one: testCase,
+    testCase,
     result: reader.caseOf(testCase, verdicts[testCase.index] as CaseVerdict),
   }));
   const wrong = results.filter(({ result }) => result.report?.verdict === "mismatch");
   const stateOf = ({ index }: SuiteCase) => verdicts[index]?.shownBy;
   const locatable = wrong.filter(
-    ({ one: testCase }) => stateOf(testCase) === "dump" && reader.hasDump(testCase),
+    ({ testCase }) => stateOf(testCase) === "dump" && reader.hasDump(testCase),
   );
-  for (const { one: testCase, result } of locatable.slice(0, located)) {
-    const dump = posted.bytes(reader.stateRequest(testCase, "dump"));
+  for (const { testCase, result } of locatable.slice(0, located)) {
+    const dump = posted.requestBytes(reader.stateRequest(testCase, "dump"));
     if (dump !== null) result.report = await reader.compare(testCase, dump);
   }
   const suspect = results.find(({ result }) => mayBeUninitialised(result));
   // Runs may differ in ignored fields.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const differing =
-    repeats && findDifferingRuns(posted, reader.stateRequest(suspect.one, stateOf(suspect.one)));
+    repeats &&
+    findDifferingRuns(posted, reader.stateRequest(suspect.testCase, stateOf(suspect.testCase)));
   if (posted.isPending) return null;
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
@@ -245,7 +246,7 @@ class CaseReader {
         ...dump,
         isExpected: (await this.compare(testCase, bytes)).verdict === "match",
       });
-      const compared = await posted.once(request, () => posted.withBytes(request, compare));
+      const compared = await posted.compareOnce(request, () => posted.withBytes(request, compare));
       if (compared?.kind !== "given") return compared;
       isExpected = compared.isExpected === true;
     }
@@ -292,7 +293,7 @@ class CaseReader {
     const start = postedExecution && asStart(postedExecution);
     if (start?.kind === "trouble") return readFailedStart(start, "--digests");
     if (listed && start?.sha256 === listed) return digestsByHash(listed, listed);
-    const compared = await posted.once(request, async () => {
+    const compared = await posted.compareOnce(request, async () => {
       const expected = await readGoldenDigests(this.lab, testCase);
       if (expected === null) return undefined;
       return posted.withStart(request, async ({ output, stderr }) => {

@@ -70,7 +70,7 @@ function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): StartRequ
 }
 
 export function decidingDump(posted: PostedSuite, testCase: ScenarioCase): Uint8Array | null {
-  return posted.bytes(decidingRequest(posted, testCase));
+  return posted.requestBytes(decidingRequest(posted, testCase));
 }
 
 /** The size of that dump, without asking for its bytes; null if it is unknown. */
@@ -168,7 +168,7 @@ export class ScenarioReader {
       return readHash(start, testCase.scenario, isCorrect);
     if (start.sha256 === testCase.listed.sha256)
       return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
-    return posted.once(request, () =>
+    return posted.compareOnce(request, () =>
       posted.withBytes(request, (stdout) =>
         readHash({ ...start, stdout }, testCase.scenario, isCorrect),
       ),
@@ -188,7 +188,7 @@ export class ScenarioReader {
     };
     if (!isCut(start) || beginsWrongly(start.stdout)) return compare(start.stdout);
     if (this.form === "exact" || this.form === "awaited") return digestsByHash(expected, sha256);
-    const output = await posted.once(request, () => posted.withBytes(request, compare));
+    const output = await posted.compareOnce(request, () => posted.withBytes(request, compare));
     if (posted.note(request.name) !== undefined)
       this.form = output?.kind === "given" && output.sha256 === sha256 ? "exact" : "other";
     else if (this.form === "unknown") this.form = "awaited";

@@ -113,7 +113,7 @@ function addCaseCause(
 ): [ReportSummary, ReportSummary] {
   const caseSummary = failure ? summaryOf(failure) : EMPTY_SUMMARY;
   if (caseSummary.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
-  if (failure?.report?.files) return [{ ...summary, seen: null }, EMPTY_SUMMARY];
+  if (failure?.report?.files) return [{ ...summary, searchTarget: null }, EMPTY_SUMMARY];
   const isLead =
     summary.wrong === null || isExplained(caseSummary) || isEncodingOrTransport(caseSummary);
   return isLead

@@ -62,7 +62,7 @@ function summarizeExam(
   const summary = withDumpCause(summarizeConclusion(trusted, exam), dumpCause);
   const causes = weakCauses(diagnosis);
   return {
-    summary: causes.length > 0 ? { ...summary, seen: null } : summary,
+    summary: causes.length > 0 ? { ...summary, searchTarget: null } : summary,
     doubtful: { ...EMPTY_SUMMARY, causes, wrong: doubtfulFault },
   };
 }

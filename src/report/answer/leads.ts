@@ -73,7 +73,7 @@ interface LeadRow {
   applies(facts: LeadFacts): boolean;
   /** Whether to skip this row even though it applies, because a later row is more useful. */
   yields?(facts: LeadFacts): boolean;
-  prints(facts: LeadFacts): LeadLayout;
+  arrange(facts: LeadFacts): LeadLayout;
   next(facts: LeadFacts): LeadStep;
   /**
    * False if the finding is a bug under both Assay's rules and the course's. Otherwise
@@ -91,7 +91,7 @@ const LEADS: readonly LeadRow[] = [
     applies: ({ isNondeterministic }) => isNondeterministic,
     // The only causes kept are those visible in a dump, such as unsorted keys. They explain why the
     // output varies.
-    prints: () => ({ first: ["observation", "causes"], later: ["broken"] }),
+    arrange: () => ({ first: ["observation", "causes"], later: ["broken"] }),
     next: () => "find-variation",
     isExcusable: false,
   },
@@ -99,7 +99,7 @@ const LEADS: readonly LeadRow[] = [
     kind: "ignored-flag",
     applies: ({ ignoresFlags }) => ignoresFlags,
     yields: ({ hasOneCause }) => hasOneCause === true,
-    prints: () => ({ first: ["observation"], later: ["broken"] }),
+    arrange: () => ({ first: ["observation"], later: ["broken"] }),
     next: () => "fix",
     isExcusable: false,
   },
@@ -107,7 +107,7 @@ const LEADS: readonly LeadRow[] = [
     kind: "odd-program",
     applies: ({ cross }) => cross?.hasOddLead === true,
     // The odd program's own answer supplies the layout and the next step.
-    prints: () => EMPTY_LAYOUT,
+    arrange: () => EMPTY_LAYOUT,
     next: () => "investigate",
     isExcusable: false,
   },
@@ -116,21 +116,21 @@ const LEADS: readonly LeadRow[] = [
     // The course delivers messages in a different order, so a wrong order only ranks as `event`.
     applies: ({ summary: { wrong } }) =>
       wrong?.is_foundation === true && wrong.section !== FOUNDATIONS.order,
-    prints: () => ({ first: ["divergence"], later: ["pattern", "broken"] }),
+    arrange: () => ({ first: ["divergence"], later: ["pattern", "broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "sure-cause",
     applies: ({ summary: { causes } }) => causes[0] !== undefined && isSure(causes[0]),
-    prints: () => ({ first: ["causes", "pattern"], later: ["broken"] }),
+    arrange: () => ({ first: ["causes", "pattern"], later: ["broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "hash",
     applies: ({ patterns }) => patterns.hash !== undefined,
-    prints: (facts) => layOutPattern(facts, isEncodingOrTransport(facts.summary)),
+    arrange: (facts) => layOutPattern(facts, isEncodingOrTransport(facts.summary)),
     next: () => "fix",
     isExcusable: false,
   },
@@ -138,7 +138,7 @@ const LEADS: readonly LeadRow[] = [
     kind: "catch-up",
     applies: ({ patterns }) => patterns["catch-up"] !== undefined,
     // Show only known bugs. A matching mutation would distract from the catch-up problem.
-    prints: (facts) => layOutPattern(facts, facts.summary.causes[0]?.bug !== null),
+    arrange: (facts) => layOutPattern(facts, facts.summary.causes[0]?.bug !== null),
     next: () => "fix",
     isExcusable: false,
   },
@@ -146,14 +146,14 @@ const LEADS: readonly LeadRow[] = [
     kind: "property",
     applies: ({ patterns }) => patterns.property !== undefined,
     // Show mutations too, since one may reveal how a large number is misread.
-    prints: (facts) => layOutPattern(facts, true),
+    arrange: (facts) => layOutPattern(facts, true),
     next: () => "fix",
     isExcusable: false,
   },
   {
     kind: "likely-cause",
     applies: ({ summary }) => summary.causes.length > 0,
-    prints: layOutLikelyCause,
+    arrange: layOutLikelyCause,
     next: chooseDefaultStep,
     isExcusable: true,
   },
@@ -161,14 +161,14 @@ const LEADS: readonly LeadRow[] = [
     kind: "event",
     applies: ({ summary: { wrong }, cross }) =>
       cross?.hasDifferingLogs ?? (wrong !== null && hasRule(wrong)),
-    prints: () => ({ first: [], later: [...DIVERGENCE_PARTS, "broken"] }),
+    arrange: () => ({ first: [], later: [...DIVERGENCE_PARTS, "broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "invariant",
     applies: ({ broken }) => broken != null,
-    prints: (facts) => ({
+    arrange: (facts) => ({
       first: [],
       later: isStateOfBrokenRun(facts) ? ["broken", ...DIVERGENCE_PARTS] : ["broken"],
     }),
@@ -178,7 +178,7 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "state",
     applies: (facts) => facts.cross?.hasSplit ?? findWrongState(facts) !== null,
-    prints: () => ({ first: [], later: DIVERGENCE_PARTS }),
+    arrange: () => ({ first: [], later: DIVERGENCE_PARTS }),
     next: chooseDefaultStep,
     isExcusable: true,
   },
@@ -197,7 +197,7 @@ export function chooseLead(facts: LeadFacts): Lead {
   const row = LEADS.find(({ applies, yields }) => applies(facts) && !yields?.(facts));
   if (row === undefined)
     return { kind: null, layout: EMPTY_LAYOUT, pattern: null, next: chooseDefaultStep(facts) };
-  const layout = row.prints(facts);
+  const layout = row.arrange(facts);
   const pattern = hasPart(layout, "pattern") ? findBestPattern(facts) : null;
   return { kind: row.kind, layout, pattern, next: row.next(facts) };
 }

@@ -184,7 +184,7 @@ function describeFinding(
   if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
   const text = describeBugsOrMutations(lab, { bugs, changes }, program);
   if (support.kind !== "other-steps") return text;
-  const { found: matchingSteps, asked } = support;
+  const { matches: matchingSteps, asked } = support;
   if (matchingSteps.includes(-1) && asked > 1)
     return {
       ...text,
@@ -323,11 +323,11 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
       return `it begins like every dump of ${other.id}${like ?? ""}`;
     }
     case "other-scenarios": {
-      const matches = support.found.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
+      const matches = support.matches.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
       return `it is correct for ${matches.join("; and for ")}`;
     }
     case "other-steps":
-      return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
+      return `it is the state ${describeSteps(support.matches, lab.step_name, support.total)} of the run`;
     case "final-dumps":
       return `reproduces your final state in all ${support.scenarios} scenarios; its digests were not compared`;
     case "evidence":
@@ -360,7 +360,7 @@ type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
 /** `reproduces your final dumps in 6 scenarios, 5 of them failing`. A program may print more than was compared, such as another hash. */
 function describeExtent(
-  { extent, seen: observedCount, hasShorterRuns }: EvidenceSupport,
+  { extent, observedCount, hasShorterRuns }: EvidenceSupport,
   stepName: string,
 ): string {
   const { scenarios, wrong_scenarios, whole, states, wrong_states } = extent;

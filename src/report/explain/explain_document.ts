@@ -184,7 +184,7 @@ function similarDocument(analysis: ProgramExplanation): ExplainResponse["closest
 
 function closestDocument(
   analysis: ProgramExplanation,
-  { members, scenario, agreement, given: reproducedCount, of }: ClosestSet,
+  { members, scenario, agreement, reproducedCount, of }: ClosestSet,
 ): NonNullable<ExplainResponse["closest"]> {
   const { step_name } = scenario.lab;
   const name = scenario.listed === null ? scenario.flags : `scenario ${scenario.listed.id}`;

@@ -34,7 +34,7 @@ export function summarizeExplanation(
     wrong: report?.faults[0] ?? null,
     rule: report?.rule ?? null,
     causes: causes.length === 0 && partial !== null ? [partial] : causes,
-    seen: status === "unexplained" ? "what your program printed" : null,
+    searchTarget: status === "unexplained" ? "what your program printed" : null,
   };
 }
 

@@ -25,8 +25,8 @@ export interface DiffFinding {
   readonly what: DifferenceKind;
   readonly place: TreePosition;
   /** The expected and the actual node; NONE if that file lacks it. */
-  readonly one: number;
-  readonly other: number;
+  readonly expectedNode: number;
+  readonly actualNode: number;
   /** The offset at which the node belongs in the file that lacks it. */
   readonly at?: number;
   readonly holder?: number | null;
@@ -224,7 +224,7 @@ export class FindingCollector {
   }
 
   private startGroup(finding: DiffFinding): Group {
-    const { what, place, one: expectedNode, other: actualNode, form = null } = finding;
+    const { what, place, expectedNode, actualNode, form = null } = finding;
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const region = finding.region ?? (isStyled ? ("style" as const) : null);
     const about =
@@ -262,8 +262,8 @@ export class FindingCollector {
   }
 
   private stylesOf({
-    one: expectedNode,
-    other: actualNode,
+    expectedNode,
+    actualNode,
     spans,
     region,
     form,
@@ -291,7 +291,7 @@ export class FindingCollector {
   }
 
   private sidesOf(finding: DiffFinding): readonly [DifferenceSide | null, DifferenceSide | null] {
-    const { one: expectedNode, other: actualNode, spans } = finding;
+    const { expectedNode, actualNode, spans } = finding;
     const { expected, actual } = this;
     if (expectedNode === NONE) return [null, this.sideOf(actual, actualNode)];
     if (actualNode === NONE) return [this.sideOf(expected, expectedNode), null];
@@ -324,8 +324,8 @@ export class FindingCollector {
   }
 
   private offsetsOf({
-    one: expectedNode,
-    other: actualNode,
+    expectedNode,
+    actualNode,
     at = 0,
     spans,
   }: DiffFinding): Difference["offsets"] {
@@ -339,7 +339,7 @@ export class FindingCollector {
   /** Whether a later place has the same two values as the first. */
   private hasSameBytes(
     { expected, actual }: Difference,
-    { one: expectedNode, other: actualNode, spans }: DiffFinding,
+    { expectedNode, actualNode, spans }: DiffFinding,
   ): boolean {
     const isSame = (
       tree: Tree,
@@ -362,14 +362,7 @@ export class FindingCollector {
   }
 
   private emit(finding: DiffFinding, ignoredBy: string | null): void {
-    const {
-      what,
-      place,
-      one: expectedNode,
-      other: actualNode,
-      partners = null,
-      from = 0,
-    } = finding;
+    const { what, place, expectedNode, actualNode, partners = null, from = 0 } = finding;
     this.options.each?.({
       what,
       expected: expectedNode,

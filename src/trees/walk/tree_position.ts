@@ -48,8 +48,8 @@ export interface TreePosition {
   readonly depth: number;
   readonly isElement: boolean;
   /** The expected and the actual node; NONE if that file lacks it. */
-  readonly one: number;
-  readonly other: number;
+  readonly expectedNode: number;
+  readonly actualNode: number;
   /** The member that names this element, if there is one. */
   readonly key: string | null;
   /** Whether it is an element of a list that is longer than `maxPaired`. */
@@ -70,8 +70,8 @@ export function memberPosition(
     above,
     depth: above.depth + 1,
     isElement: false,
-    one: expectedNode,
-    other: actualNode,
+    expectedNode,
+    actualNode,
     key: null,
     isTooLong: false,
     step: () => (repeat() === 0 ? { name } : { name, repeat: repeat() }),

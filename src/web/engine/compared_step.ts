@@ -51,7 +51,7 @@ export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownSt
           lab.scope.columns.some((column) => column.name === name) ||
           difference?.fields.some((field) => field.node === node && field.name === name),
       )
-      .map(({ node, name, one: value }) => ({ node, name, value })),
+      .map(({ node, name, first: value }) => ({ node, name, value })),
   });
   return {
     step,

@@ -59,13 +59,15 @@ function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): 
       return [listedMatch(lab, other, bug)];
     }
     case "other-scenarios":
-      return support.found.map(({ what, scenario: other }) => ({
+      return support.matches.map(({ what, scenario: other }) => ({
         subject: subjectOf(other),
         title: what,
         bug: nameOfScenario(other),
       }));
     case "other-steps": {
-      const step = support.found.find((candidate) => candidate >= 0 && candidate < scenario.steps);
+      const step = support.matches.find(
+        (candidate) => candidate >= 0 && candidate < scenario.steps,
+      );
       if (step === undefined) return [];
       const title = `the state after ${scenario.lab.step_name} ${step}`;
       return [{ subject: subjectOf({ ...scenario, after: step }), title, bug: null }];

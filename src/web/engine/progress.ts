@@ -37,7 +37,7 @@ function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
       const reached = walk.step();
       if (reached === "end") return 0;
       if (reached === "pause") slices++;
-      else end = Math.max(end, walk.found.end);
+      else end = Math.max(end, walk.parsedField.end);
     }
   } catch (error) {
     if (error instanceof DumpParseError) return 0;

@@ -49,7 +49,7 @@ async function check(
   // The page takes any 64 hex digits for a hash, before it knows the expected dump.
   const isHexText = typeof submission === "string" && isDumpInHex(submission, expected.dump);
   return checkServed(
-    { origin: location.origin, lab, one: testCase },
+    { origin: location.origin, lab, testCase },
     expected,
     isHexText ? utf8Bytes(submission) : submission,
   );
@@ -65,7 +65,7 @@ export async function recogniseServedRun(input: {
   return (
     recognition && {
       ...defaultSubject(recognition.lab.id),
-      scenario: recognition.one?.name ?? null,
+      scenario: recognition.testCase?.name ?? null,
     }
   );
 }
@@ -98,7 +98,7 @@ export async function recogniseServedSet(input: {
   for (const { name, bytes } of input.files) {
     const named =
       caseOfFile(lab, name) ?? lab.cases.find((candidate) => name === `${candidate.name}.bin`);
-    const testCase = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.one;
+    const testCase = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.testCase;
     if (!testCase || dumps.some(({ scenario }) => scenario === testCase.name))
       return { lab: lab.id, dumps: null };
     const { verdict, actual } = await check(lab, testCase, bytes);

@@ -48,7 +48,7 @@ export function describeChanges({ changes }: StoryEvent, row_name: string): stri
   const perNode = [...Map.groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => ({
     node,
     text: nodeChanges
-      .map(({ name, one: before, other: after }) => `${name} ${before} → ${after}`)
+      .map(({ name, first: before, second: after }) => `${name} ${before} → ${after}`)
       .join(", "),
   }));
   return [...Map.groupBy(perNode, ({ text }) => text)].map(([text, alike]) => {
@@ -100,7 +100,7 @@ export function momentAfterEvent(
     new Map(
       reported
         .flatMap(({ changes }) => changes.filter(({ name }) => name === column))
-        .map(({ node, other }) => [node, String(other)]),
+        .map(({ node, second }) => [node, String(second)]),
     );
   const got = reported.flatMap(({ messages }) =>
     messages.filter(({ kind }) => kind === "delivered"),

@@ -14,7 +14,7 @@ export interface DrawnEvent {
 /** An event of the player: its sentence, its changed fields and its rule. */
 export interface StoryEvent extends DrawnEvent {
   readonly step: number;
-  /** Each field changes from `one` to `other`. Empty in a large cluster. */
+  /** Each field changes from `first` to `second`. Empty in a large cluster. */
   readonly changes: readonly DifferingValue[];
   /** The ids of the log entries that its message is about. */
   readonly entries: readonly string[];

@@ -26,7 +26,7 @@ test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
     if (sha256 === expected.sha256) continue;
     const giving = await dumps.findMatches(sha256, right);
     expect(giving).toMatchObject({ tried: total, leftOut: [] });
-    expect(giving.found.map(({ id }) => id)).toContain(change.id);
+    expect(giving.matching.map(({ id }) => id)).toContain(change.id);
   }
-  expect((await dumps.findMatches("0".repeat(64), right)).found).toEqual([]);
+  expect((await dumps.findMatches("0".repeat(64), right)).matching).toEqual([]);
 });

@@ -41,8 +41,8 @@ describe("a case that is run again", async () => {
     });
     const answerWith = async (cache?: ReproductionCache) => {
       const options = { memory: cache, work };
-      const { found, tried, left_out } = await reproduceEvidence({ lab: kv, cases }, options);
-      return { found: found.map(({ id }) => id), tried, left_out };
+      const { reproducing, tried, left_out } = await reproduceEvidence({ lab: kv, cases }, options);
+      return { reproducing: reproducing.map(({ id }) => id), tried, left_out };
     };
     expect(await answerWith(memory)).toEqual(await answerWith());
   });
@@ -63,6 +63,6 @@ test("a mutation reproduces a new scenario that needs more than the lowest fuel"
   const cases: CaseEvidence[] = [];
   for (const one of [short, long])
     cases.push(caseEvidence(one, await finalHashOf(program(one)), false));
-  const { found } = await reproduceEvidence({ lab: zab, cases }, { indexed: [mutation] });
-  expect(found.map(({ id }) => id)).toEqual([mutation.id]);
+  const { reproducing } = await reproduceEvidence({ lab: zab, cases }, { indexed: [mutation] });
+  expect(reproducing.map(({ id }) => id)).toEqual([mutation.id]);
 });

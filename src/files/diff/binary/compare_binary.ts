@@ -136,7 +136,7 @@ async function compareContents(files: TwoFiles, settings: FormatSettings, shared
           ...shared,
           depth: depth + 1,
         });
-  return { found: binary ?? text, text, binary, doubts };
+  return { comparison: binary ?? text, text, binary, doubts };
 }
 
 /** Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no note: they may apply to the wrapper. */
@@ -302,7 +302,7 @@ class BinaryComparison {
     const { givenAs, ...settings } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
-      const { found: comparison } = await compareContents([bytes, bytes], settings, {
+      const { comparison } = await compareContents([bytes, bytes], settings, {
         ...this.shared,
         isLookup: true,
       });
@@ -412,12 +412,11 @@ class BinaryComparison {
     givenAs: (name: string) => string,
     addParseError: (parseError: FileParseError) => void,
   ): Promise<Diff> {
-    const {
-      found: comparison,
-      text,
-      binary,
-      doubts,
-    } = await compareContents(files, settings, this.shared);
+    const { comparison, text, binary, doubts } = await compareContents(
+      files,
+      settings,
+      this.shared,
+    );
     // In an archive, a name that one entry lacks may be meant for another.
     const notes =
       this.wrapped === "file"

@@ -11,20 +11,21 @@ const MAX_GUESSES = 4;
 
 /** Collects the first guesses without which an ignored difference in protobuf would count. */
 export class ProtobufGuesses {
-  private readonly found = new Map<string, Guess>();
+  private readonly guessesByKey = new Map<string, Guess>();
   /** Saves building the path for each element of a list. */
   private readonly seen = new Set<PathPattern>();
 
   get list(): Guess[] {
-    return [...this.found.values()];
+    return [...this.guessesByKey.values()];
   }
 
   add(guess: Guess): void {
-    if (this.found.size < MAX_GUESSES) this.found.set(guess.is + pathText(guess.path), guess);
+    if (this.guessesByKey.size < MAX_GUESSES)
+      this.guessesByKey.set(guess.is + pathText(guess.path), guess);
   }
 
   take({ what, form, ignoredBy, place }: DiffEvent, expected: BinaryTree): void {
-    if (ignoredBy === null || this.found.size === MAX_GUESSES) return;
+    if (ignoredBy === null || this.guessesByKey.size === MAX_GUESSES) return;
     if (ignoredBy === "--tolerance") this.addAt(place, "float");
     else if (form !== null && (what === "missing" || what === "added"))
       this.addAt(place, "default");
@@ -35,7 +36,7 @@ export class ProtobufGuesses {
         expected.shape(node) === "record" &&
         ((expected.bytes[expected.start(node)] as number) & 7) === LEN;
       let around = what === "moved" ? place : place.above;
-      while (around?.above && !isMessage(around.one)) around = around.above;
+      while (around?.above && !isMessage(around.expectedNode)) around = around.above;
       if (around?.above) this.addAt(around, "message");
     }
   }

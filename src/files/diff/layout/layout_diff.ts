@@ -53,7 +53,7 @@ class LayoutDiff {
   private readonly expected: LayoutTree;
   private readonly actual: LayoutTree;
   private readonly namesElements: boolean;
-  private readonly found: LayoutDifferences;
+  private readonly differences: LayoutDifferences;
   /** The pending run of missing or added elements, which the next difference may extend. */
   private unmatched: UnmatchedRun | null = null;
   /** The lists in another order, by their places. */
@@ -65,13 +65,13 @@ class LayoutDiff {
     const hidden = rowsOf(excused);
     this.expected = new LayoutTree(expected, hidden[0]);
     this.actual = new LayoutTree(actual, hidden[1]);
-    this.found = new LayoutDifferences(expected, actual);
+    this.differences = new LayoutDifferences(expected, actual);
     this.namesElements = expected.kinds.selection.root.namesElements;
     for (const difference of excused) this.excuse(difference);
   }
 
   *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
-    const { expected, actual, found: differences } = this;
+    const { expected, actual, differences } = this;
     // A server lacks the memory to search long lists for inserted or moved elements.
     const isServed = expected.fields.kinds.layout.max_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
@@ -106,10 +106,10 @@ class LayoutDiff {
       this.flush();
       this.replaced = leftOut;
       const [expectedRows, actualRows] = [
-        this.expected.rows(leftOut.one),
-        this.actual.rows(leftOut.other),
+        this.expected.rows(leftOut.expectedNode),
+        this.actual.rows(leftOut.actualNode),
       ];
-      this.found.ignore(this.ancestorsOf(leftOut), expectedRows, actualRows);
+      this.differences.ignore(this.ancestorsOf(leftOut), expectedRows, actualRows);
     } else if (isUnmatched) this.takeUnmatched(event);
     else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(event);
     else if (what === "moved") {
@@ -121,16 +121,19 @@ class LayoutDiff {
 
   /** The outermost position, at or above `place`, that a rule for specific elements excludes in both dumps; null if there is none. */
   private leftOutAround(place: TreePosition): TreePosition | null {
-    const { expected, actual } = this.found;
+    const { expected, actual } = this.differences;
     let outermost: TreePosition | null = null;
     for (let at = place; at.above !== null; at = at.above) {
-      if (at.one === NONE || at.other === NONE) continue;
-      const [expectedRows, actualRows] = [this.expected.rows(at.one), this.actual.rows(at.other)];
+      if (at.expectedNode === NONE || at.actualNode === NONE) continue;
+      const [expectedRows, actualRows] = [
+        this.expected.rows(at.expectedNode),
+        this.actual.rows(at.actualNode),
+      ];
       const [kind, otherKind] = [expected.kind(expectedRows[0]), actual.kind(actualRows[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
       // The rule may exclude only a list's first element, not the whole list.
       if (
-        at.one < 0 &&
+        at.expectedNode < 0 &&
         (at !== place ||
           hasComparedField(expected, expectedRows) ||
           hasComparedField(actual, actualRows))
@@ -142,20 +145,20 @@ class LayoutDiff {
   }
 
   private takePair(place: TreePosition, ignoredBy: string | null): void {
-    const { expected, actual } = this.found;
-    const expectedRows = this.expected.rows(place.one);
-    const actualRows = this.actual.rows(place.other);
+    const { expected, actual } = this.differences;
+    const expectedRows = this.expected.rows(place.expectedNode);
+    const actualRows = this.actual.rows(place.actualNode);
     const i = expectedRows[0];
     const j = actualRows[0];
     const kind = expected.kind(i);
     const otherKind = actual.kind(j);
-    const areLists = place.one < 0 || place.other < 0;
+    const areLists = place.expectedNode < 0 || place.actualNode < 0;
     const isAlike = !areLists && areComparable(expected, i, actual, j);
     if (kind.isUnused && otherKind.isUnused && !isAlike) return;
     const ancestors = this.ancestorsOf(place);
     if (ignoredBy !== null && kind.pathId === otherKind.pathId) {
       if (!haveSameBytes(expected, i, actual, j))
-        this.found.ignore(ancestors, expectedRows, actualRows, ignoredBy);
+        this.differences.ignore(ancestors, expectedRows, actualRows, ignoredBy);
       return;
     }
     // A field whose index is ignored in only one of the dumps is still compared.
@@ -182,7 +185,10 @@ class LayoutDiff {
 
   /** Nodes of different types are different fields: one is missing, and the other was added. */
   private replace(place: TreePosition): void {
-    const [expected, actual] = [this.expected.rows(place.one), this.actual.rows(place.other)];
+    const [expected, actual] = [
+      this.expected.rows(place.expectedNode),
+      this.actual.rows(place.actualNode),
+    ];
     const both = { ancestors: this.ancestorsOf(place), key: place.key, before: -1 };
     this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
     this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
@@ -192,7 +198,9 @@ class LayoutDiff {
     const isMissing = actual === NONE;
     const above = place.above as TreePosition;
     const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
-    const [lacking, around] = isMissing ? [this.actual, above.other] : [this.expected, above.one];
+    const [lacking, around] = isMissing
+      ? [this.actual, above.actualNode]
+      : [this.expected, above.expectedNode];
     const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
     const side = isMissing ? "expected" : "actual";
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
@@ -224,8 +232,8 @@ class LayoutDiff {
   }
 
   private excuse(unmatched: LayoutDifference): void {
-    this.found.excused.push(unmatched);
-    this.found.ignore(unmatched.ancestors, unmatched.expected, unmatched.actual);
+    this.differences.excused.push(unmatched);
+    this.differences.ignore(unmatched.ancestors, unmatched.expected, unmatched.actual);
   }
 
   private flush(): void {
@@ -249,12 +257,12 @@ class LayoutDiff {
         actual: actualRows,
         order,
         from,
-        before: this.found.total,
+        before: this.differences.total,
       },
       ...{ key, isSame: true, isKeyed: key !== null && key === this.expected.about(expected).key },
     };
     this.moved.set(place, list);
-    this.found.moved.push(list);
+    this.differences.moved.push(list);
   }
 
   /** Notes that more than the order differs in the lists around a place. */
@@ -268,7 +276,7 @@ class LayoutDiff {
   }
 
   private add(difference: LayoutDifference, place: TreePosition | null): void {
-    const { found: differences } = this;
+    const { differences } = this;
     const { what, ancestors, expected, actual } = difference;
     const isUnmatched = what !== "different";
     if (
@@ -293,8 +301,8 @@ class LayoutDiff {
   private noteByIndex(place: TreePosition): void {
     for (let at = place; at.above !== null; at = at.above) {
       if (!at.isTooLong) continue;
-      const { path } = this.found.expected.kind(this.expected.rows(at.above.one)[0]);
-      this.found.byIndex.add(path.replace(/\[\]$/, ""));
+      const { path } = this.differences.expected.kind(this.expected.rows(at.above.expectedNode)[0]);
+      this.differences.byIndex.add(path.replace(/\[\]$/, ""));
     }
   }
 
@@ -302,14 +310,15 @@ class LayoutDiff {
   private ancestorsOf(place: TreePosition): Ancestor[] {
     const ancestors: Ancestor[] = [];
     for (let at = place.above; at !== null; at = at.above) {
-      if (at.one >= 0) ancestors.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
+      if (at.expectedNode >= 0)
+        ancestors.push({ expected: at.expectedNode, actual: at.actualNode, key: this.keyOf(at) });
     }
     return ancestors.reverse();
   }
 
   /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */
-  private keyOf({ key, one: expectedNode, other: actualNode }: TreePosition): string | null {
-    const { expected, actual } = this.found;
+  private keyOf({ key, expectedNode, actualNode }: TreePosition): string | null {
+    const { expected, actual } = this.differences;
     if (key === null || key === expected.kind(expectedNode).field?.key) return key;
     const [i, j] = [
       findChildField(expected, expectedNode, key),
@@ -321,7 +330,7 @@ class LayoutDiff {
   /** The row of an expected field, or of a list's last element; -1 for NONE. Unused bits map to the bit field before them. */
   private lastField(node: number): number {
     if (node === NONE) return -1;
-    if (node >= 0) return this.found.expected.kind(node).isUnused ? node - 1 : node;
+    if (node >= 0) return this.differences.expected.kind(node).isUnused ? node - 1 : node;
     const elements = this.expected.parts(node);
     return elements[elements.length - 1] as number;
   }

@@ -65,7 +65,7 @@ export function* findInstanceField(
   try {
     for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
       if (reached === "pause") yield;
-      else if (walk.isInInstance && isWanted(walk.found)) return walk.found;
+      else if (walk.isInInstance && isWanted(walk.parsedField)) return walk.parsedField;
     }
   } catch (error) {
     // A parse error just ends the search.

@@ -12,11 +12,14 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Why a submission is wrong: the likeliest cause, and collapsed lists of the others. */
 export function Causes({
-  answer: { causes, doubtful = [], seen: searchTarget, untried, mayFollowCourse },
+  answer: { causes, doubtful = [], searchTarget, untried, mayFollowCourse },
   lab,
   isWorking,
 }: {
-  answer: Pick<ReportSummary, "causes" | "doubtful" | "seen" | "untried" | "mayFollowCourse">;
+  answer: Pick<
+    ReportSummary,
+    "causes" | "doubtful" | "searchTarget" | "untried" | "mayFollowCourse"
+  >;
   lab: LabSummary;
   isWorking: boolean;
 }) {

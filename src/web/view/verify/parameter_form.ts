@@ -21,7 +21,7 @@ export interface ParameterForm {
 
 interface Draft {
   /** The submission that the parameters belong to. */
-  readonly given: unknown;
+  readonly submitted: unknown;
   readonly subject: Subject;
   /** The answer at the time when "Check" was pressed; undefined until then. */
   readonly before?: object | null;
@@ -29,7 +29,7 @@ interface Draft {
 }
 
 export function useParameterForm({
-  given: submitted,
+  submitted,
   subject,
   asked,
   answer,
@@ -37,7 +37,7 @@ export function useParameterForm({
   choose,
 }: {
   /** The submission: a dump, a hash, digests or an event log. */
-  given: unknown;
+  submitted: unknown;
   /** The run that the submission is checked against. */
   subject: Subject;
   /** The known parameters, if the user is being asked for the rest; else null. */
@@ -51,7 +51,7 @@ export function useParameterForm({
   const [, redraw] = useState({});
   // Enter changes a field and submits the form before the next render, so `check` must read the latest value from here.
   const draftRef = useRef<Draft | null>(null);
-  const typed = draftRef.current?.given === submitted ? draftRef.current : null;
+  const typed = draftRef.current?.submitted === submitted ? draftRef.current : null;
   const put = (next: Draft | null) => {
     draftRef.current = next;
     redraw({});
@@ -63,7 +63,7 @@ export function useParameterForm({
   const isAnswered = isChecking && answer !== null && answer !== typed.before;
   const isError = answer !== null && "items" in answer;
   useLayoutEffect(() => {
-    if (isAnswered) put(isError ? { given: submitted, subject: typed.subject } : null);
+    if (isAnswered) put(isError ? { submitted, subject: typed.subject } : null);
   }, [isAnswered]);
   return {
     subject: typed?.subject ?? shown,
@@ -74,27 +74,26 @@ export function useParameterForm({
       const before = typed?.subject ?? shown;
       if (next.lab !== before.lab) {
         const isTyped = isTyping || Object.keys(next.parameters).length > 0;
-        put(isTyped ? { given: submitted, subject: next } : null);
+        put(isTyped ? { submitted, subject: next } : null);
         choose(defaultSubject(next.lab));
       } else if (next.scenario !== null && next.scenario !== before.scenario) {
         put(null);
         choose(next);
-      } else put({ given: submitted, subject: next, missing });
+      } else put({ submitted, subject: next, missing });
     },
     take(next) {
       put(null);
       choose(next);
     },
     check() {
-      const latest = draftRef.current?.given === submitted ? draftRef.current : null;
+      const latest = draftRef.current?.submitted === submitted ? draftRef.current : null;
       const next = withScenarioId(latest?.subject ?? shown, lab.scenarios);
       // In a URL, an empty subject would select the lab's first scenario.
-      if (!namesRun(next))
-        return put({ given: submitted, subject: next, missing: emptyFormError(lab) });
+      if (!namesRun(next)) return put({ submitted, subject: next, missing: emptyFormError(lab) });
       put(
         asked === null && isSameRun(next, subject)
           ? null
-          : { given: submitted, subject: next, before: answer },
+          : { submitted, subject: next, before: answer },
       );
       choose(next);
     },

@@ -13,14 +13,14 @@ export function inServedLab(subject: Subject, served: readonly ServedPreview[]):
 export async function recogniseSubmission(
   input: JobInput<"recognise">,
   served: readonly ServedPreview[],
-): Promise<{ subject: Subject | null; found: RecognisedSubject | null }> {
+): Promise<{ subject: Subject | null; recognition: RecognisedSubject | null }> {
   const submission = input.runLog === null ? (input.dump ?? input.sha256) : null;
   const labs = served.map(({ id }) => id);
   const customSubject =
     labs.length > 0 && submission && (await runJob("recognise_served", { labs, submission }));
-  if (customSubject) return { subject: customSubject, found: null };
+  if (customSubject) return { subject: customSubject, recognition: null };
   const open = labs.find((id) => id === input.likely?.lab);
   const recognition = await runJob("recognise", { ...input, likely: open ? null : input.likely });
-  if (recognition === null && open) return { subject: defaultSubject(open), found: recognition };
-  return { subject: recognition && inServedLab(recognition.subject, served), found: recognition };
+  if (recognition === null && open) return { subject: defaultSubject(open), recognition };
+  return { subject: recognition && inServedLab(recognition.subject, served), recognition };
 }

@@ -42,7 +42,7 @@ export function useRecognition({
     if (!needsRecognition) return;
     let isCurrent = true;
     recogniseSubmission({ dump, sha256, runLog, likely: lastSubject.current }, served).then(
-      ({ subject: run, found: recognition }) => {
+      ({ subject: run, recognition }) => {
         if (!isCurrent) return;
         if (run === null && held !== null) return openInCompare(held, change);
         setRecognised(recognition ?? "unknown");

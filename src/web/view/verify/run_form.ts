@@ -24,15 +24,15 @@ export function useRunForm(
     choose,
   }: Pick<SubmissionState, "hasSubmission" | "recognised" | "choose">,
   {
-    given: submitted,
+    submitted,
     run,
     result,
     error,
-  }: Pick<SubmissionCheck, "given" | "run" | "result" | "error">,
+  }: Pick<SubmissionCheck, "submitted" | "run" | "result" | "error">,
 ): RunForm {
   const isAsking = hasSubmission && run === "asked";
   const { edit, take, check, ...parameters } = useParameterForm({
-    given: submitted,
+    submitted,
     subject,
     asked: isAsking ? prefilledSubject(lab.id, recognised) : null,
     answer: result ?? error,

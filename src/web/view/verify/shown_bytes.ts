@@ -9,7 +9,7 @@ export interface ShownBytes {
 
 /** Hides the bytes until the user asks for them, unless one is wrong or selected. `at` is the selected byte. */
 export function useShownBytes(
-  { given: submitted, claim, ofDump }: Pick<SubmissionCheck, "given" | "claim" | "ofDump">,
+  { submitted, claim, ofDump }: Pick<SubmissionCheck, "submitted" | "claim" | "ofDump">,
   hasDump: boolean,
   at: string | null,
 ): ShownBytes {

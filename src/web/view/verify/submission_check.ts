@@ -17,7 +17,7 @@ export interface SubmissionCheck {
   /** The word for the submission in a sentence. */
   readonly what: "file" | "dump" | "hash";
   /** The submitted bytes or hash. */
-  readonly given: Uint8Array | string | null;
+  readonly submitted: Uint8Array | string | null;
   /** The first difference from a link that doesn't hold the dump. */
   readonly claim: LinkedFinding | null;
   readonly guess: GuessedScenario | null;
@@ -56,7 +56,7 @@ export function useSubmissionCheck(
   }, [held, hashed]);
   return {
     what: runLog !== null ? "file" : held !== null ? "dump" : "hash",
-    given: held?.dump ?? runLog?.runLog ?? sha256,
+    submitted: held?.dump ?? runLog?.runLog ?? sha256,
     claim: sha256 === null ? null : state.finding,
     guess,
     ofDump: { ...verification, verified },

@@ -15,8 +15,10 @@ export function describeFields(layout: string, dump: string, imports = NO_IMPORT
   const walk = new DumpWalk(readLayout("t.ksy", layout, imports), bytes);
   const fields: string[] = [];
   while (walk.next()) {
-    const { found } = walk;
-    fields.push(`${found.start}..${found.end} ${found.path()} ${jsonOf(found.value())}`);
+    const { parsedField } = walk;
+    fields.push(
+      `${parsedField.start}..${parsedField.end} ${parsedField.path()} ${jsonOf(parsedField.value())}`,
+    );
   }
   return [...fields, ...walk.violations.map(({ path, rule }) => `${path} ${rule}`)];
 }

@@ -146,7 +146,7 @@ export function* readByCharacters(
     try {
       while (walk.next()) {
         if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-        const { found: parsedField } = walk;
+        const { parsedField } = walk;
         const length = lengths.of(parsedField);
         if (length === null) continue;
         const bytes = parsedField.valueEnd - parsedField.valueStart;
@@ -175,7 +175,7 @@ function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Wor
   const walk = new DumpWalk(kinds.layout, dump);
   while (missing.size > 0 && walk.next()) {
     if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-    const { found: parsedField } = walk;
+    const { parsedField } = walk;
     const length = lengths.of(parsedField);
     if (length !== null)
       missing.delete(`${lengthPath(parsedField, length.field)} ${parsedField.value()}`);

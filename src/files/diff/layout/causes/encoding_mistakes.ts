@@ -39,7 +39,7 @@ export function* findEncodingMistake(
   try {
     while (guesses.length > 0 && walk.next()) {
       if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-      const { found: parsedField } = walk;
+      const { parsedField } = walk;
       const { start, end } = parsedField;
       if (done < start) keep((guess) => guess.matchBytes(done, start));
       // A bit field may begin in a byte that the last one covered.

@@ -72,7 +72,7 @@ function hasFixedSize(type: FieldType): boolean {
 class PaddedStructs implements Guess {
   private readonly structs: CStructs;
   private readonly padded: ReadonlySet<LayoutType>;
-  private readonly seen = new Set<LayoutType>();
+  private readonly paddedTypes = new Set<LayoutType>();
   /** The current outermost padded struct, its start in the actual dump, and the struct of the last field. */
   private outer: ParsedStruct | null = null;
   private base = 0;
@@ -84,7 +84,7 @@ class PaddedStructs implements Guess {
   }
 
   cause() {
-    return { kind: "padding", fields: [...this.seen].map(({ name }) => name) } as const;
+    return { kind: "padding", fields: [...this.paddedTypes].map(({ name }) => name) } as const;
   }
 
   padding(parsedField: ParsedField | null, start: number): number {
@@ -142,7 +142,7 @@ class PaddedStructs implements Guess {
   private aligned(at: number, type: LayoutType, alignment = this.structs.alignment(type)): number {
     const size = at - this.base;
     const padded = Math.ceil(size / alignment) * alignment;
-    if (padded !== size) this.seen.add(type);
+    if (padded !== size) this.paddedTypes.add(type);
     return this.base + padded;
   }
 }

@@ -84,7 +84,7 @@ function* rewriteWidths(
   try {
     while (walk.next()) {
       if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-      const { type, holder, start, end } = walk.found;
+      const { type, holder, start, end } = walk.parsedField;
       if (!numbers.has(type)) continue;
       // A structure with a declared size can't hold a number of another width.
       if (isInSubstream(holder)) return null;

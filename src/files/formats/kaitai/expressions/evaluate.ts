@@ -86,7 +86,7 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
     case "member": {
       const size = expression.name === "_sizeof" ? sizeOfField(expression.of, scope) : null;
       if (size !== null) return size;
-      const args = expression.given.map((argument) => evaluate(argument, scope));
+      const args = expression.args.map((argument) => evaluate(argument, scope));
       return memberOf(evaluate(expression.of, scope), expression.name, args, scope);
     }
   }

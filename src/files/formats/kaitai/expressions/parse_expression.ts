@@ -121,7 +121,7 @@ class Parser {
       } else if (this.take(".")) {
         const name = this.name();
         if (name === "as" && this.take("<")) of = { kind: "cast", of, type: this.type() };
-        else of = { kind: "member", of, name, given: this.take("(") ? this.list(")") : [] };
+        else of = { kind: "member", of, name, args: this.take("(") ? this.list(")") : [] };
       } else return of;
     }
   }
@@ -232,5 +232,5 @@ export type Expression =
       readonly kind: "member";
       readonly of: Expression;
       readonly name: string;
-      readonly given: readonly Expression[];
+      readonly args: readonly Expression[];
     };

@@ -13,7 +13,7 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
     if (type.kind === "own") {
       const { params, name } = names.typeOf(type.path, from, field);
-      const argumentCount = type.given.length;
+      const argumentCount = type.args.length;
       if (argumentCount !== params.length) {
         refuse(
           field,
@@ -124,7 +124,7 @@ function partsOf(expression: Expression): readonly Expression[] {
     case "index":
       return [expression.of, expression.index];
     case "member":
-      return [expression.of, ...expression.given];
+      return [expression.of, ...expression.args];
     default:
       return [];
   }
@@ -144,6 +144,6 @@ function expressionsIn(type: FieldType): readonly Expression[] {
     return [type.on, ...all, ...(type.other === null ? [] : expressionsIn(type.other))];
   }
   const size = "extent" in type ? (type.extent?.size ?? null) : null;
-  const args = type.kind === "own" ? type.given : [];
+  const args = type.kind === "own" ? type.args : [];
   return size === null ? args : [size, ...args];
 }

@@ -56,7 +56,7 @@ export type FieldType =
       readonly kind: "own";
       readonly label: string;
       readonly path: readonly string[];
-      readonly given: readonly Expression[];
+      readonly args: readonly Expression[];
       readonly extent: FieldExtent | null;
       /** Gives the structure's `_parent`. null means the structure around the field; `parent: false` means none. */
       readonly parent: Expression | null;

@@ -63,7 +63,7 @@ export function namesIn(rule: Expression): string[][] {
     case "member": {
       const of = namesIn(rule.of);
       const names = isName(rule.of) ? [[...(of[0] ?? []), rule.name], ...of.slice(1)] : of;
-      return [...names, ...rule.given.flatMap(namesIn)];
+      return [...names, ...rule.args.flatMap(namesIn)];
     }
     case "list":
       return rule.items.flatMap(namesIn);

@@ -34,7 +34,7 @@ export function* listFields(
   let prefix = "";
   try {
     while (walk.next()) {
-      const { found: parsedField } = walk;
+      const { parsedField } = walk;
       const { id } = parsedField.field as LayoutField;
       if (parsedField.holder !== holder) {
         holder = parsedField.holder as ParsedStruct;

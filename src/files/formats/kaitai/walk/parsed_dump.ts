@@ -113,7 +113,7 @@ export class ParsedDump {
     try {
       for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
         if (reached === "pause") yield;
-        else fields.take(walk.found);
+        else fields.take(walk.parsedField);
       }
     } catch (error) {
       if (!(error instanceof DumpParseError)) throw error;

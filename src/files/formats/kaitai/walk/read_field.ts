@@ -238,7 +238,7 @@ class TypeReader {
       kind: "own",
       label: path,
       path: path.split("::"),
-      given: list?.kind === "list" ? list.items : [],
+      args: list?.kind === "list" ? list.items : [],
       extent: this.extent(),
       parent: optionalExpression(this.members, "parent"),
     };

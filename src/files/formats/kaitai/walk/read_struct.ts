@@ -52,7 +52,7 @@ export class StructReader {
     field: LayoutField,
     io: ByteRange,
     index: number,
-    { path, extent, given: args, parent: chosenParent }: UserType,
+    { path, extent, args, parent: chosenParent }: UserType,
   ): ParsedStruct {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {

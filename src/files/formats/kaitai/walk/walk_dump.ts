@@ -38,7 +38,7 @@ const UNITS_PER_BATCHED_FIELD = 4;
 /** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
 export class DumpWalk {
   /** The current field. */
-  found: ParsedField;
+  parsedField: ParsedField;
   readonly violations: LayoutViolation[] = [];
   /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutViolation | null = null;
@@ -73,7 +73,7 @@ export class DumpWalk {
   ) {
     this.layout = layout;
     this.dump = dump;
-    this.found = new ParsedField(dump, layout.names);
+    this.parsedField = new ParsedField(dump, layout.names);
     this.budget = new ParseBudget(dump.length, layout.max_steps, () => this.refuse());
     this.expressions = new DumpExpressions(layout.names, this.budget);
     this.plain = new PlainReader(dump, this.expressions, unit, written);
@@ -176,7 +176,7 @@ export class DumpWalk {
     this.placed?.addParseError(error.message);
     this.depth = -1;
     this.asides = 0;
-    this.found = new ParsedField(this.dump, this.layout.names);
+    this.parsedField = new ParsedField(this.dump, this.layout.names);
     return true;
   }
 
@@ -249,10 +249,10 @@ export class DumpWalk {
       const value = this.values?.read(child, this.dump) ?? null;
       if (value !== null) {
         if (child.io === io) io.at += value.size;
-        this.found.enter(struct, field, index, value.type, frame.start, io.at);
-        this.found.whole = value.value;
-        this.found.valueStart = child.io === io ? frame.start : child.io.start;
-        this.found.valueEnd = this.found.valueStart + value.size;
+        this.parsedField.enter(struct, field, index, value.type, frame.start, io.at);
+        this.parsedField.whole = value.value;
+        this.parsedField.valueStart = child.io === io ? frame.start : child.io.start;
+        this.parsedField.valueEnd = this.parsedField.valueStart + value.size;
         frame.child = value.struct;
         frame.isRead = true;
         return this.isNewField();
@@ -261,7 +261,7 @@ export class DumpWalk {
       this.placed?.add(child);
       return false;
     }
-    const error = this.plain.read(this.found, struct, field, io, index, type);
+    const error = this.plain.read(this.parsedField, struct, field, io, index, type);
     if (error !== null) this.addViolation(frame, field, error);
     frame.isRead = true;
     return this.isNewField();
@@ -269,7 +269,7 @@ export class DumpWalk {
 
   /** Whether to return the current field to the caller. */
   private isNewField(): boolean {
-    return this.asides === 0 && (this.placed === null || this.placed.isNew(this.found));
+    return this.asides === 0 && (this.placed === null || this.placed.isNew(this.parsedField));
   }
 
   private enterStruct(...frameArgs: ConstructorParameters<typeof WalkFrame>): void {
@@ -283,7 +283,7 @@ export class DumpWalk {
     this.depth--;
     if (aside !== null) {
       this.asides--;
-      this.found = aside;
+      this.parsedField = aside;
       return;
     }
     const outer = this.frames[this.depth];
@@ -317,7 +317,7 @@ export class DumpWalk {
   }
 
   private valueOf(struct: ParsedStruct, field: LayoutField, index: number): LayoutValue {
-    const { found: parsedField } = this;
+    const { parsedField } = this;
     if (parsedField.type.label === "nothing") return null;
     if (parsedField.type.kind === "text")
       this.budget.spend((parsedField.end - parsedField.start) >> 2);
@@ -331,13 +331,13 @@ export class DumpWalk {
     if (this.frames.slice(0, this.depth + 1).some(readsSameInstance)) {
       throw parseErrorAt(of, field, -1, "can't be read: the instance needs itself", range.at);
     }
-    this.enterStruct(of, [field], range, this.found);
-    this.found = new ParsedField(this.dump, this.layout.names);
+    this.enterStruct(of, [field], range, this.parsedField);
+    this.parsedField = new ParsedField(this.dump, this.layout.names);
     this.asides++;
   }
 
   private refuse(): never {
-    const { found: parsedField, budget, layout } = this;
+    const { parsedField, budget, layout } = this;
     const last =
       parsedField.field === null
         ? ""
