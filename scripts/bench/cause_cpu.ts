@@ -1,4 +1,4 @@
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { SMALL_BUDGET } from "../support/small_budget.ts";
 import { fullOrShort } from "./bench_size.ts";
@@ -56,7 +56,7 @@ async function dumpsOfThorough() {
   const warmUps: WrongDump[] = [];
   const measured: WrongDump[] = [];
   for (const listed of fullOrShort(scenarios, scenarios.slice(0, 3))) {
-    const dumps = await wrongDumps(scenarioOfSuite(zab, listed), "known bug", BUGS);
+    const dumps = await wrongDumps(instantiateScenario(zab, listed), "known bug", BUGS);
     for (const [i, dump] of dumps.entries())
       (i === 0 ? warmUps : measured).push({ id: listed.id, dump });
   }

@@ -1,4 +1,4 @@
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
@@ -116,7 +116,7 @@ async function send(origin: string, { path, body }: BenchRequest): Promise<void>
 const SCENARIOS = sample(LABS).flatMap((lab) =>
   sample(lab.scenarios).map((one) => ({
     name: `${lab.id}/${one.id}`,
-    scenario: scenarioOfSuite(lab, one),
+    scenario: instantiateScenario(lab, one),
   })),
 );
 

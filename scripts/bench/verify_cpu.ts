@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { detectingScenarios } from "../../src/diagnose/hypotheses/equivalence_classes.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf, simulate } from "../../src/labs/expected.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
+import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
@@ -74,15 +74,15 @@ function damagedDump(scenario: Scenario): Uint8Array {
 function dumpWith({ id, kind }: Bug, scenario: Scenario): Uint8Array {
   const variant = { bug: id, variant: 0 };
   return kind === "protocol"
-    ? runOf(scenario, { bugs: [variant] }).dump()
-    : runOf(scenario).dump(variant);
+    ? runScenarioSync(scenario, { bugs: [variant] }).dump()
+    : runScenarioSync(scenario).dump(variant);
 }
 
 /** The first scenario that reveals the bug, with the wrong dump; null if none does. */
 function firstFailingCase(lab: Lab, bug: Bug): { scenario: Scenario; dump: Uint8Array } | null {
   const listed = listedScenarios(lab).find(({ id }) => detectingScenarios(lab, bug).includes(id));
   if (listed === undefined) return null;
-  const scenario = scenarioOfSuite(lab, listed);
+  const scenario = instantiateScenario(lab, listed);
   return { scenario, dump: dumpWith(bug, scenario) };
 }
 
@@ -92,7 +92,7 @@ export function benchVerify(): void {
   console.log(`${"CPU seconds of assay verify".padEnd(44)}first line       end`);
   for (const lab of sample(LABS)) {
     for (const listed of sample(lab.scenarios)) {
-      const scenario = scenarioOfSuite(lab, listed);
+      const scenario = instantiateScenario(lab, listed);
       row(
         `${lab.id}/${listed.id}, one damaged byte`,
         secondsOf(scenario, damagedDump(scenario), fullOrShort(3, 1)),

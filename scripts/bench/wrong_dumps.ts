@@ -1,7 +1,7 @@
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { dumpOfHypothesis } from "../../src/diagnose/dump/hypothesis_dump.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 
 /** The different wrong dumps that known bugs or mutations give in a listed scenario. At most `max` are run, evenly spread over all. */
@@ -17,7 +17,7 @@ export async function wrongDumps(
       ? bugs
       : changes.filter((one) => (one.precomputedOutcome(id) ?? "d") === "d");
   const stride = Math.ceil(all.length / max) || 1;
-  const correct = runOf(scenario);
+  const correct = runScenarioSync(scenario);
   const dumps = new Map<string, Uint8Array>();
   for (const one of all.filter((_, i) => i % stride === 0)) {
     const { dump } = await dumpOfHypothesis(one, scenario, correct, undefined, {});

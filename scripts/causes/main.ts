@@ -13,7 +13,7 @@ import { indexPath } from "../../src/diagnose/cause_index/index_file.ts";
 import { makeDigestsTable } from "../../src/diagnose/cause_index/make_digests_table.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { digestsTablePath } from "../../src/diagnose/cause_index/suite_table.ts";
-import { offeredScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 
 const { values, positionals } = parseArgs({
@@ -34,7 +34,7 @@ for (const lab of labs) {
   const all = offeredScenarios(lab);
   for (const listed of all) {
     const path = join(DATA, indexPath(lab.id, listed.id));
-    files.set(path, await makeIndex(scenarioOfSuite(lab, listed)));
+    files.set(path, await makeIndex(instantiateScenario(lab, listed)));
     if (files.size % 10 === 0) console.error(`${lab.id}: scenario ${files.size} of ${all.length}`);
   }
   files.set(join(DATA, digestsTablePath(lab.id)), await makeDigestsTable(lab));

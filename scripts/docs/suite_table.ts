@@ -1,4 +1,4 @@
-import { scoreOf } from "../../src/diagnose/check/check_suite.ts";
+import { scoreVerdicts } from "../../src/diagnose/check/check_suite.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
@@ -8,7 +8,7 @@ import { code, table } from "./reference.ts";
 /** The known bugs that a pass of the whole suite rules out, counted as in an exam's log. */
 export function knownBugsRuledOut(lab: Lab, suite: Suite): { ruledOut: number; all: number } {
   const verdicts = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
-  return countKnownBugs(scoreDocument(scoreOf(suite, lab.bugs, verdicts), ""));
+  return countKnownBugs(scoreDocument(scoreVerdicts(suite, lab.bugs, verdicts), ""));
 }
 
 function formatBugScore(lab: Lab, suite: Suite): string {

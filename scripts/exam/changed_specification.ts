@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
 import { type Edit, run } from "./broken_ports.ts";
@@ -140,7 +140,7 @@ function oracleRoutes(origin: string, folder: string): Route[] {
   const { cases } = JSON.parse(readFileSync(join(folder, "myzab/golden/manifest.json"), "utf8"));
   const changed = listedScenarios(ZAB).find(({ id, sha256 }) => cases[id].sha256 !== sha256);
   if (changed === undefined) throw new Error("the recording has changed no dump");
-  const { flags, query } = scenarioOfSuite(ZAB, changed);
+  const { flags, query } = instantiateScenario(ZAB, changed);
   const dump = `bin/cpp ${flags} --dump > dump.bin`;
   const byParameters = `labs/myzab/verify?${query.map((pair) => pair.join("=")).join("&")}&`;
   const routes: Route[] = [

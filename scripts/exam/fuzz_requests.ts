@@ -1,5 +1,5 @@
 import { areEqual } from "../../src/base/bytes.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
@@ -30,7 +30,7 @@ function publishedDumps(): PublishedDump[] {
     lab.scenarios.map((published) => ({
       lab: lab.id,
       scenario: published.id,
-      dump: simulate(scenarioOfSuite(lab, published)),
+      dump: simulate(instantiateScenario(lab, published)),
     })),
   );
 }
@@ -170,7 +170,7 @@ function nextVerdicts(draws: Draws): FuzzRequest {
   const lab = draws.pick(LABS);
   const odd = ["", "0", "1", "-1", "2", "65", "1e3", "0,1", "__proto__", "18446744073709551616"];
   const cases = Array.from({ length: draws.below(4) }, () => {
-    const query = [...scenarioOfSuite(lab, draws.pick(lab.scenarios)).query];
+    const query = [...instantiateScenario(lab, draws.pick(lab.scenarios)).query];
     const changed = draws.below(2 * query.length);
     const pairs = query.map(([name, value], i) => [name, i === changed ? draws.pick(odd) : value]);
     return { parameters: Object.fromEntries(pairs), hash: "0".repeat(64) };

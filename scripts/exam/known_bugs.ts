@@ -2,8 +2,8 @@ import { areEqual } from "../../src/base/bytes.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { inParallel } from "../../src/cli/in_parallel.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf, simulate } from "../../src/labs/expected.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
+import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
@@ -17,8 +17,8 @@ const JOBS = 3;
 function dumpWith(scenario: Scenario, variant: BugVariant): Uint8Array {
   const { kind } = scenario.lab.bugs.find(({ id }) => id === variant.bug) ?? {};
   return kind === "protocol"
-    ? runOf(scenario, { bugs: [variant] }).dump()
-    : runOf(scenario).dump(variant);
+    ? runScenarioSync(scenario, { bugs: [variant] }).dump()
+    : runScenarioSync(scenario).dump(variant);
 }
 
 /** The known bugs that explain exactly these bytes, according to the report. */
@@ -61,7 +61,7 @@ interface BugCase {
 
 /** Every variant of every bug that can be seen in the suites, with the first scenario that reveals it. */
 function bugCases(lab: Lab): BugCase[] {
-  const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
   const expectedDumps = scenarios.map(simulate);
   return lab.bugs.flatMap(variantsOf).flatMap((variant) => {
     for (const [i, scenario] of scenarios.entries()) {

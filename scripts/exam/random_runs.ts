@@ -2,7 +2,7 @@ import { sha256Hex, textSha256 } from "../../src/base/sha256.ts";
 import { randomCases } from "../../src/cli/exam/cases.ts";
 import { eventFlags } from "../../src/cli/program/event_range.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
-import { offeredScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
@@ -52,7 +52,7 @@ async function eventsOf(scenario: Scenario): Promise<ExpectedOutput> {
 /** The digests of all scenarios in the suites, whose hashes are recorded. */
 function recordedDigests(lab: Lab): ExpectedOutput[] {
   return offeredScenarios(lab).map((one) => ({
-    flags: `${scenarioOfSuite(lab, one).flags} --digests`,
+    flags: `${instantiateScenario(lab, one).flags} --digests`,
     sha256: one.digests_sha256,
   }));
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type SuiteScenario, suiteById } from "../../src/labs/parts/suite.ts";
 
@@ -45,7 +45,7 @@ function suiteGroup(lab: Lab, id: string): RunGroup {
 
 function buildGroup(lab: Lab, name: string, scenarios: readonly SuiteScenario[]): RunGroup {
   const runs = scenarios.map((entry) => ({
-    scenario: scenarioOfSuite(lab, entry),
+    scenario: instantiateScenario(lab, entry),
     sha256: entry.sha256,
   }));
   return { name: `${lab.id} ${name}`, runs };

@@ -8,9 +8,9 @@ import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
 import {
   basicScenarios,
+  instantiateScenario,
   listedScenarios,
   offeredScenarios,
-  scenarioOfSuite,
 } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { readAutoLine } from "../../src/labs/named_scenarios.ts";
@@ -40,13 +40,13 @@ async function hasSameHashes(lab: Lab, listed: SuiteScenario): Promise<boolean> 
   if (withCurrentHash(lab, listed).sha256 !== listed.sha256) return false;
   // `auto` and a new lab have no hashes of digests.
   if (listed.digests_sha256 === "") return true;
-  return (await digestsSha256(scenarioOfSuite(lab, listed))) === listed.digests_sha256;
+  return (await digestsSha256(instantiateScenario(lab, listed))) === listed.digests_sha256;
 }
 
 /** Says why the lab's data is stale; null if it is current. */
 export async function describeStaleness(lab: Lab): Promise<string | null> {
   const listed = listedScenarios(lab);
-  const scenarios = listed.map((one) => scenarioOfSuite(lab, one));
+  const scenarios = listed.map((one) => instantiateScenario(lab, one));
   if (extraRareScenarios(lab, scenarios).length > 0) return "rare.tsv has a new scenario";
   if (!(await hasCurrentIndex(lab))) return "its mutations, known bugs or scenarios have changed";
   // The index's fingerprint has the ids of the known bugs, but not their code.
@@ -59,7 +59,7 @@ export async function describeStaleness(lab: Lab): Promise<string | null> {
 async function hasCurrentIndex(lab: Lab): Promise<boolean> {
   for (const listed of offeredScenarios(lab)) {
     const file = join(DATA, indexPath(lab.id, listed.id));
-    const fingerprint = await fingerprintOf(scenarioOfSuite(lab, listed));
+    const fingerprint = await fingerprintOf(instantiateScenario(lab, listed));
     if (!existsSync(file) || !readHeader(readFileSync(file, "utf8"), fingerprint)) return false;
   }
   return true;

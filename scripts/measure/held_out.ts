@@ -8,7 +8,7 @@
  */
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
-import { basicScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { basicScenarios, instantiateScenario } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { compareWithRandom } from "../suites/basic/held_out.ts";
 import { TARGET_KINDS, type Target } from "../suites/basic/targets.ts";
@@ -38,7 +38,7 @@ function describeCounts(targets: readonly Target[]): string {
 
 await buildMutants();
 for (const lab of labs) {
-  const suite = basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const suite = basicScenarios(lab).map((one) => instantiateScenario(lab, one));
   const { caught, missed } = await compareWithRandom(lab, suite, {
     count: Number(values.count),
     seed: Number(values.seed),

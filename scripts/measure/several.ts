@@ -11,7 +11,7 @@ import type { Hypothesis } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { combinableHypotheses } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import type { Evidence } from "../../src/diagnose/program/evidence.ts";
 import { type SetSearchResult, searchChangeSets } from "../../src/diagnose/program/set_search.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { stateSha256 } from "../../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
@@ -61,7 +61,7 @@ async function measure(lab: Lab, kind: Kind): Promise<string> {
   const pool = (await combinableHypotheses(lab)).filter(kind.accepts);
   const expectedHashes = new Map<string, RunHashes>();
   for (const one of listedScenarios(lab)) {
-    expectedHashes.set(one.id, await hashRun(scenarioOfSuite(lab, one).start()));
+    expectedHashes.set(one.id, await hashRun(instantiateScenario(lab, one).start()));
   }
   const counts: Record<Outcome, number> = { all: 0, part: 0, other: 0, nothing: 0 };
   let proven = 0;
@@ -122,7 +122,7 @@ async function evidenceOf(
   const cases: Evidence["cases"][number][] = [];
   try {
     for (const one of listedScenarios(lab)) {
-      const scenario = scenarioOfSuite(lab, one);
+      const scenario = instantiateScenario(lab, one);
       const expected = expectedHashes.get(one.id) as RunHashes;
       const seen = await hashRun(runs.start(parts, scenario));
       const states = seen.digests.map((sha256, step) => {

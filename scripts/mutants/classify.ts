@@ -1,4 +1,4 @@
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
@@ -103,7 +103,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   const bugs = protocolVariants(lab).map((bug) => ({ bug, signatures: [] as string[] }));
   const scenarios = listedScenarios(lab)
     .slice(0, options.listed)
-    .map((scenario) => scenarioOfSuite(lab, scenario));
+    .map((scenario) => instantiateScenario(lab, scenario));
 
   const cache = new ResultCache<{
     readonly mutants: readonly MutationResult[];

@@ -17,7 +17,7 @@ import { minifySync } from "vite";
 import { buildMutants, GENERATED, publishNames, readTable } from "../../src/build/build_mutants.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioById } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../src/labs/mutations/index.ts";
@@ -72,7 +72,7 @@ async function measure(lab: Lab): Promise<void> {
   console.log(`${lab.id}: ${mutations.count} mutants, ${classes.length} to be tried`);
   for (const id of ["A", "B"]) {
     const scenario = scenarioById(lab, id);
-    const correct = timed(() => runOf(scenario).dump());
+    const correct = timed(() => runScenarioSync(scenario).dump());
     const instrumented = timed(() => mutations.reach(scenario));
     const reach = mutations.reach(scenario);
     const all = Array.from({ length: mutations.count }, (_, i) => i + 1);

@@ -1,7 +1,7 @@
 import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { diagnoseAndConfirm } from "../../src/diagnose/explain/diagnose_and_confirm.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
@@ -93,7 +93,7 @@ async function claimsOfOutput({ scenario, dump, digests }: WrongOutput): Promise
   }
   if (dump !== null) {
     const expected = await expectedOf(scenario);
-    const submission = await submissionOf(expected, dump);
+    const submission = await buildDumpSubmission(expected, dump);
     const { diagnosis } = await checkSubmission(expected, submission, "diagnosis", REGISTRY);
     claims.push(...claimsOf(diagnosis));
   }

@@ -1,4 +1,4 @@
-import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import type { BuiltProgram } from "./planted_builds.ts";
@@ -52,7 +52,7 @@ export interface PlantedResult {
 export function planScenarios(lab: Lab, random: readonly Scenario[]): ScenarioPlan {
   const suites = diagnosticSuites(lab.suites).map(({ id, scenarios }) => ({
     name: id,
-    scenarios: scenarios.map((one) => scenarioOfSuite(lab, one)),
+    scenarios: scenarios.map((one) => instantiateScenario(lab, one)),
   }));
   return { lab, groups: [...suites, { name: RANDOM_GROUP, scenarios: random }] };
 }

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
 import { type Kills, SURVIVES, type SuiteScenario } from "../../src/labs/parts/suite.ts";
@@ -50,7 +50,7 @@ function dumpWithBug(
   limits: RunOptions = {},
 ): Uint8Array {
   return bug.kind === "protocol"
-    ? runOf(scenario, { ...limits, bugs: [variant] }).dump()
+    ? runScenarioSync(scenario, { ...limits, bugs: [variant] }).dump()
     : correct.dump(variant);
 }
 
@@ -64,8 +64,8 @@ export async function ambiguousScenarios(
 ): Promise<string[]> {
   const wrongHashes = new Set<string>();
   for (const published of lab.scenarios) {
-    const scenario = scenarioOfSuite(lab, published);
-    const correct = runOf(scenario);
+    const scenario = instantiateScenario(lab, published);
+    const correct = runScenarioSync(scenario);
     const expected = await sha256Hex(correct.dump());
     const add = async (dump: Uint8Array) => {
       const sha256 = await sha256Hex(dump);

@@ -1,5 +1,5 @@
 import { textSha256 } from "../../src/base/sha256.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { Scenario } from "../../src/labs/lab.ts";
 export async function digestsSha256(scenario: Scenario): Promise<string> {
   const lines: string[] = [];
   const range = { from: 0, until: scenario.steps, stride: 1 };
-  for await (const { step, sha256 } of digestsOf(scenario, range)) {
+  for await (const { step, sha256 } of computeDigests(scenario, range)) {
     lines.push(`${step} ${sha256}\n`);
   }
   return textSha256(lines.join(""));

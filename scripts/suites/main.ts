@@ -19,7 +19,7 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { isBasic, type SuiteScenario } from "../../src/labs/parts/suite.ts";
@@ -123,7 +123,7 @@ async function write(lab: Lab, folder: string): Promise<void> {
   const before = currentSuites(lab);
   const isSought = (suite: string): boolean => task === "all" || task === suite;
   const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
-    list.map((one) => scenarioOfSuite(lab, one));
+    list.map((one) => instantiateScenario(lab, one));
   const catalogue = await suiteOf(
     before.catalogue,
     isSought("catalogue") ? search(lab) : scenariosOf(before.catalogue.scenarios),

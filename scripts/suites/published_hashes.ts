@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { writeWhole } from "../../src/build/write_whole.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
@@ -10,7 +10,7 @@ import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
 
 /** A scenario with the size and hash of the dump that the simulation gives now. */
 export function withCurrentHash(lab: Lab, listed: SuiteScenario): SuiteScenario {
-  const dump = simulate(scenarioOfSuite(lab, listed));
+  const dump = simulate(instantiateScenario(lab, listed));
   return { ...listed, sha256: hash("sha256", dump), size_bytes: dump.length };
 }
 

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { writeWhole } from "../../src/build/write_whole.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf, simulate } from "../../src/labs/expected.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
+import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { AutoSuiteData } from "../../src/labs/parts/auto_data.ts";
 import {
@@ -177,7 +177,7 @@ export async function suiteOf(
 export async function publishedDigestHashes(lab: Lab): Promise<FoundSuites["digestHashes"]> {
   const digestHashes: Record<string, string> = {};
   for (const scenario of lab.scenarios) {
-    digestHashes[scenario.id] = await digestsSha256(scenarioOfSuite(lab, scenario));
+    digestHashes[scenario.id] = await digestsSha256(instantiateScenario(lab, scenario));
   }
   return digestHashes;
 }
@@ -187,8 +187,8 @@ export function killsOfScenarios(lab: Lab, scenarios: readonly SuiteScenario[]):
   if (scenarios.length === 0) return {};
   const variants = bugVariantsOf(lab);
   const columns = scenarios.map((one) => {
-    const scenario = scenarioOfSuite(lab, one);
-    return killColumn(runOf(scenario), scenario, variants);
+    const scenario = instantiateScenario(lab, one);
+    return killColumn(runScenarioSync(scenario), scenario, variants);
   });
   return killsOf(variants, columns);
 }

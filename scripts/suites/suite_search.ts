@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../../src/base/errors.ts";
 import { simplifyScenario } from "../../src/cli/exam/shrink.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { SURVIVES } from "../../src/labs/parts/suite.ts";
@@ -92,7 +92,7 @@ class Search {
   private examine(scenario: Scenario, must: readonly number[]): Candidate | null {
     const limits = { message_limit: MESSAGE_LIMIT };
     try {
-      const correct = runOf(scenario, limits);
+      const correct = runScenarioSync(scenario, limits);
       const required = must.map((index) => this.targets[index] as VariantOfBug);
       if (killColumn(correct, scenario, required, limits).includes(SURVIVES)) return null;
       const column = killColumn(correct, scenario, this.targets, limits);

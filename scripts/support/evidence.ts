@@ -2,7 +2,7 @@ import { textSha256 } from "../../src/base/sha256.ts";
 import { eventsSha256 } from "../../src/diagnose/events/events_of_run.ts";
 import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import type { CaseEvidence, Evidence } from "../../src/diagnose/program/evidence.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { stateSha256 } from "../../src/labs/digests/state_hashes.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
@@ -62,7 +62,7 @@ export async function examEvidence(
 ): Promise<Evidence> {
   const cases: CaseEvidence[] = [];
   for (const listed of suiteById(lab.suites, suite)?.scenarios ?? []) {
-    const scenario = scenarioOfSuite(lab, listed);
+    const scenario = instantiateScenario(lab, listed);
     const seen = withRunLogs ? await hashRun(program(scenario)) : null;
     const final = seen?.dump_sha256 ?? (await finalHashOf(program(scenario)));
     cases.push({

@@ -1,6 +1,6 @@
 import { basename, dirname } from "node:path";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { runOf, simulate, workOf } from "../../src/labs/expected.ts";
+import { runScenarioSync, simulate, workOf } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -43,7 +43,7 @@ function drawSmallScenario(lab: Lab, draws: Draws, seed: number): Scenario {
   for (;;) {
     const scenario = lab.scenario(new Map(lab.random(draws)).set("seed", String(seed)));
     if (scenario.steps > SMALL_WORK.max) continue;
-    const work = workOf(runOf(scenario));
+    const work = workOf(runScenarioSync(scenario));
     if (work >= SMALL_WORK.min && work <= SMALL_WORK.max) return scenario;
   }
 }

@@ -7,7 +7,7 @@ import { isFile, isTextFile } from "./files.ts";
  * preferred: the script under test, one of `others`, or the running workflow. The path uses forward slashes. It is relative to the
  * repository on GitHub's runner, else to the working directory; files outside that folder are skipped.
  */
-export function artifactOf(
+export function findArtifact(
   program: string,
   others: readonly (string | undefined)[] = [],
 ): string | null {

@@ -4,7 +4,7 @@ import type { CompareContext, Comparer } from "../engine/files/compare.ts";
 import { planFolders } from "../engine/files/compare_folders.ts";
 import type { CompareOptions } from "../engine/files/compare_options.ts";
 import type { Case } from "../report/exam/exam.ts";
-import { examOf, examOfReport } from "../report/exam/exam_of.ts";
+import { buildExam, examOfReport } from "../report/exam/exam_of.ts";
 import { describeAlikeNames } from "../report/files/disambiguate.ts";
 import { labOfFiles } from "../report/files/files_report.ts";
 import {
@@ -21,7 +21,7 @@ import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
 import { visible } from "../report/words/visible.ts";
-import { artifactOf } from "./artifact.ts";
+import { findArtifact } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
 import { pairFiles } from "./files.ts";
 import type { CommandLine } from "./options.ts";
@@ -116,9 +116,9 @@ export async function diffFolders(
   ];
   const { lab, versions } = shown ?? labOfFiles(null);
   const facts = { program: "", lab, suite: "two folders", versions };
-  const artifact = isMatch ? null : artifactOf("", [mismatch.files?.actual ?? b]);
+  const artifact = isMatch ? null : findArtifact("", [mismatch.files?.actual ?? b]);
   const more = { artifact, ...(notes.length > 0 && { notes }) };
-  writeOutputs(line, examOf(facts, cases, [], more), (paint) =>
+  writeOutputs(line, buildExam(facts, cases, [], more), (paint) =>
     describe(paint)
       .filter((text) => text !== "")
       .join("\n"),

@@ -33,7 +33,7 @@ export async function withLoggedProgress<T>(
 }
 
 /** Returns a function that logs the first failure that it gets. A row has a case for each program; `names` are empty for a single one. */
-export function firstFailureLogger(
+export function createFirstFailureLogger(
   command: string,
   names: readonly string[] = [],
 ): (row: readonly (Case | null)[]) => void {

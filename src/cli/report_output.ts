@@ -1,7 +1,7 @@
 import { examOfReport } from "../report/exam/exam_of.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
-import { artifactOf } from "./artifact.ts";
+import { findArtifact } from "./artifact.ts";
 import type { CommandLine } from "./options.ts";
 import { type TextRenderer, writeRendered } from "./output.ts";
 import { EXIT } from "./usage.ts";
@@ -21,7 +21,12 @@ export async function writeReport(
   } else {
     // The other formats take longer to load than two small files take to compare.
     const { writeOutputs } = await import("./exam_output.ts");
-    writeOutputs(line, examOfReport(report, name, command, artifactOf("", files)), text, beginning);
+    writeOutputs(
+      line,
+      examOfReport(report, name, command, findArtifact("", files)),
+      text,
+      beginning,
+    );
   }
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

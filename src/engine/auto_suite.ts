@@ -91,7 +91,7 @@ const SCENARIO_BYTES = 256;
 const suites = new LruCache<Suite>(CACHE_BYTES);
 
 /** The chosen cases as a suite, for a score. Only the scenarios of other suites and of the part `heal` are known to rule out bugs. */
-export function suiteOfChoice(
+export function buildChosenSuite(
   { lab, version, heal }: AutoSuite,
   chosen: readonly LabCase[],
   offers: Offers,

@@ -2,7 +2,7 @@ import type { RunContext } from "../base/run_context.ts";
 import { checkBisection } from "../diagnose/check/check_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { versionsOf } from "../labs/version.ts";
+import { computeVersions } from "../labs/version.ts";
 import { type BisectResponse, bisectResponse } from "../report/runs/bisect_response.ts";
 
 interface BisectContext {
@@ -21,5 +21,5 @@ export async function bisect(
   { byteLimit, runContext, origin = null }: BisectContext,
 ): Promise<BisectResponse> {
   const findings = await checkBisection(scenario, known, of, byteLimit, runContext);
-  return bisectResponse(findings, await versionsOf(scenario.lab), origin);
+  return bisectResponse(findings, await computeVersions(scenario.lab), origin);
 }

@@ -5,7 +5,7 @@ import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import type { Report } from "../report/schema.ts";
 
 /** The invariant that a program's dump breaks by any rules; undefined if there is none. */
-export function brokenStateOf(
+export function findBrokenState(
   program: string,
   { lab, listed, flags, steps, after }: Scenario,
   report: Report,

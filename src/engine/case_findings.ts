@@ -8,7 +8,7 @@ import type { Offers } from "./verdict/offers.ts";
 export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 
 /** The members of an exam that follow from its cases and their outcomes alone. The exam, the job and --cross all get them here. */
-export function findingsOfCases(
+export function summarizeCaseOutcomes(
   lab: Lab,
   results: readonly (readonly [testCase: LabCase, result: Case])[],
   opening: Offers,

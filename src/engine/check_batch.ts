@@ -3,7 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import { releaseLarge } from "../base/memory.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex, textSha256 } from "../base/sha256.ts";
-import { digestsOf } from "../labs/digests/digests.ts";
+import { computeDigests } from "../labs/digests/digests.ts";
 import { simulateInSlices } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import type { HashedCase, OutputVerdicts } from "../report/verdicts_schema.ts";
@@ -61,7 +61,7 @@ async function digestsHash(scenario: Scenario, runContext?: RunContext): Promise
   if (scenario.steps > LIMITS.digest_lines) return null;
   const whole = { from: 0, until: scenario.steps, stride: 1 };
   let text = "";
-  for await (const { step, sha256 } of digestsOf(scenario, whole, { runContext }))
+  for await (const { step, sha256 } of computeDigests(scenario, whole, { runContext }))
     text += `${step} ${sha256}\n`;
   return textSha256(text);
 }

@@ -63,7 +63,7 @@ export interface ScenarioOutcome {
 }
 
 /** Builds the fields of an exam report that describe the cause. */
-export function membersOfCause(
+export function buildCauseFields(
   lab: Lab,
   cases: readonly Case[],
   { diagnosis, divergence, isPublishedExam, ...otherFields }: Cause,

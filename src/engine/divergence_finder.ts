@@ -18,7 +18,7 @@ import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import { describeDeadline } from "../report/runs/event_cause_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
-import { brokenStateOf } from "./broken_state.ts";
+import { findBrokenState } from "./broken_state.ts";
 import {
   causeFieldFilter,
   type FieldPredicate,
@@ -85,7 +85,7 @@ export class DivergenceFinder {
       ...probe,
       check: async (scenario, ...others) => {
         const report = await probe.check(scenario, ...others);
-        if (report !== null) this.broken ??= brokenStateOf(probe.program, scenario, report);
+        if (report !== null) this.broken ??= findBrokenState(probe.program, scenario, report);
         return report;
       },
       onRun: (scenario, sha256, agrees) =>

@@ -1,7 +1,7 @@
 import { type ExplainOptions, explain as findCauses } from "../diagnose/explain/explain.ts";
 import type { Observation } from "../diagnose/explain/observations.ts";
 import type { Lab } from "../labs/lab.ts";
-import { versionsOf } from "../labs/version.ts";
+import { computeVersions } from "../labs/version.ts";
 import { explainResponse } from "../report/explain/explain_document.ts";
 import type { ExplainResponse } from "../report/explain/explain_schema.ts";
 
@@ -14,7 +14,7 @@ export async function explain(
 ): Promise<ExplainResponse> {
   return explainResponse(
     await findCauses(lab, observations, options),
-    await versionsOf(lab),
+    await computeVersions(lab),
     origin,
   );
 }

@@ -3,13 +3,13 @@ import type { Stage } from "../diagnose/check/check_submission.ts";
 import { annotate } from "../dumps/layout/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
-import { digestsOf } from "../labs/digests/digests.ts";
+import { computeDigests } from "../labs/digests/digests.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 import { REGISTRY } from "../labs/registry.ts";
-import { type Versions, versionsOf } from "../labs/version.ts";
-import { reproduceCommands, unseenDocument } from "../report/build.ts";
+import { computeVersions, type Versions } from "../labs/version.ts";
+import { buildReproduceCommands, buildUndetectedBugs } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
 import { expected } from "./expected.ts";
 import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
@@ -66,12 +66,12 @@ export class LocalChecker {
     const submission = { kind: "hash", sha256: listed.sha256 } as const;
     const subject = {
       ...subjectOfScenario(scenario),
-      versions: oracle?.versions ?? (await versionsOf(scenario.lab)),
-      reproduce: reproduceCommands(scenario, submission, null, oracle?.origin ?? null, assay),
+      versions: oracle?.versions ?? (await computeVersions(scenario.lab)),
+      reproduce: buildReproduceCommands(scenario, submission, null, oracle?.origin ?? null, assay),
     };
     return {
       ...hashReport(subject, listed, listed.sha256),
-      unseen: unseenDocument(scenario),
+      unseen: buildUndetectedBugs(scenario),
     };
   }
 
@@ -101,7 +101,7 @@ export function simulatedLab({ field_map }: Lab): AnyLab<Scenario> {
     async digestsOf(scenario) {
       const words: string[] = [];
       const whole = { from: 0, until: scenario.steps, stride: 1 };
-      const digests = digestsOf(scenario, whole, { byteLimit: Number.POSITIVE_INFINITY });
+      const digests = computeDigests(scenario, whole, { byteLimit: Number.POSITIVE_INFINITY });
       for await (const { sha256 } of digests) words.push(sha256);
       return { first: 0, words };
     },

@@ -1,21 +1,21 @@
 import type { RunContext } from "../base/run_context.ts";
 import {
   checkByIndex,
-  checkFurther,
   checkSubmission,
   type Findings,
+  runRemainingStages,
   type Stage,
 } from "../diagnose/check/check_submission.ts";
 import {
+  buildDumpSubmission,
   type DumpStream,
   readSubmission,
   type Submission,
-  submissionOf,
 } from "../diagnose/check/submission.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Registry } from "../labs/lab_entry.ts";
-import { versionsOf } from "../labs/version.ts";
-import { reportOf } from "../report/build.ts";
+import { computeVersions } from "../labs/version.ts";
+import { buildReport } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
 
 /** A dump, its hash as 64 lower-case hex digits, or a dump that is still arriving. */
@@ -68,12 +68,13 @@ export async function verifyWithFindings(
     earlier,
   }: VerifyContext,
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
-  const versions = await versionsOf(expected.scenario.lab);
+  const versions = await computeVersions(expected.scenario.lab);
   const received = await toSubmission(expected, actual, runContext);
   const submission = hashIn ? detectPostedHash(received, hashIn) : received;
   if (isBrief && until === "diagnosis") {
     const findings = await checkByIndex(expected, submission, registry, runContext);
-    if (findings !== null) return { report: reportOf(findings, versions, origin, assay), findings };
+    if (findings !== null)
+      return { report: buildReport(findings, versions, origin, assay), findings };
   }
   const isKnown =
     earlier?.expected === expected &&
@@ -84,9 +85,9 @@ export async function verifyWithFindings(
   const located = isKnown
     ? earlier
     : await checkSubmission(expected, submission, stage, registry, runContext);
-  onPlace?.(reportOf(located, versions, origin, assay));
-  const findings = await checkFurther(located, until, registry, runContext);
-  return { report: reportOf(findings, versions, origin, assay), findings };
+  onPlace?.(buildReport(located, versions, origin, assay));
+  const findings = await runRemainingStages(located, until, registry, runContext);
+  return { report: buildReport(findings, versions, origin, assay), findings };
 }
 
 async function toSubmission(
@@ -97,7 +98,7 @@ async function toSubmission(
   if (typeof actual === "string") return { kind: "hash", sha256: actual };
   return "feed" in actual
     ? readSubmission(expected, actual, runContext)
-    : submissionOf(expected, actual);
+    : buildDumpSubmission(expected, actual);
 }
 
 function detectPostedHash(

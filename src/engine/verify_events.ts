@@ -3,7 +3,7 @@ import { type Feed, runComparator } from "../diagnose/digests/feed.ts";
 import { EventComparator } from "../diagnose/events/event_comparator.ts";
 import type { EventRange } from "../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { versionsOf } from "../labs/version.ts";
+import { computeVersions } from "../labs/version.ts";
 import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
 
 interface EventsContext extends EventsOptions {
@@ -21,7 +21,7 @@ export async function verifyEvents(
   { origin = null, program, ...options }: EventsContext = {},
 ): Promise<EventsReport> {
   const findings = await checkEvents(scenario, range, feed, { diagnoses: true, ...options });
-  return eventsReport(findings, await versionsOf(scenario.lab), origin, program);
+  return eventsReport(findings, await computeVersions(scenario.lab), origin, program);
 }
 
 /** Whether an event log is correct. Quicker than {@link verifyEvents} for a wrong one, because it explains nothing. */

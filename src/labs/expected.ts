@@ -56,7 +56,7 @@ function countSteps({ after }: Scenario, { steps }: Run): number {
 }
 
 /** Like {@link runScenario}, but never yields. */
-export function runOf(scenario: Scenario, options?: RunOptions): Run {
+export function runScenarioSync(scenario: Scenario, options?: RunOptions): Run {
   return finished(runScenario(scenario, options));
 }
 

@@ -10,7 +10,7 @@ import {
 } from "./expand_scenario.ts";
 import type { Lab, Scenario } from "./lab.ts";
 import { idInLab, type SuiteScenario } from "./parts/suite.ts";
-import { pairsOf } from "./parts/suite_data.ts";
+import { parseQueryPairs } from "./parts/suite_data.ts";
 import { AUTO_SUITES } from "./registry.ts";
 
 /**
@@ -21,7 +21,7 @@ import { AUTO_SUITES } from "./registry.ts";
 /** Parses one scenario entry from data/<lab>/auto.json. */
 export function readAutoLine(line: string): SuiteScenario {
   const [id = "", size, sha256 = "", query = ""] = line.split(" ");
-  const parameters = Object.fromEntries(pairsOf(query));
+  const parameters = Object.fromEntries(parseQueryPairs(query));
   return { id, title: id, parameters, sha256, size_bytes: Number(size), digests_sha256: "" };
 }
 
@@ -31,7 +31,7 @@ const unlistedCache = new WeakMap<Lab, readonly NamedScenario[]>();
  * Loads the named scenarios outside the fixed suites: the `auto` suite's cases and the large run.
  * `Scenario.listed` isn't set for these.
  */
-export async function unlistedScenarios(lab: Lab): Promise<readonly NamedScenario[]> {
+export async function loadUnlistedScenarios(lab: Lab): Promise<readonly NamedScenario[]> {
   const cached = unlistedCache.get(lab);
   if (cached !== undefined) return cached;
   const {
@@ -53,11 +53,13 @@ export async function unlistedScenarios(lab: Lab): Promise<readonly NamedScenari
 export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScenario | null> {
   const id = idInLab(lab, name);
   const hasId = (scenario: NamedScenario): boolean => scenario.id === id;
-  return offeredScenarios(lab).find(hasId) ?? (await unlistedScenarios(lab)).find(hasId) ?? null;
+  return (
+    offeredScenarios(lab).find(hasId) ?? (await loadUnlistedScenarios(lab)).find(hasId) ?? null
+  );
 }
 
 /** The unvalidated user input that selects a scenario, from any front end. */
-export interface ScenarioSpelling {
+export interface ScenarioInput {
   /**
    * A scenario name, or a value for the program's --scenario flag. It can also be passed in
    * `parameters`.
@@ -74,7 +76,7 @@ export interface ScenarioSpelling {
  */
 export async function resolveScenario(
   lab: Lab,
-  input: ScenarioSpelling,
+  input: ScenarioInput,
   formatName?: FormatName,
 ): Promise<Scenario> {
   const parameters = new Map(input.parameters);
@@ -109,11 +111,11 @@ async function loadNames(lab: Lab, name: string): Promise<LabNames> {
 }
 
 async function loadAllScenarios(lab: Lab): Promise<NamedScenario[]> {
-  return [...offeredScenarios(lab), ...(await unlistedScenarios(lab))];
+  return [...offeredScenarios(lab), ...(await loadUnlistedScenarios(lab))];
 }
 
 /** Lists every scenario name that {@link findScenario} accepts. */
-export async function scenarioNames(lab: Lab): Promise<string[]> {
+export async function listScenarioNames(lab: Lab): Promise<string[]> {
   return (await loadAllScenarios(lab)).map(({ id }) => id);
 }
 

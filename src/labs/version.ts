@@ -41,7 +41,7 @@ export async function suiteSha256(suite: Suite): Promise<string> {
 }
 
 /** The versions to report in a response about `lab`. */
-export async function versionsOf(lab: Lab): Promise<Versions> {
+export async function computeVersions(lab: Lab): Promise<Versions> {
   return {
     engine: ENGINE_VERSION,
     specification: lab.specification,

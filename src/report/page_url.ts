@@ -55,7 +55,7 @@ export function namesRun({ scenario, parameters }: Subject): boolean {
 }
 
 /** Converts a scenario to its URL form, using its id if a suite has it. */
-export function subjectOf({ lab, listed, query, after }: Scenario): Subject {
+export function scenarioToSubject({ lab, listed, query, after }: Scenario): Subject {
   return {
     lab: lab.id,
     scenario: listed?.id ?? null,

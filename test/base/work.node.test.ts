@@ -5,9 +5,14 @@ import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/w
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { alignFields } from "../../src/dumps/align/align.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import { checkStates } from "../../src/labs/digests/search.ts";
-import { runOf, simulate, simulateInSlices, toExpected } from "../../src/labs/expected.ts";
+import {
+  runScenarioSync,
+  simulate,
+  simulateInSlices,
+  toExpected,
+} from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { traceLines } from "../../src/labs/trace/lines.ts";
@@ -39,7 +44,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   const hashes = [{ step: 399_000, sha256: "0".repeat(64) }];
   const digestBytes = new TextEncoder().encode(`399000 ${"0".repeat(64)}\n`);
   const all = { from: 0, until: long.steps, stride: 1 };
-  const run = runOf(ofKv("seed=1&ops=100000&keys=4294967295&workload=default"));
+  const run = runScenarioSync(ofKv("seed=1&ops=100000&keys=4294967295&workload=default"));
   function* manyKeys(): Work<number> {
     // The keys are sorted on the first call.
     const dump = yield* (run.lastDump as () => Work<Uint8Array>)();
@@ -50,7 +55,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   const aligned = () => alignFields(kv.field_map, dump, wrong);
   const digests = async (runContext?: RunContext) => {
     const found = [];
-    for await (const digest of digestsOf(long, range, { runContext })) found.push(digest);
+    for await (const digest of computeDigests(long, range, { runContext })) found.push(digest);
     return found;
   };
   testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
@@ -173,7 +178,7 @@ describe("with a million keys that were never written,", () => {
   }, async () => {
     let lines = 0;
     const all = { from, until: idle.steps, stride: 1 };
-    for await (const _ of digestsOf(idle, all, {})) lines++;
+    for await (const _ of computeDigests(idle, all, {})) lines++;
     expect(lines).toBe(LIMITS.digest_lines);
   });
 

@@ -11,8 +11,8 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { queryOf } from "../../src/report/build.ts";
-import { subjectOf } from "../../src/report/page_url.ts";
+import { formatScenarioQuery } from "../../src/report/build.ts";
+import { scenarioToSubject } from "../../src/report/page_url.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
@@ -37,7 +37,7 @@ function comparable({ reproduce: _, ...report }: Report): Comparable {
 }
 
 async function overHttp(scenario: Scenario, dump: Uint8Array): Promise<Report> {
-  const url = `${oracle.url}/v1/labs/${scenario.lab.id}/verify?${queryOf(scenario)}`;
+  const url = `${oracle.url}/v1/labs/${scenario.lab.id}/verify?${formatScenarioQuery(scenario)}`;
   const response = await fetch(url, { method: "POST", body: Uint8Array.from(dump) });
   const { answer, cause: _, ...report } = (await response.json()) as Report;
   expect(answer).toBe(renderText(report));
@@ -45,7 +45,11 @@ async function overHttp(scenario: Scenario, dump: Uint8Array): Promise<Report> {
 }
 
 async function onThePage(scenario: Scenario, dump: Uint8Array): Promise<Report> {
-  const given = { subject: subjectOf(scenario), submission: { dump, sha256: null }, origin: "" };
+  const given = {
+    subject: scenarioToSubject(scenario),
+    submission: { dump, sha256: null },
+    origin: "",
+  };
   const { report } = await HANDLERS.verify(given);
   return report.verdict === "match" ? report : (await HANDLERS.explain(given)).report;
 }

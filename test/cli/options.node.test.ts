@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import {
-  jobsOf,
   labOf,
   labsIn,
   OPTION_NAMES,
+  parseJobs,
   readCommandLine,
   requireText,
   scenarioOf,
@@ -64,10 +64,10 @@ describe("a command line", () => {
   });
 
   test.each([
-    ["--jobs", "0", jobsOf, "expected a decimal integer 1 .. 256"],
-    ["--jobs", "257", jobsOf, "expected a decimal integer 1 .. 256"],
-    ["--jobs", "2.5", jobsOf, '--jobs is "2.5"; expected'],
-    ["--jobs", "1e2", jobsOf, '--jobs is "1e2"'],
+    ["--jobs", "0", parseJobs, "expected a decimal integer 1 .. 256"],
+    ["--jobs", "257", parseJobs, "expected a decimal integer 1 .. 256"],
+    ["--jobs", "2.5", parseJobs, '--jobs is "2.5"; expected'],
+    ["--jobs", "1e2", parseJobs, '--jobs is "1e2"'],
     ["--timeout", "0", timeoutOf, "expected a decimal integer 1 .. 86400"],
     ["--timeout", "60s", timeoutOf, '--timeout is "60s"'],
     [
@@ -91,7 +91,7 @@ describe("a command line", () => {
 
   test("has default values", () => {
     expect(timeoutOf(read(""))).toBe(60_000);
-    expect(jobsOf(read(""))).toBeGreaterThanOrEqual(1);
+    expect(parseJobs(read(""))).toBeGreaterThanOrEqual(1);
     expect(seedOf(read(""))).toEqual({ hi: 0, lo: 1 });
     expect(timeoutOf(read("--timeout 7"))).toBe(7000);
   });

@@ -22,7 +22,7 @@ import type {
   ExplainResponse,
   RunDivergence,
 } from "../../src/report/explain/explain_schema.ts";
-import { linesOf } from "../../src/report/words/block.ts";
+import { renderBlocks } from "../../src/report/words/block.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   bug: null,
@@ -156,8 +156,8 @@ describe("values that no dump has", () => {
     const rule = ruleWith(setting(REPLY, "commit_index"));
     const earlier =
       "or        The mistake may lie earlier, in match_index, which no dump shows (set by become_leader and AppendReply)";
-    expect(linesOf(ruleBlocks(rule)).at(-1)).toBe(earlier);
-    expect(linesOf(ruleBlocks(rule), { isDetailed: true }).slice(-4)).toEqual([
+    expect(renderBlocks(ruleBlocks(rule)).at(-1)).toBe(earlier);
+    expect(renderBlocks(ruleBlocks(rule), { isDetailed: true }).slice(-4)).toEqual([
       earlier,
       "          | become_leader: For each peer p: next_index[p] = length, match_index[p] = 0.",
       "          | tail_seen = false.",

@@ -3,7 +3,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
-import { decideSuite, findingsOf, suiteOutcome } from "../../src/engine/verdict/decide_suite.ts";
+import {
+  decideSuite,
+  suiteOutcome,
+  summarizeTally,
+} from "../../src/engine/verdict/decide_suite.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
@@ -285,5 +289,5 @@ test.each(Object.keys(COMMANDS.recorded))(
 test("a case without an output doesn't count as giving the same one", () => {
   const given = { required: "dump", dump: { kind: "given", sha256: "", text: "" } };
   const { tally } = decideSuite([given, given, { required: "dump" }]);
-  expect(findingsOf(tally).notes).toEqual([expect.stringMatching(/^2 of 3 cases /)]);
+  expect(summarizeTally(tally).notes).toEqual([expect.stringMatching(/^2 of 3 cases /)]);
 });

@@ -14,7 +14,7 @@ import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { verify } from "../../src/engine/verify.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
-import { type Expected, runOf, simulate, toExpected } from "../../src/labs/expected.ts";
+import { type Expected, runScenarioSync, simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -132,7 +132,7 @@ test.each<[string, (file: string) => string | null]>([
 
 test("a brief report on the free plan names the wrong entry", async () => {
   const expected = await expectedIn(findLab("paxos"), "A");
-  const dump = runOf(
+  const dump = runScenarioSync(
     (await changedScenarios(expected.scenario, "leader-not-accepting"))[0].scenario,
   ).dump();
   const runContext = runContextWith(stored, 8_000);

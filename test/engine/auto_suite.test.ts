@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { describeChoice, loadAutoSuite, suiteOfChoice } from "../../src/engine/auto_suite.ts";
+import { buildChosenSuite, describeChoice, loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { planSuite } from "../../src/engine/plan/plan_suite.ts";
 import { requestSuite } from "../../src/engine/plan/suite_request.ts";
 import { NO_SETTINGS } from "../../src/engine/verdict/offers.ts";
@@ -58,14 +58,14 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
       lab.bugs
         .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
         .map(({ id }) => id);
-    expect(ruledOut(suiteOfChoice(auto, plain, offering("hash")))).toEqual(
+    expect(ruledOut(buildChosenSuite(auto, plain, offering("hash")))).toEqual(
       expect.arrayContaining(ruledOut(lab.suites.find(isBasic))),
     );
   });
 
   test("rules out every bug that can be seen, for a program with all flags", () => {
     const offers = offering("hash", ...own);
-    const suite = suiteOfChoice(auto, chosenFor(offers), offers);
+    const suite = buildChosenSuite(auto, chosenFor(offers), offers);
     const all = new Set(suite.scenarios.map(({ id }) => id));
     const missed = lab.bugs.filter((bug) => !isRuledOut(suite, bug, all));
     expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));

@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 
@@ -20,7 +20,7 @@ function inject(bug: Bug | undefined) {
 
 export function dumpWithBug(scenario: Scenario, bug: Bug | undefined): Uint8Array {
   const { options, encoding } = inject(bug);
-  return runOf(scenario, options).dump(encoding);
+  return runScenarioSync(scenario, options).dump(encoding);
 }
 
 export function buggyProgram(
@@ -38,7 +38,7 @@ export function buggyProgram(
       return { stdout: [...streamEventLog(scenario, whole, inject(bug))].join("") };
     if (output === "digests") {
       const digests = await Array.fromAsync(
-        digestsOf(scenario, whole, { ...inject(bug), byteLimit: Number.POSITIVE_INFINITY }),
+        computeDigests(scenario, whole, { ...inject(bug), byteLimit: Number.POSITIVE_INFINITY }),
       );
       return { stdout: digests.map(({ step, sha256 }) => `${step} ${sha256}\n`).join("") };
     }

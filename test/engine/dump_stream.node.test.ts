@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
 import { expected, verify } from "../../src/index.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 
-const EXPECTED = await expected(scenarioOfSuite(zab, zab.scenarios[0]));
+const EXPECTED = await expected(instantiateScenario(zab, zab.scenarios[0]));
 const CONTEXT = { registry: REGISTRY, until: "place" } as const;
 const { dump } = EXPECTED;
 

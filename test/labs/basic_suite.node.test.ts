@@ -10,9 +10,9 @@ import { bugsUndetectedBy } from "../../src/diagnose/check/undetected_bugs.ts";
 import { ChangedRuns } from "../../src/diagnose/hypotheses/changed_runs.ts";
 import {
   basicScenarios,
+  instantiateScenario,
   listedScenarios,
   scenarioById,
-  scenarioOfSuite,
 } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
@@ -22,7 +22,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 function basicOf(lab: Lab): Scenario[] {
-  return basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  return basicScenarios(lab).map((one) => instantiateScenario(lab, one));
 }
 
 describe.each(LABS)("the suite basic of $id", (lab) => {
@@ -43,7 +43,7 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
     const next = (some: Scenario[]) =>
       some.flatMap((one) => bugsUndetectedBy(one)?.next?.scenario ?? []);
     const own = new Set(basicScenarios(lab).map(({ id }) => id));
-    const others = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+    const others = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
     expect(next(scenarios).filter((id) => !own.has(id))).toEqual([]);
     expect(next(others).filter((id) => own.has(id))).toEqual([]);
   });

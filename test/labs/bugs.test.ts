@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { STAYS_SAFE, variantsOf } from "../../src/labs/parts/bug.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
@@ -58,7 +58,7 @@ describe("the catalogue of bugs", () => {
     const { scenarios = [] } = suiteById(lab.suites, "catalogue") ?? {};
     const broken = safe.flatMap(variantsOf).filter((bugVariant) =>
       scenarios.some((listed) => {
-        const run = scenarioOfSuite(lab, listed).start({ bugs: [bugVariant] });
+        const run = instantiateScenario(lab, listed).start({ bugs: [bugVariant] });
         while (run.step_index < run.steps) {
           run.step();
           if (run.violations().length > 0) return true;

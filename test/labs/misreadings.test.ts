@@ -7,8 +7,8 @@ import {
   type ClusterParameters,
   resolveCluster,
 } from "../../src/labs/cluster/cluster_parameters.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { layout as kvLayout } from "../../src/labs/kv/layout.ts";
 import { MisreadCluster } from "../../src/labs/kv/misread_cluster.ts";
@@ -35,7 +35,7 @@ import { RIGHT as ZAB } from "../../src/labs/zab/rules.ts";
 /** Listed scenarios that run quickly, the quickest first. */
 function shortScenarios(lab: Lab): Scenario[] {
   return diagnosticSuites(lab.suites)
-    .flatMap(({ scenarios }) => scenarios.map((listed) => scenarioOfSuite(lab, listed)))
+    .flatMap(({ scenarios }) => scenarios.map((listed) => instantiateScenario(lab, listed)))
     .filter(({ steps }) => steps <= 5000)
     .toSorted((a, b) => a.weight - b.weight);
 }
@@ -74,9 +74,9 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
   test("with a schedule can be seen in the final dump of the large run", { tags: "deep" }, () => {
     if (lab.large === undefined) return expect(ids.filter(isOfLargeRun)).toEqual([]);
     const scenario = lab.scenario(lab.large);
-    const right = runOf(scenario).dump();
+    const right = runScenarioSync(scenario).dump();
     for (const misreading of ids.filter(isOfLargeRun)) {
-      const dump = runOf(scenario, { misreading }).dump();
+      const dump = runScenarioSync(scenario, { misreading }).dump();
       expect(areEqual(dump, right), misreading).toBe(false);
     }
   });
@@ -131,7 +131,7 @@ test.each(Object.keys(RIGHT))(
   (id) => {
     for (const scenario of shortScenarios(findLab(id))) {
       const dump = RIGHT[id]?.(scenario.values as never) as Uint8Array;
-      expect(hex(dump), scenario.flags).toBe(hex(runOf(scenario).dump()));
+      expect(hex(dump), scenario.flags).toBe(hex(runScenarioSync(scenario).dump()));
     }
   },
 );

@@ -3,7 +3,7 @@ import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { casesOf } from "../../src/engine/plan/suite_case.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
-import { findScenario, scenarioNames } from "../../src/labs/named_scenarios.ts";
+import { findScenario, listScenarioNames } from "../../src/labs/named_scenarios.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { AUTO_SUITES } from "../../src/labs/registry.ts";
 import { expected, verify } from "../../src/library.ts";
@@ -20,7 +20,7 @@ describe.each(LABS)("in $id", (lab) => {
   });
 
   test("no name has two meanings", async () => {
-    const names = await scenarioNames(lab);
+    const names = await listScenarioNames(lab);
     expect(new Set(names).size).toBe(names.length);
     const aliased = Object.values(lab.parameters).find(({ flag }) => flag === "--scenario");
     expect(names.filter((name) => aliased?.type.values?.includes(name))).toEqual([]);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
@@ -20,7 +20,10 @@ describe.each(LABS)("a random run of $id", (lab) => {
       const step = draws.below(scenario.steps);
       const shorter = scenario.shortened(step + 1);
       if (shorter === null) continue;
-      const [actual, expected] = [runOf(shorter), runOf(afterStep(scenario, String(step)))];
+      const [actual, expected] = [
+        runScenarioSync(shorter),
+        runScenarioSync(afterStep(scenario, String(step))),
+      ];
       expect(
         [areEqual(actual.digestInput(), expected.digestInput()), actual.messages],
         shorter.flags,
@@ -33,7 +36,7 @@ describe.each(LABS)("a random run of $id", (lab) => {
   test("ends in the same state if its schedule is spelled out", () => {
     for (const scenario of scenarios.filter((one) => one.pinned() !== null)) {
       expect(
-        areEqual(runOf(scenario.pinned()).dump(), runOf(scenario).dump()),
+        areEqual(runScenarioSync(scenario.pinned()).dump(), runScenarioSync(scenario).dump()),
         scenario.flags,
       ).toBe(true);
     }

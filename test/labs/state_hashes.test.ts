@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { StateHashes } from "../../src/labs/digests/state_hashes.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -8,7 +8,7 @@ import { LABS } from "../../src/labs/index.ts";
 test.each(LABS)(
   "hashing a run of $id frees every state but the last, however small",
   async (lab) => {
-    const scenario = scenarioOfSuite(lab, lab.scenarios[0]);
+    const scenario = instantiateScenario(lab, lab.scenarios[0]);
     const states = new Set<Uint8Array>();
     const hashes = new StateHashes(scenario.start(), {
       runContext: undefined,

@@ -9,7 +9,7 @@ import { digestsSha256 } from "../../scripts/suites/digests_hash.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/dumps/layout/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
-import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
+import { runScenarioSync, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -22,7 +22,7 @@ import {
   type SuiteScenario,
   suiteById,
 } from "../../src/labs/parts/suite.ts";
-import { suiteSha256, versionsOf } from "../../src/labs/version.ts";
+import { computeVersions, suiteSha256 } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
 
 const SUITES = LABS.flatMap((lab) =>
@@ -70,7 +70,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
     const columns = indices.map((i) => {
       const scenario = scenarioById(lab, suite.scenarios[i]?.id as string);
-      return killColumn(runOf(scenario), scenario, bugVariants);
+      return killColumn(runScenarioSync(scenario), scenario, bugVariants);
     });
     const tabled = Object.fromEntries(
       Object.entries(suite.kills).map(([bug, rows]) => [
@@ -97,7 +97,7 @@ describe.each(LABS)("the catalogue suite of $id", (lab) => {
     expect(suite.scenarios.length).toBeLessThanOrEqual(12);
     for (const { id } of suite.scenarios) {
       const scenario = scenarioById(lab, id);
-      expect(runOf(scenario).messages + scenario.steps).toBeLessThan(40_000);
+      expect(runScenarioSync(scenario).messages + scenario.steps).toBeLessThan(40_000);
       expect(scenario.flags.length).toBeLessThan(1000);
     }
   });
@@ -190,7 +190,7 @@ test("the first suite is the published one, and its hash is in every response", 
   for (const lab of LABS) {
     expect(lab.suites[0].is_published).toBe(true);
     expect(lab.scenarios).toEqual(lab.suites[0].scenarios);
-    expect(await suiteSha256(lab.suites[0])).toBe((await versionsOf(lab)).suite_sha256);
+    expect(await suiteSha256(lab.suites[0])).toBe((await computeVersions(lab)).suite_sha256);
     const hashes = await Promise.all(lab.suites.map(suiteSha256));
     expect(new Set(hashes).size).toBe(lab.suites.length);
   }

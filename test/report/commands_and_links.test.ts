@@ -7,7 +7,7 @@ import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { asText } from "../../src/library.ts";
 import { upgradeCommands } from "../../src/report/upgrade_commands.ts";
-import { block, linesOf } from "../../src/report/words/block.ts";
+import { block, renderBlocks } from "../../src/report/words/block.ts";
 
 const ORIGIN = "https://oracle.test";
 const CUT = scenarioOfFlags(
@@ -26,9 +26,9 @@ async function reportOnHash(scenario, context = {}) {
 test("a link comes from a block's rule, never from its text", () => {
   const hint = block("hint", 'See zab.md, "Node state".');
   const citing = { ...hint, cites: "zab#Node-state" };
-  expect(linesOf([hint], { origin: ORIGIN })).toHaveLength(1);
-  expect(linesOf([citing])).toHaveLength(1);
-  expect(linesOf([citing], { origin: ORIGIN })[1].trim()).toBe(
+  expect(renderBlocks([hint], { origin: ORIGIN })).toHaveLength(1);
+  expect(renderBlocks([citing])).toHaveLength(1);
+  expect(renderBlocks([citing], { origin: ORIGIN })[1].trim()).toBe(
     `${ORIGIN}/specification/zab#Node-state`,
   );
 });

@@ -6,8 +6,8 @@ import { observeStep } from "../../src/diagnose/events/observed_step.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { versionsOf } from "../../src/labs/version.ts";
-import { reportOf } from "../../src/report/build.ts";
+import { computeVersions } from "../../src/labs/version.ts";
+import { buildReport } from "../../src/report/build.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { eventDivergence, stateDivergence } from "../../src/report/exam/divergence_words.ts";
 import { describeActions, hashDivergence } from "../../src/report/exam/shorter_run_words.ts";
@@ -23,7 +23,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const expected = await expectedOf(scenario);
   const wrong = expected.dump.slice();
   wrong[wrong.length - 8] = 77;
-  const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
+  const report = buildReport(await checkedDump(expected, wrong), await computeVersions(lab), null);
   const untold = (step: number) => lab.event_rules.silentProcedures(scenario.values, step);
   expect(untold(2)).toEqual([]);
   const behind = { causes: [], timer: null, procedures: untold(3), before: null };
@@ -57,7 +57,7 @@ test("a wrong state says only that a timer seems to have run out, and not where 
   const lab = findLab("zab");
   const expected = await expectedOf(afterStep(published(lab, "C"), "200"));
   const wrong = expected.dump.slice().fill(0, 0x10, 0x11);
-  const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
+  const report = buildReport(await checkedDump(expected, wrong), await computeVersions(lab), null);
   const event = { kind: "timer", tick: 200, node: 0, timer: "election" };
   const timer = { event, isMissing: false, cause: { kind: "kept", tick: 11, cause: null } };
   const { sentence } = stateDivergence(lab, report, "", {
@@ -80,7 +80,7 @@ async function findDivergence(id: string, flags: string, edit: (lines: string[])
   edit(lines);
   const bytes = new TextEncoder().encode(lines.join("\n"));
   const found = await checkEvents(scenario, range, async (push) => push(bytes));
-  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return eventDivergence(lab, first);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { effectsOfBug } from "../../src/diagnose/effects/bug_effects.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
-import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { describeBugDivergence, describeHarm } from "../../src/report/runs/effect_words.ts";
 import { describeEvent, eventAsRow } from "../../src/report/runs/event_words.ts";
@@ -49,7 +49,7 @@ test.each([...LABS, ring])(
         expect(contents, name).toHaveProperty(path);
       }
     }
-    const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0]);
+    const scenario = instantiateScenario(lab, listedScenarios(lab)[0]);
     const lines = [...streamEventLog(scenario, { from: 0, until: Math.min(400, scenario.steps) })];
     for (const line of lines.join("").trim().split("\n")) {
       expect(describeEvent(lab, JSON.parse(line))).toMatch(/^[A-Z][^{}?|]+\.$/);

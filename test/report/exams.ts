@@ -1,10 +1,10 @@
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
-import { versionsOf } from "../../src/labs/version.ts";
+import { computeVersions } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { reportOf } from "../../src/report/build.ts";
+import { buildReport } from "../../src/report/build.ts";
 import { type Case, type Exam, examSchema, type RunFailure } from "../../src/report/exam/exam.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { FIXTURES } from "../support/files.ts";
@@ -49,9 +49,9 @@ async function expectedOfD() {
 /** The report on a changed dump of scenario D. */
 export async function reportOn(change: (dump: Uint8Array) => Uint8Array): Promise<Report> {
   const expected = await expectedOfD();
-  const submission = await submissionOf(expected, change(expected.dump.slice()));
+  const submission = await buildDumpSubmission(expected, change(expected.dump.slice()));
   const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
-  return reportOf(findings, await versionsOf(zab), "http://127.0.0.1:8787");
+  return buildReport(findings, await computeVersions(zab), "http://127.0.0.1:8787");
 }
 
 async function hashReport(sha256: string): Promise<Report> {
@@ -61,7 +61,7 @@ async function hashReport(sha256: string): Promise<Report> {
     "place",
     registryOf([zab]),
   );
-  return reportOf(findings, await versionsOf(zab), "http://x");
+  return buildReport(findings, await computeVersions(zab), "http://x");
 }
 
 /** Replaces the payload `zab-0` in scenario D with a text of the same length. */

@@ -3,8 +3,8 @@ import * as z from "zod";
 import { goldenReport } from "../../scripts/golden/golden_report.ts";
 import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { versionsOf } from "../../src/labs/version.ts";
-import { reportOf } from "../../src/report/build.ts";
+import { computeVersions } from "../../src/labs/version.ts";
+import { buildReport } from "../../src/report/build.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { testRows } from "../support/deep.ts";
@@ -87,7 +87,7 @@ describe("the text of a report", () => {
     ]) {
       const body = new TextEncoder().encode(hostile.repeat(9));
       const findings = await checkedDump(expected, body);
-      const text = renderText(reportOf(findings, await versionsOf(lab), "http://x"));
+      const text = renderText(buildReport(findings, await computeVersions(lab), "http://x"));
       expect(text).toMatch(/^[\x20-\x7e\n]*$/);
       expect(text).not.toMatch(/^\s*::|##\w*\[/m);
       expect(text.endsWith("\n")).toBe(true);

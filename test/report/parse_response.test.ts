@@ -7,7 +7,7 @@ import olderDigestsReport from "../../fixtures/answers/0.2.0/digests_verify.json
 import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
 import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { versionsOf } from "../../src/labs/version.ts";
+import { computeVersions } from "../../src/labs/version.ts";
 import { parseResponse } from "../../src/report/parse_response.ts";
 import { bisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_response.ts";
 import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
@@ -32,7 +32,7 @@ async function bisection() {
   const scenario = published(findLab("zab"), "D");
   const known = [{ step: 199, sha256: "0".repeat(64) }];
   const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
-  return bisectResponse(findings, await versionsOf(scenario.lab), "http://x");
+  return bisectResponse(findings, await computeVersions(scenario.lab), "http://x");
 }
 
 describe.each<[string, z.ZodType, () => Promise<unknown>]>([
@@ -138,7 +138,7 @@ test("events keep the members that are specific to their lab", async () => {
   const scenario = published(kv, "A");
   const known = [{ step: 0, sha256: "0".repeat(64) }];
   const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
-  const answer = bisectResponse(findings, await versionsOf(kv), "http://x");
+  const answer = bisectResponse(findings, await computeVersions(kv), "http://x");
   expect(answer.account?.events[0]).toHaveProperty("key");
   expect(parseResponse(bisectResponseSchema, answer)).toEqual({ isRead: true, value: answer });
 });

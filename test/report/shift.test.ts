@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import {
   dumpParseError,
   endsEarly,
@@ -14,8 +14,8 @@ import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { versionsOf } from "../../src/labs/version.ts";
-import { reportOf, reportOfTwoDumps } from "../../src/report/build.ts";
+import { computeVersions } from "../../src/labs/version.ts";
+import { buildDumpPairReport, buildReport } from "../../src/report/build.ts";
 import { isMalformed } from "../../src/report/course/whose_rule.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { describeShift, wrongWidthIn } from "../../src/report/diagnosis/shift_words.ts";
@@ -51,11 +51,11 @@ function written({ scenario, dump }: Expected, writers: Writers): Uint8Array {
 async function reportOn(expected: Expected, dump: Uint8Array, until: Stage = "place") {
   const findings = await checkSubmission(
     expected,
-    await submissionOf(expected, dump),
+    await buildDumpSubmission(expected, dump),
     until,
     REGISTRY,
   );
-  return reportOf(findings, await versionsOf(expected.scenario.lab), null);
+  return buildReport(findings, await computeVersions(expected.scenario.lab), null);
 }
 
 describe.each(LABS)("$id", (lab) => {
@@ -208,7 +208,7 @@ test("a shifted dump that is readable by chance breaks no invariant", async () =
 test("the second of two dumps can be described as lacking the first one's field", async () => {
   const [lab, expected] = [findLab("zab"), await scenarioA("zab")];
   const findings = await checkDumps(lab, [written(expected, NEW_FIELD), expected.dump]);
-  const report = reportOfTwoDumps(findings, await versionsOf(lab), "");
+  const report = buildDumpPairReport(findings, await computeVersions(lab), "");
   expect(describeShift(report, { isReversed: findings.swapped !== null, hasFullPath: true })).toBe(
     "4 bytes are missing before nodes[0].last_zxid, in each node",
   );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { raft } from "../../src/labs/raft/index.ts";
-import { versionsOf } from "../../src/labs/version.ts";
+import { computeVersions } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { reportOf } from "../../src/report/build.ts";
+import { buildReport } from "../../src/report/build.ts";
 import { renderText } from "../../src/report/text.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { checkedDump, expectedOf, text } from "../support/diagnoses.ts";
@@ -10,7 +10,7 @@ import { published } from "../support/scenarios.ts";
 
 async function textOn(lab: typeof zab, scenario: string, dump: Uint8Array): Promise<string> {
   const findings = await checkedDump(await expectedOf(published(lab, scenario)), dump);
-  return renderText(reportOf(findings, await versionsOf(lab), null));
+  return renderText(buildReport(findings, await computeVersions(lab), null));
 }
 
 test.each([

@@ -1,4 +1,4 @@
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
 
@@ -8,7 +8,9 @@ export function dumpWith(scenario: Scenario, ...variants: readonly BugVariant[])
   const protocol = variants.find((variant) => kindOf(variant) === "protocol");
   const encoding = variants.find((variant) => kindOf(variant) === "encoding");
   if ([protocol, encoding].filter(Boolean).length !== variants.length) throw new Error("no bug");
-  return runOf(scenario, protocol === undefined ? {} : { bugs: [protocol] }).dump(encoding);
+  return runScenarioSync(scenario, protocol === undefined ? {} : { bugs: [protocol] }).dump(
+    encoding,
+  );
 }
 
 /** All variants of the lab's observable bugs. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
@@ -11,8 +11,8 @@ export const sha256Of = (bytes: Uint8Array) => createHash("sha256").update(bytes
 export const CHANGED_CASES = zab.suites
   .flatMap(({ id, scenarios }) => (id === "catalogue" ? scenarios : []))
   .map((listed) => {
-    const scenario = scenarioOfSuite(zab, listed);
-    const before = runOf(scenario).dump().slice();
+    const scenario = instantiateScenario(zab, listed);
+    const before = runScenarioSync(scenario).dump().slice();
     return { id: listed.id, scenario, before, after: Uint8Array.from([...before, 7]) };
   });
 

@@ -1,5 +1,5 @@
 import { checkSubmission, type Findings } from "../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -15,7 +15,12 @@ export const expectedOf = (scenario: Scenario): Promise<Expected> =>
 
 /** Checks a dump with all stages, including the diagnosis. */
 export async function checkedDump(expected: Expected, dump: Uint8Array): Promise<Findings> {
-  return checkSubmission(expected, await submissionOf(expected, dump), "diagnosis", REGISTRY);
+  return checkSubmission(
+    expected,
+    await buildDumpSubmission(expected, dump),
+    "diagnosis",
+    REGISTRY,
+  );
 }
 
 export async function diagnosisOfDump(

@@ -1,4 +1,4 @@
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { published } from "./scenarios.ts";
 
@@ -8,7 +8,7 @@ export async function publishedDigests(id: string, scenarioId: string): Promise<
   if (lab === undefined) throw new Error(`no lab ${id}`);
   const scenario = published(lab, scenarioId);
   let lines = "";
-  for await (const { step, sha256 } of digestsOf(scenario, {
+  for await (const { step, sha256 } of computeDigests(scenario, {
     from: 0,
     until: scenario.steps,
     stride: 1,

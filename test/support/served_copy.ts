@@ -1,21 +1,21 @@
 import { runbookHints } from "../../src/cli/export/runbook_hints.ts";
 import { kaitaiText } from "../../src/dumps/layout/kaitai_text.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
 /** Labs as `assay export` writes them, with nothing recorded. */
 
 export const dumpOfListed = (lab: Lab, index: number) =>
-  runOf(scenarioOfSuite(lab, listedScenarios(lab)[index]))
+  runScenarioSync(instantiateScenario(lab, listedScenarios(lab)[index]))
     .dump()
     .slice();
 
 /** The files of a copy of `lab`, whose layout `edit` may change. */
 export function copyOf(lab: Lab, edit = (layout: string) => layout): Map<string, string> {
   const cases = lab.suites.find(({ id }) => id === "catalogue")?.scenarios ?? [];
-  const lines = cases.map((one) => `${scenarioOfSuite(lab, one).flags}\t${one.id}\n`);
+  const lines = cases.map((one) => `${instantiateScenario(lab, one).flags}\t${one.id}\n`);
   return new Map([
     ["cases.tsv", lines.join("")],
     ["layout.ksy", edit(kaitaiText(lab.id, lab.layout, runbookHints(lab)))],

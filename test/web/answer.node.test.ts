@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { scenarioById } from "../../src/labs/define.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
@@ -226,7 +226,7 @@ test("the web UI asks before its verdict if a mutation gives a dump that may be 
 
 async function digestsFileOf(scenario: Scenario): Promise<Uint8Array> {
   let text = "";
-  for await (const { step, sha256 } of digestsOf(scenario, wholeRun(scenario))) {
+  for await (const { step, sha256 } of computeDigests(scenario, wholeRun(scenario))) {
     text += `${step} ${sha256}\n`;
   }
   return Buffer.from(text);

@@ -6,8 +6,8 @@ import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { findRunDivergence } from "../../src/diagnose/events/run_divergence.ts";
 import { scenarioById } from "../../src/labs/define.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { testRows } from "../support/deep.ts";
 import { overflowsWindow, violations } from "./axe.ts";
@@ -32,7 +32,7 @@ test("one cause is expanded and quotes its rule, and digests get their own cause
   const scenario = scenarioById(findLab("raft"), "A");
   const [{ scenario: changed }] = await changedScenarios(scenario, "quorum-minus-one");
   const page = await open("#verify?lab=raft&scenario=A");
-  await dropFile(page, "dump.bin", runOf(changed).dump());
+  await dropFile(page, "dump.bin", runScenarioSync(changed).dump());
   await page.locator(".causes").getByText("other possible causes").waitFor();
   const opened = page.locator(".finding h3 b:visible");
   expect(await opened.allInnerTexts()).toEqual(["The quorum is one too small"]);
@@ -43,7 +43,7 @@ test("one cause is expanded and quotes its rule, and digests get their own cause
   expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(5);
   expect(await violations(page)).toEqual([]);
   let digests = "";
-  for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {
+  for await (const { step, sha256 } of computeDigests(changed, wholeRun(scenario))) {
     digests += `${step} ${sha256}\n`;
   }
   await dropFile(page, "digests.txt", new TextEncoder().encode(digests));
@@ -237,7 +237,7 @@ describe("from the verdict to the run", () => {
     const page = await open("#verify?lab=zab&scenario=E");
     const dropRunOf = async (bug: string) => {
       const [changed] = await changedScenarios(scenario, bug);
-      await dropFile(page, "dump.bin", runOf(changed.scenario).dump());
+      await dropFile(page, "dump.bin", runScenarioSync(changed.scenario).dump());
       await page.locator(`a.way[href$="bug=${changed.name}"]`).waitFor();
       return changed;
     };
@@ -259,7 +259,7 @@ describe("from the verdict to the run", () => {
     const scenario = scenarioById(findLab("zab"), "E");
     const [changed] = await changedScenarios(scenario, "leader-not-self-accepting");
     const lines: string[] = [];
-    for await (const { step, sha256 } of digestsOf(changed.scenario, wholeRun(scenario))) {
+    for await (const { step, sha256 } of computeDigests(changed.scenario, wholeRun(scenario))) {
       lines.push(`${step} ${sha256}\n`);
     }
     const tick = finished(findRunDivergence(scenario, changed.scenario))?.first;

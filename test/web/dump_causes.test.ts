@@ -3,7 +3,7 @@ import { sha256Hex } from "../../src/base/sha256.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { scenarioById } from "../../src/labs/define.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { causeBlocks } from "../../src/report/blocks.ts";
@@ -130,7 +130,7 @@ test("among equally good scenarios, a dump and its digests suggest the one that 
     "commit-any-term",
   );
   let digests = "";
-  for await (const { step, sha256 } of digestsOf(changed, {
+  for await (const { step, sha256 } of computeDigests(changed, {
     from: 0,
     until: changed.steps,
     stride: 1,

@@ -3,7 +3,7 @@ import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
-import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { runnableBugId } from "../../src/report/diagnosis/findings.ts";
@@ -19,7 +19,7 @@ describe("a list of digests", () => {
   /** Corrupts a run's digests from step `damaged` on, and returns the report on them. */
   async function reported(run: typeof right, damaged: number, of: object = subject) {
     let text = "";
-    for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {
+    for await (const { step, sha256 } of computeDigests(run, { ...wholeRun(run), until: 300 })) {
       text += `${step} ${step < damaged ? sha256 : "0".repeat(64)}\n`;
     }
     return reportDigests({ subject: of, runLog: utf8Bytes(text), diagnoses: of === subject });

@@ -9,7 +9,7 @@ import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
-import { runOf } from "../../src/labs/expected.ts";
+import { runScenarioSync } from "../../src/labs/expected.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
 import { dumpScript } from "../../src/web/model/dump_script.ts";
@@ -177,7 +177,7 @@ test("if no single bug gives them all, each is checked alone", { tags: "deep" },
       scenarioById(raft, id),
       "heartbeat-no-commit+term-u32",
     );
-    return [`raft-${id}.bin`, runOf(scenario).dump()];
+    return [`raft-${id}.bin`, runScenarioSync(scenario).dump()];
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
   await page.getByText("no single bug that reproduces all 3 dumps").waitFor();

@@ -8,7 +8,7 @@ import {
   fragmentOf,
   type PageState,
   parseFragment,
-  subjectOf,
+  scenarioToSubject,
   TABS,
 } from "../../src/report/page_url.ts";
 
@@ -185,7 +185,7 @@ describe("the URL", () => {
     const id = given.get("scenario");
     const scenario =
       id === null ? findLab("zab").scenario(new Map(given)) : scenarioById(findLab("zab"), id);
-    expect(fragmentOf({ ...EMPTY_STATE, subject: subjectOf(scenario) })).toBe(fragment);
+    expect(fragmentOf({ ...EMPTY_STATE, subject: scenarioToSubject(scenario) })).toBe(fragment);
   });
 
   test("of a scenario without an id holds its parameters, with readable lists", () => {

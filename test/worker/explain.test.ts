@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { finalHashOf, hashRun } from "../../scripts/support/evidence.ts";
-import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions } from "../../src/labs/lab.ts";
 import {
@@ -69,7 +69,7 @@ describe("explain", () => {
     const suite = kv.suites.at(-1);
     const bugs = [{ bug: "kind-two-deletes", variant: 0 }];
     const saved = suite?.scenarios.slice(0, suite.earlier?.at(-1)?.size).map(async (one) => {
-      const run = scenarioOfSuite(kv, one).start({ bugs });
+      const run = instantiateScenario(kv, one).start({ bugs });
       return { scenario: one.id, sha256: await finalHashOf(run) };
     });
     const { explanations } = await explained("kv", await Promise.all(saved ?? []));
@@ -80,7 +80,7 @@ describe("explain", () => {
     const raft = findLab("raft");
     const misreading = "timers-50-200-200";
     const seen = listedScenarios(raft).map(async (one) => {
-      const run = scenarioOfSuite(raft, one).start({ misreading });
+      const run = instantiateScenario(raft, one).start({ misreading });
       return { scenario: one.id, sha256: await finalHashOf(run) };
     });
     const timer_fits = ["timers-50-200-150", misreading];
@@ -177,7 +177,7 @@ describe("explain", () => {
   test("also accepts the parameters of a scenario in a suite", async () => {
     const [first] = listedScenarios(findLab("kv"));
     if (first === undefined) throw new Error("the lab has no suite");
-    const scenario = scenarioOfSuite(findLab("kv"), first);
+    const scenario = instantiateScenario(findLab("kv"), first);
     const parameters = Object.fromEntries(scenario.query);
     const { seen } = await explained("kv", [{ parameters, sha256: ZERO }]);
     expect(seen).toEqual({ scenarios: 1, wrong_scenarios: 1, whole: 0 });

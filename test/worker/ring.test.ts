@@ -1,7 +1,7 @@
 import { createExecutionContext, env } from "cloudflare:test";
 import { expect, test } from "vitest";
 import { createApp } from "../../src/api/app.ts";
-import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import { ring } from "../support/ring/index.ts";
@@ -11,7 +11,7 @@ import { ring } from "../support/ring/index.ts";
 const app = createApp(registryOf([ring]));
 const [one] = ring.suites[0].scenarios;
 if (one === undefined) throw new Error("no scenario");
-const dump = simulate(scenarioOfSuite(ring, one));
+const dump = simulate(instantiateScenario(ring, one));
 
 async function call(path: string, init: RequestInit = {}): Promise<string> {
   const response = await app.request(path, init, env, createExecutionContext());

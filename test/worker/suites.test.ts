@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { catalogueOf } from "../../src/diagnose/transport/transports.ts";
-import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import { instantiateScenario, scenarioOfFlags } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
 import { dumpWith, ONLY_IN_AUTO, ONLY_IN_THOROUGH } from "../support/bugs.ts";
@@ -225,7 +225,7 @@ describe("the score of a suite", () => {
     const bug = { bug: "propose-no-try-commit", variant: 0 };
     const given: string[] = [];
     for (const one of zab.suites[0].scenarios) {
-      given.push(`${one.id} ${await sha256Hex(dumpWith(scenarioOfSuite(zab, one), bug))}\n`);
+      given.push(`${one.id} ${await sha256Hex(dumpWith(instantiateScenario(zab, one), bug))}\n`);
     }
     const scored = await (await post(`${PUBLISHED}/score`, given.join(""), TEXT)).json<Scored>();
     const wrong = scored.scenarios.filter(({ verdict }) => verdict === "failed");

@@ -1,12 +1,12 @@
 import { hash } from "node:crypto";
 import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
-import { basicScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
-import { runOf, simulate, workOf } from "../../../src/labs/expected.ts";
+import { basicScenarios, instantiateScenario, scenarioById } from "../../../src/labs/define.ts";
+import { runScenarioSync, simulate, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { readAutoLine } from "../../../src/labs/named_scenarios.ts";
 import type { AutoSuiteData } from "../../../src/labs/parts/auto_data.ts";
-import { pairsOf, type SuiteData } from "../../../src/labs/parts/suite_data.ts";
+import { parseQueryPairs, type SuiteData } from "../../../src/labs/parts/suite_data.ts";
 import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
@@ -37,7 +37,7 @@ const SUBSTITUTE_CANDIDATES = 4_000;
 
 export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<AutoSuiteData> {
   const drawer = isCluster(lab) ? CLUSTER_RUNS : STORE_RUNS;
-  const basic = basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const basic = basicScenarios(lab).map((one) => instantiateScenario(lab, one));
   const kept = basic.filter(isWithinRanges);
   const short = drawRuns(SHORT_RUNS, (draws) => drawer.short(lab, draws));
   short.push(
@@ -53,7 +53,9 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
     probes: linesOf(
       "P",
       drawer.probes.map((query) =>
-        lab.scenario(new Map([...scenarioById(lab, drawer.probed).query, ...pairsOf(query)])),
+        lab.scenario(
+          new Map([...scenarioById(lab, drawer.probed).query, ...parseQueryPairs(query)]),
+        ),
       ),
     ),
     short: linesOf("S", short),
@@ -69,7 +71,7 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
 
 /** The same scenarios, with what the known bugs do in them now. */
 export function withCurrentKills(lab: Lab, auto: AutoSuiteData): AutoSuiteData {
-  const runs = auto.heal?.map((line) => scenarioOfSuite(lab, readAutoLine(line)));
+  const runs = auto.heal?.map((line) => instantiateScenario(lab, readAutoLine(line)));
   return runs === undefined ? auto : { ...auto, heal_kills: killsIn(lab, runs) };
 }
 
@@ -79,7 +81,7 @@ function healData(lab: Lab, runs: readonly Scenario[]): Pick<AutoSuiteData, "hea
 
 function killsIn(lab: Lab, runs: readonly Scenario[]): SuiteData["kills"] {
   const variants = bugVariantsOf(lab);
-  const columns = runs.map((scenario) => killColumn(runOf(scenario), scenario, variants));
+  const columns = runs.map((scenario) => killColumn(runScenarioSync(scenario), scenario, variants));
   return serializeKills(killsOf(variants, columns));
 }
 
@@ -94,7 +96,7 @@ function drawRuns(count: number, draw: (draws: Draws) => Scenario): Scenario[] {
   const found = new Map<string, Scenario>();
   while (found.size < count) {
     const scenario = draw(draws);
-    const run = runOf(scenario);
+    const run = runScenarioSync(scenario);
     const isSmall = workOf(run) <= MAX_WORK && run.dump().length <= MAX_DUMP_BYTES;
     if (isSmall && scenario.listed === null && isWithinRanges(scenario))
       found.set(scenario.flags, scenario);

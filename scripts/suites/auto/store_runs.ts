@@ -1,6 +1,6 @@
 import type { Draws } from "../../../src/labs/kernel/draws.ts";
 import { REPLICAS } from "../../../src/labs/kv/parameters.ts";
-import { pairsOf } from "../../../src/labs/parts/suite_data.ts";
+import { parseQueryPairs } from "../../../src/labs/parts/suite_data.ts";
 import type { RunDrawer } from "./auto_file.ts";
 
 const HEAL_WORKLOADS = [
@@ -54,7 +54,9 @@ export const STORE_RUNS: RunDrawer = {
   heal: (lab) =>
     HEAL_WORKLOADS.flatMap((query) =>
       Array.from({ length: REPLICAS }, (_, id) =>
-        lab.scenario(new Map(pairsOf(`${query}&workload=partition&replica=${id}&stop=heal`))),
+        lab.scenario(
+          new Map(parseQueryPairs(`${query}&workload=partition&replica=${id}&stop=heal`)),
+        ),
       ),
     ),
 };

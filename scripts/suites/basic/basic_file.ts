@@ -1,6 +1,6 @@
 import { dirname, join } from "node:path";
 import { readTable } from "../../../src/build/build_mutants.ts";
-import { scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario } from "../../../src/labs/define.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { keyOf } from "../../../src/labs/parts/mutation_table.ts";
@@ -40,7 +40,9 @@ async function measureScore(
   if (mutations === null || table === null) return null;
   const keys = new Set(table.classes.flatMap(({ members }) => members));
   const seen = (await mutations.describe()).filter(({ id }) => keys.has(keyOf(id)));
-  const runners = scenarios.map((one) => new MutationRunner(scenarioOfSuite(lab, one), mutations));
+  const runners = scenarios.map(
+    (one) => new MutationRunner(instantiateScenario(lab, one), mutations),
+  );
   const wrongDumps = runners.map((runner) =>
     seen.filter(({ number }) => runner.hasWrongDump(number)),
   );

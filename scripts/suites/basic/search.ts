@@ -1,7 +1,7 @@
 import { readTable } from "../../../src/build/build_mutants.ts";
 import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
-import { runOf, workOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { keyOf } from "../../../src/labs/parts/mutation_table.ts";
@@ -73,7 +73,7 @@ async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): P
     const parents = useful.slice(0, PARENTS).map(({ scenario }) => scenario);
     const scenario = candidateScenario(lab, draws, parents);
     if (scenario.listed !== null && taken.includes(scenario.listed)) continue;
-    if (workOf(runOf(scenario)) > MAX_WORK) continue;
+    if (workOf(runScenarioSync(scenario)) > MAX_WORK) continue;
     for (const kind of endingsOf(scenario)) {
       if (scenario.steps < (endings.get(kind)?.steps ?? Infinity)) endings.set(kind, scenario);
     }

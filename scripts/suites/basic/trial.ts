@@ -4,7 +4,7 @@ import {
   isEncodingChange,
   scaledLimits,
 } from "../../../src/diagnose/hypotheses/changed_runs.ts";
-import { runOf, workOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync, workOf } from "../../../src/labs/expected.ts";
 import type { Run, Scenario } from "../../../src/labs/lab.ts";
 import { isRunAborted } from "../../../src/labs/mutations/run.ts";
 import type { Target } from "./targets.ts";
@@ -20,7 +20,7 @@ export class Trial {
   constructor(runs: ChangedRuns, scenario: Scenario) {
     this.runs = runs;
     this.scenario = scenario;
-    this.correct = runOf(scenario);
+    this.correct = runScenarioSync(scenario);
     this.dump = this.correct.dump();
   }
 

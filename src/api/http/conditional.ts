@@ -1,6 +1,6 @@
 import { textSha256 } from "../../base/sha256.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type Versions, versionsOf } from "../../labs/version.ts";
+import { computeVersions, type Versions } from "../../labs/version.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { setHeaders } from "./headers.ts";
@@ -35,7 +35,7 @@ export async function conditionalResponse(
   parts: unknown,
   make: (versions: Versions) => Promise<Response>,
 ): Promise<Response> {
-  const versions = await versionsOf(lab);
+  const versions = await computeVersions(lab);
   const facts = [lab.id, JSON.stringify([parts, versions])];
   return respondWithEtag(c, facts, DOCUMENT_CACHE, () => make(versions));
 }

@@ -30,7 +30,7 @@ const SWEEP_THRESHOLD = 100;
  * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
  * POST requests need the dump too.
  */
-export async function expectedOf(
+export async function getExpectedDump(
   c: AppContext,
   scenario: Scenario,
   runContext: RequestRunContext,

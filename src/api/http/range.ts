@@ -27,7 +27,7 @@ export interface RangeQuery {
 }
 
 /** The range that a query asks for. Missing bounds come from `fallback`. Throws a Problem if the range isn't within the run. */
-export function rangeOf(
+export function resolveStepRange(
   { steps, lab }: { readonly steps: number; readonly lab: Pick<Lab, "step_name"> },
   query: RangeQuery,
   fallback: { readonly from?: number; readonly until?: number } = {},

@@ -16,7 +16,7 @@ export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): 
  * The scenario that a query names: by `scenario`, the id of one in a suite, or by the lab's parameters. `after` asks for the
  * state after a step. `missing` begins the error for an empty query.
  */
-export async function scenarioOf(
+export async function resolveQueryScenario(
   lab: Lab,
   query: ReadonlyMap<string, string>,
   missing: string,

@@ -63,16 +63,19 @@ export async function readPostedSubmission(
  * Returns the hash if the client posted one instead of a dump, otherwise null. Throws
  * `invalid-body`.
  */
-export function postedHash({ mayBeHash, hashField }: PostedDump, bytes: Uint8Array): string | null {
+export function extractPostedHash(
+  { mayBeHash, hashField }: PostedDump,
+  bytes: Uint8Array,
+): string | null {
   if (hashField?.isIn(bytes)) return hashField.read(bytes);
   return mayBeHash ? hashInFile(bytes) : null;
 }
 
 /**
- * Like {@link postedHash}, but for a custom lab. Its dumps may themselves look like a hash or a
+ * Like {@link extractPostedHash}, but for a custom lab. Its dumps may themselves look like a hash or a
  * form, so the expected dump is used to tell them apart.
  */
-export async function postedHashInsteadOf(
+export async function extractCustomLabHash(
   expected: ExpectedDump,
   { mayBeHash, hashField }: PostedDump,
   bytes: Uint8Array,

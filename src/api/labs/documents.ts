@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { AUTO, AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
@@ -215,7 +215,7 @@ export function scenarioDocument(
   lab: Lab,
   scenario: Omit<SuiteScenario, "digests_sha256"> & Pick<ScenarioDocument, "digests_sha256">,
 ): ScenarioDocument {
-  const { parameters, command, published } = scenarioOfSuite(lab, scenario);
+  const { parameters, command, published } = instantiateScenario(lab, scenario);
   return {
     id: scenario.id,
     title: scenario.title,

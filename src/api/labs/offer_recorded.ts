@@ -23,10 +23,10 @@ import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { findOrThrow } from "../http/path_parameter.ts";
-import { rangeOf } from "../http/range.ts";
+import { resolveStepRange } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { postedHashInsteadOf } from "../http/submission_body.ts";
+import { extractCustomLabHash } from "../http/submission_body.ts";
 import { readText } from "../http/whole_body.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
@@ -186,7 +186,7 @@ function recordedRun(
       const isBytes = typeof body !== "string";
       if (isBytes) await runContext.queue();
       const expected = await dump();
-      const sha256 = isBytes && !isHash ? await postedHashInsteadOf(expected, posted, body) : null;
+      const sha256 = isBytes && !isHash ? await extractCustomLabHash(expected, posted, body) : null;
       const report = await withLabFileErrors(
         id,
         checkServed(served, expected, sha256 ?? body, runContext),
@@ -196,7 +196,7 @@ function recordedRun(
     async checkDigests(range) {
       const expected = await expectedDigests();
       const run = { steps: expected.first + expected.words.length, lab: { step_name: "step" } };
-      const asked = rangeOf(run, range);
+      const asked = resolveStepRange(run, range);
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const { actual, part } = readSubmittedPart(text, expected, asked);
       const report = recordedDigestsReport(lab, testCase, expected, actual, part, {

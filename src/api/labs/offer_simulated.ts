@@ -3,24 +3,24 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../dumps/layout/annotate.ts";
 import { type DumpOrHash, verifyWithFindings } from "../../engine/verify.ts";
-import { scenarioById, scenarioOfSuite } from "../../labs/define.ts";
-import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";
+import { instantiateScenario, scenarioById } from "../../labs/define.ts";
+import { computeDigests, type StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { describeScenarioNames, lookUpScenario } from "../../labs/named_scenarios.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
-import { versionsOf } from "../../labs/version.ts";
+import { computeVersions } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
-import { expectedOf } from "../http/expected_store.ts";
+import { getExpectedDump } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
-import { invalidParameter, type RangeQuery, rangeOf } from "../http/range.ts";
+import { invalidParameter, type RangeQuery, resolveStepRange } from "../http/range.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
-import { postedHash } from "../http/submission_body.ts";
+import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
+import { extractPostedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
@@ -40,7 +40,7 @@ export function offerSimulated(
       response.headers.set("Cache-Control", DOCUMENT_CACHE["Cache-Control"]);
       return response;
     },
-    document: async () => labDocument(lab, await versionsOf(lab)),
+    document: async () => labDocument(lab, await computeVersions(lab)),
     scenarios: () => lab.scenarios.map(toDocument),
     async scenario(name) {
       const namedScenario = await lookUpScenario(lab, name);
@@ -49,10 +49,10 @@ export function offerSimulated(
         const detail = `${lab.id} has no scenario ${JSON.stringify(shown)}; expected ${await describeScenarioNames(lab, shown)}`;
         throw new Problem("not-found", [{ parameter: "id", detail }]);
       }
-      const scenario = scenarioOfSuite(lab, namedScenario);
+      const scenario = instantiateScenario(lab, namedScenario);
       if (scenario.listed?.id === namedScenario.id) return toDocument(scenario.listed);
       runContext.declareCost(scenario.weight, scenario.steps);
-      const { sha256, dump } = (await expectedOf(c, scenario, runContext)).expected;
+      const { sha256, dump } = (await getExpectedDump(c, scenario, runContext)).expected;
       const outputs = { sha256, size_bytes: dump.length, digests_sha256: null };
       return scenarioDocument(lab, { ...namedScenario, title: namedScenario.id, ...outputs });
     },
@@ -76,7 +76,7 @@ export function offerSimulated(
       createSimulatedRun(
         c,
         registry,
-        await scenarioOf(lab, parameters, missingMessage),
+        await resolveQueryScenario(lab, parameters, missingMessage),
         runContext,
       ),
   };
@@ -97,22 +97,23 @@ function createSimulatedRun(
       conditionalResponse(c, lab, [...cacheInputs, scenario.query, after], buildResponse),
     async metadata() {
       const subject = { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
-      return { ...subject, after, command, versions: await versionsOf(lab) };
+      return { ...subject, after, command, versions: await computeVersions(lab) };
     },
     async dump() {
-      const { expected, origin } = await expectedOf(c, scenario, runContext);
+      const { expected, origin } = await getExpectedDump(c, scenario, runContext);
       return { ...expected, origin };
     },
-    digests: (range) => digestsOf(scenario, resolveLimitedRange(scenario, range), { runContext }),
+    digests: (range) =>
+      computeDigests(scenario, resolveLimitedRange(scenario, range), { runContext }),
     async check(posted, depth) {
       const origin = originOf(c.req.url);
-      const { expected } = await expectedOf(c, scenario, runContext);
+      const { expected } = await getExpectedDump(c, scenario, runContext);
       runContext.release();
       const isHash = typeof posted === "string";
       const actual: DumpOrHash = isHash
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
-      const hashIn = (bytes: Uint8Array) => (isHash ? null : postedHash(posted, bytes));
+      const hashIn = (bytes: Uint8Array) => (isHash ? null : extractPostedHash(posted, bytes));
       const context = { ...depth, registry, runContext, origin, hashIn };
       const { report, findings } = await verifyWithFindings(expected, actual, context);
       const { submission } = findings;
@@ -124,7 +125,7 @@ function createSimulatedRun(
       return { report, command, cacheableDump: isFinal || bytes === expected.dump ? bytes : null };
     },
     async checkDigests(range, shouldDiagnose) {
-      const stepRange = rangeOf(scenario, range);
+      const stepRange = resolveStepRange(scenario, range);
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
@@ -143,7 +144,7 @@ function createSimulatedRun(
 
 /** Resolves the requested step range. Throws a Problem if it would produce too many digests. */
 function resolveLimitedRange(scenario: Scenario, query: RangeQuery): StepRange {
-  const range = rangeOf(scenario, query);
+  const range = resolveStepRange(scenario, query);
   const { from, until, stride } = range;
   if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {
     throw invalidParameter(

@@ -68,7 +68,7 @@ export interface EndpointDoc<
  * The parsed request that a handler receives. If `Any` is true, `lab` and `scenario` are adapters
  * that work for both simulated and recorded labs.
  */
-export interface Call<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
+export interface ParsedRequest<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
   readonly c: AppContext;
   readonly registry: Registry;
   readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
@@ -98,7 +98,7 @@ export function defineEndpoint<
 >(
   declared: EndpointDoc<T, Q> & {
     readonly isForAnyLab?: Any;
-    handle(call: Call<T, Q, Any>): Response | Promise<Response>;
+    handle(call: ParsedRequest<T, Q, Any>): Response | Promise<Response>;
   },
 ): Endpoint {
   const { handle, ...doc } = declared;
@@ -119,7 +119,11 @@ export function defineEndpoint<
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
         // The cast is safe: `lab` and `scenario` are null if and only if T says so.
-        return await handle({ c, registry, runContext, ...subject, ...parsed } as Call<T, Q, Any>);
+        return await handle({ c, registry, runContext, ...subject, ...parsed } as ParsedRequest<
+          T,
+          Q,
+          Any
+        >);
       } finally {
         // A HEAD response's body is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");

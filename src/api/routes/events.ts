@@ -7,7 +7,7 @@ import { conditionalResponse } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { FROM, rangeOf, UNTIL } from "../http/range.ts";
+import { FROM, resolveStepRange, UNTIL } from "../http/range.ts";
 import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
@@ -35,7 +35,7 @@ export const getEvents = defineEndpoint({
     "application/x-ndjson": { schema: eventLineSchema },
   }),
   async handle({ c, lab, scenario, query, runContext }) {
-    const range = rangeOf(scenario, query);
+    const range = resolveStepRange(scenario, query);
     return conditionalResponse(c, lab, ["events", scenario.query, range], async () => {
       await runContext.begin();
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
@@ -73,7 +73,7 @@ export const verifyEvents = defineEndpoint({
     "`match`, `mismatch`, `truncated` or `trailing-lines`",
   ),
   async handle({ c, scenario, query, runContext }) {
-    const range = rangeOf(scenario, query);
+    const range = resolveStepRange(scenario, query);
     const plan = planBody(c.req.raw.headers);
     const origin = originOf(c.req.url);
     // Few requests need this code, so the Worker starts without it.

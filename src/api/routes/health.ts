@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
@@ -60,7 +60,7 @@ async function checkLab(lab: Lab): Promise<CheckedHashes[number]> {
   );
   const [smallest] = all.toSorted((a, b) => a.listed.size_bytes - b.listed.size_bytes);
   if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);
-  const scenario = scenarioOfSuite(lab, smallest.listed);
+  const scenario = instantiateScenario(lab, smallest.listed);
   const { sha256 } = await toExpected(scenario, simulate(scenario));
   return { lab: lab.id, suite: smallest.id, scenario: smallest.listed.id, sha256 };
 }

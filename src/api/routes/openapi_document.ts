@@ -2,7 +2,7 @@ import * as z from "zod";
 import { catalogueOf } from "../../diagnose/transport/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
-import { scenarioNames } from "../../labs/named_scenarios.ts";
+import { listScenarioNames } from "../../labs/named_scenarios.ts";
 import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
@@ -275,7 +275,7 @@ function referencesOf(json: Json): string[] {
 /** The documents generated from schemas, by path. They are built with the web UI, so the Worker needs no schema library. */
 export async function builtDocuments(labs: Labs): Promise<ReadonlyMap<string, string>> {
   const described = await Promise.all(
-    labs.map(async (lab) => ({ ...lab, names: await scenarioNames(lab) })),
+    labs.map(async (lab) => ({ ...lab, names: await listScenarioNames(lab) })),
   );
   return new Map([
     [OPENAPI, jsonText(openApiDocument(ENDPOINTS, described))],

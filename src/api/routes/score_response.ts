@@ -9,18 +9,18 @@ import {
   type HashesOfSuite,
   type SubmittedHashes,
 } from "../../engine/suite/score_hashes.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
-import { suiteSha256, versionsOf } from "../../labs/version.ts";
-import { answerTexts, remarkLines } from "../../report/answer/answer_text.ts";
+import { computeVersions, suiteSha256 } from "../../labs/version.ts";
+import { renderAnswers, renderRemarks } from "../../report/answer/answer_text.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { causeSuffix } from "../../report/blocks.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { conclusionOf, diagnosisForCase, hasOneCause } from "../../report/exam/conclusion.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
 import { labelled } from "../../report/words/labelled.ts";
@@ -31,7 +31,7 @@ import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
 import { findSuite } from "../labs/documents.ts";
-import type { Call } from "./endpoint.ts";
+import type { ParsedRequest } from "./endpoint.ts";
 import type { ScoredSuite } from "./score_schema.ts";
 
 const EXPECTED = '{"hashes": {"ID": "<64 hex digits>", …}}';
@@ -44,7 +44,7 @@ export const hashesShape = membersOf(
   { digests: {} },
 );
 
-type ScoreCall = Omit<Call<"lab", Record<string, never>>, "query"> & {
+type ScoreCall = Omit<ParsedRequest<"lab", Record<string, never>>, "query"> & {
   readonly query: { readonly format: "json" | "text"; readonly fail?: boolean | undefined };
 };
 
@@ -91,7 +91,7 @@ async function scoredDocument(
   const cases = checked.scenarios.map(({ scenario, verdict, actual }, i) => {
     const name = scenario.id;
     if (verdict === "missing") return { name, outcome: "trouble" as const, report: null };
-    const run = scenarioOfSuite(lab, scenario);
+    const run = instantiateScenario(lab, scenario);
     const report = {
       scenario: name,
       parameters: run.parameters,
@@ -113,7 +113,7 @@ async function scoredDocument(
     }),
     score: scoreDocument(checked.score, await suiteSha256(suite)),
     conclusion,
-    versions: await versionsOf(lab),
+    versions: await computeVersions(lab),
   };
 }
 
@@ -126,10 +126,10 @@ function renderScored(
   const { suite } = score;
   const newer = latest.scenarios.slice(scenarios.length).map(({ id }) => id);
   const facts = { program: "", lab, suite: suite.id, versions };
-  const answer = chooseAnswer(examOf(facts, [], [], { score, conclusion }));
+  const answer = chooseAnswer(buildExam(facts, [], [], { score, conclusion }));
   const lines = [
     `${isPassed ? "PASSED" : "FAILED"}  ${lab}`,
-    ...answerTexts([answer], { origin }).flat(),
+    ...renderAnswers([answer], { origin }).flat(),
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const onlyDigestsDiffer = verdict === "failed" && actual === expected;
       const what = onlyDigestsDiffer
@@ -139,7 +139,7 @@ function renderScored(
         diagnosis && hasOneCause(conclusion) ? answer.lead.causes : causesOf(diagnosis);
       return `${id}  ${verdict}${what}${causeSuffix(causes)}`;
     }),
-    ...remarkLines([answer]),
+    ...renderRemarks([answer]),
     ...(newer.length === 0
       ? []
       : labelled(

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { loadAutoSuite } from "../../engine/auto_suite.ts";
 import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
-import { candidatesOf } from "../../engine/plan/plan_suite.ts";
+import { listCandidateCases } from "../../engine/plan/plan_suite.ts";
 import { casesOf } from "../../engine/plan/suite_case.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { PostedSuite } from "../../engine/suite/posted_suite.ts";
@@ -14,7 +14,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { hasFewSubrequests } from "../http/bindings.ts";
-import { expectedOf } from "../http/expected_store.ts";
+import { getExpectedDump } from "../http/expected_store.ts";
 import { isJobForm, readJobForm } from "../http/job_form.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { readParts } from "../http/multipart.ts";
@@ -25,12 +25,12 @@ import { readSuiteJson } from "../http/suite_json.ts";
 import { readWholeBody } from "../http/whole_body.ts";
 import { findSuite } from "../labs/documents.ts";
 import { notesOnReplacement } from "../labs/replaced_lab.ts";
-import type { Call } from "./endpoint.ts";
+import type { ParsedRequest } from "./endpoint.ts";
 import { examResponse } from "./report_response.ts";
 import { renderInstructions, requireNoPlaceholder } from "./suite_job.ts";
 import type { SUITE_QUERY } from "./suite_schema.ts";
 
-type SuiteCall = Call<"lab", typeof SUITE_QUERY, true>;
+type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
 
 /** A suite of either kind of lab. */
 interface OfferedSuite {
@@ -115,13 +115,14 @@ async function simulatedSuite(
   id: string,
   settings: FlagSettings,
 ): Promise<OfferedSuite> {
-  const cached = async (scenario: Scenario) => (await expectedOf(c, scenario, runContext)).expected;
+  const cached = async (scenario: Scenario) =>
+    (await getExpectedDump(c, scenario, runContext)).expected;
   const auto = id === AUTO ? await loadAutoSuite(lab) : null;
   const suite = auto ?? findSuite(lab, id);
   const cases = "cases" in suite ? suite.cases : casesOf(lab, suite);
   const request = await requestSuite(lab, auto, cases, settings);
   return {
-    names: candidatesOf(request).map(({ listed }) => listed.id),
+    names: listCandidateCases(request).map(({ listed }) => listed.id),
     verify: (context) =>
       verifySimulatedSuite(lab, suite, request, { ...context, registry, expectedOf: cached }),
   };

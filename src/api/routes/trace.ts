@@ -10,7 +10,7 @@ import { conditionalResponse } from "../http/conditional.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
-import { FROM, invalidParameter, rangeOf, STRIDE, UNTIL } from "../http/range.ts";
+import { FROM, invalidParameter, resolveStepRange, STRIDE, UNTIL } from "../http/range.ts";
 import { streamText, textResponse } from "../http/respond.ts";
 import { cacheableResponses, formatParameter, plain, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -49,7 +49,7 @@ export const getTrace = defineEndpoint({
     "application/x-ndjson": { schema: traceLineSchema },
   }),
   async handle({ c, lab, scenario, query, runContext }) {
-    const range = rangeOf(scenario, query);
+    const range = resolveStepRange(scenario, query);
     const { format, changes = false, events = false, fields = "scope" } = query;
     const selection = { changes, events, fields };
     return conditionalResponse(
@@ -115,7 +115,7 @@ export const getDiagram = defineEndpoint({
       const expected = `${withArticle(lab.step_name)} below ${scenario.steps}`;
       throw invalidParameter("mark", `mark is ${mark}; expected ${expected}`);
     }
-    const range = rangeOf(scenario, query, defaultWindow(scenario, { from, until }, mark));
+    const range = resolveStepRange(scenario, query, defaultWindow(scenario, { from, until }, mark));
     return conditionalResponse(c, lab, ["diagram", scenario.query, range, mark], async () => {
       const window = await runInSlices(traceWindow(scenario, range.from, range.until), runContext);
       const type = { "Content-Type": "image/svg+xml; charset=utf-8" };

@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { BatchCase } from "../../engine/check_batch.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
-import { versionsOf } from "../../labs/version.ts";
+import { computeVersions } from "../../labs/version.ts";
 import {
   type HashedCase,
   type Verdicts,
@@ -75,7 +75,12 @@ export const decideVerdicts = defineEndpoint({
     const { checkBatch } = await import("../../engine/check_batch.ts");
     const isSpent = () => runContext.sliceCount >= LIMITS.verdict_slices;
     const verdicts = await checkBatch(lab, cases, runContext, isSpent);
-    const answer: Verdicts = { lab: lab.id, origin, verdicts, versions: await versionsOf(lab) };
+    const answer: Verdicts = {
+      lab: lab.id,
+      origin,
+      verdicts,
+      versions: await computeVersions(lab),
+    };
     return jsonResponse(answer, 200, NO_STORE_HEADERS);
   },
 });

@@ -4,7 +4,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { describeFileName } from "../../base/text/sent_instead.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import { verify as verifyDump } from "../../engine/verify.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { withGuess } from "../../report/guessed_report.ts";
 import {
@@ -13,11 +13,11 @@ import {
   guessOf,
 } from "../../report/runs/scenario_words.ts";
 import { sentHashSchema } from "../../report/schema.ts";
-import { expectedOf } from "../http/expected_store.ts";
+import { getExpectedDump } from "../http/expected_store.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { postedHash, readPostedSubmission } from "../http/submission_body.ts";
+import { extractPostedHash, readPostedSubmission } from "../http/submission_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
@@ -138,7 +138,7 @@ export const verifyAny = defineEndpoint({
       // A custom lab's dump may happen to look like a form field, so try it as a dump first.
       const dumpResponse = posted.hashField?.isIn(body) ? await verifyInCustomLabs(body) : null;
       if (dumpResponse !== null) return dumpResponse;
-      actual = postedHash(posted, body) ?? body;
+      actual = extractPostedHash(posted, body) ?? body;
     }
     const customLabResponse = await verifyInCustomLabs(actual);
     if (customLabResponse !== null) return customLabResponse;
@@ -153,7 +153,7 @@ export const verifyAny = defineEndpoint({
       typeof actual === "string" ? null : actual,
     );
     runContext.declareCost(scenario.weight, scenario.steps);
-    const { expected } = await expectedOf(c, scenario, runContext);
+    const { expected } = await getExpectedDump(c, scenario, runContext);
     runContext.release();
     const report = await verifyDump(expected, actual, {
       registry,
@@ -170,7 +170,7 @@ function requireRecognised(recognition: Recognition | null, dump: Uint8Array | n
   if (recognition !== null && recognition.scenario !== null) {
     return {
       lab: recognition.lab,
-      scenario: scenarioOfSuite(recognition.lab, recognition.scenario),
+      scenario: instantiateScenario(recognition.lab, recognition.scenario),
       guess: guessOf(recognition),
     };
   }

@@ -10,7 +10,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
-import { block, textOf } from "../../report/words/block.ts";
+import { block, renderParagraphs } from "../../report/words/block.ts";
 import { labelled, type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { folderCommand, referenceToBisect } from "../../report/words/local_commands.ts";
 import { visible } from "../../report/words/visible.ts";
@@ -173,7 +173,8 @@ function digestMismatchResult(command: string, { step, expected, actual }: Diges
   return {
     command,
     note: `${sentence}; the digest is ${actual}, expected ${expected}`,
-    text: (paint: Paint) => `${paint("bad", "MISMATCH")}  ${sentence}\n${textOf([blocks])}`,
+    text: (paint: Paint) =>
+      `${paint("bad", "MISMATCH")}  ${sentence}\n${renderParagraphs([blocks])}`,
   };
 }
 
@@ -384,7 +385,7 @@ class ReferenceSteps implements SteppedCase {
       dump,
     );
     const before = line === null ? [] : linesBefore(dump, line);
-    const more = textOf([[block("before", ...before)]]);
+    const more = renderParagraphs([[block("before", ...before)]]);
     return mismatchResult(program.dumpCommand(testCase, step), note, report, more);
   }
 

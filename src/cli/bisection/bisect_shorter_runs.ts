@@ -6,7 +6,7 @@ import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
 import { withWhoseRule } from "../../report/course/whose_rule.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
-import { textOf } from "../../report/words/block.ts";
+import { renderParagraphs } from "../../report/words/block.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
@@ -80,6 +80,6 @@ export async function bisectByShorterRuns(
   );
   const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
   const text = (paint: Paint) =>
-    `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${textOf([blocks], { paint })}`;
+    `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${renderParagraphs([blocks], { paint })}`;
   return { ...result, note: `with ${wrong.command}: ${wrong.sentence}`, text };
 }

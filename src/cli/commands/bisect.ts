@@ -1,15 +1,15 @@
-import { settingsMembers } from "../../engine/verdict/offers.ts";
+import { buildSettingsFields } from "../../engine/verdict/offers.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { BISECTION } from "../../report/words/local_commands.ts";
-import { artifactOf } from "../artifact.ts";
+import { findArtifact } from "../artifact.ts";
 import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { type BisectResult, bisect } from "../bisection/bisection.ts";
 import { examinationOf, oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
-import { labFolderIn } from "../lab_folder/lab_option.ts";
+import { findLabFolder } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   labOf,
@@ -21,12 +21,12 @@ import {
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { programOf } from "../program/program_command.ts";
-import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
+import { checkScenarioFlags, invocationFields, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
 export async function run(call: Invocation): Promise<number> {
-  const folder = labFolderIn(call.args);
+  const folder = findLabFolder(call.args);
   if (folder === null) return bisectSimulatedLab(call);
   const { selectedCase, DUMP_OPTIONS, folderInfoOf, readLabContext } = await import(
     "../lab_folder/lab_context.ts"
@@ -50,7 +50,7 @@ export async function run(call: Invocation): Promise<number> {
   const testCase = selectedCase(context);
   const bisection = await bisectRecordedLab(context, program, testCase);
   return write(line, lab.id, testCase.name, bisection, {
-    ...settingsMembers(context.programSettings),
+    ...buildSettingsFields(context.programSettings),
     folder: folderInfoOf(context),
     versions: recordedVersions(lab),
   });
@@ -77,7 +77,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
     : await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
   return write(line, lab.id, name, bisection, {
-    ...settingsMembers(timed),
+    ...buildSettingsFields(timed),
     versions: await oracleVersions([bisection], lab),
   });
 }
@@ -91,9 +91,9 @@ function write(
   { versions, ...more }: Pick<Exam, "versions" | "without" | "folder">,
 ): number {
   const program = programOf(line);
-  const facts = { ...callMembers(line), program, lab, suite: BISECTION, versions };
+  const facts = { ...invocationFields(line), program, lab, suite: BISECTION, versions };
   const result = { name: `${lab}/${name}`, seconds: null, ...bisection };
-  const exam = examOf(facts, [result], [], { ...more, artifact: artifactOf(program) });
+  const exam = buildExam(facts, [result], [], { ...more, artifact: findArtifact(program) });
   writeOutputs(
     line,
     exam,

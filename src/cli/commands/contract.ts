@@ -1,12 +1,12 @@
 import { suiteOutcome } from "../../engine/verdict/decide_suite.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
-import { versionsOf } from "../../labs/version.ts";
+import { instantiateScenario } from "../../labs/define.ts";
+import { computeVersions } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
 import {
-  jobsOf,
   labOf,
   namesScenario,
   PROGRAM_OPTIONS,
+  parseJobs,
   readScenarioCommandLine,
   scenarioOf,
 } from "../options.ts";
@@ -36,7 +36,7 @@ export async function run(call: Invocation): Promise<number> {
   const scenario =
     namesScenario(line) || first === undefined
       ? await scenarioOf(line, lab)
-      : scenarioOfSuite(lab, first);
+      : instantiateScenario(lab, first);
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
   }
@@ -47,10 +47,13 @@ export async function run(call: Invocation): Promise<number> {
     const scenarios = namesScenario(line) ? [scenario] : contractScenarios(lab);
     checks = withBadScenario(
       checks,
-      await findBadScenario(timed, scenarios, { jobs: jobsOf(line) }),
+      await findBadScenario(timed, scenarios, { jobs: parseJobs(line) }),
     );
   }
-  const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
+  const contract = contractOf(
+    { program, lab: lab.id, versions: await computeVersions(lab) },
+    checks,
+  );
   writeFormats(line, RENDERERS, contract);
   const { kept, broken, trouble } = contract.totals;
   return EXIT_CODES[suiteOutcome({ passed: kept, failed: broken, trouble })];

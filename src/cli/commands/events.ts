@@ -1,5 +1,5 @@
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { settingsMembers } from "../../engine/verdict/offers.ts";
+import { buildSettingsFields } from "../../engine/verdict/offers.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
@@ -15,7 +15,7 @@ import {
 import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_command.ts";
-import { callMembers, checkScenarioFlags, settingsOf } from "../program/program_settings.ts";
+import { checkScenarioFlags, invocationFields, settingsOf } from "../program/program_settings.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportSummary]> = {
@@ -57,8 +57,8 @@ async function compareProgramEvents(
     return EXIT.noVerdict;
   }
   const examined = {
-    ...callMembers(line),
-    ...settingsMembers(timed),
+    ...invocationFields(line),
+    ...buildSettingsFields(timed),
     lab: scenario.lab.id,
     program: timed.program,
   };

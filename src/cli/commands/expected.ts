@@ -2,7 +2,7 @@ import { describeIgnoredFields } from "../../engine/check_recorded.ts";
 import { simulatedLab } from "../../engine/local_checker.ts";
 import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
-import { labFolderIn } from "../lab_folder/lab_option.ts";
+import { findLabFolder } from "../lab_folder/lab_option.ts";
 import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
@@ -10,7 +10,7 @@ import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
 export async function run(call: Invocation): Promise<number> {
-  const folder = labFolderIn(call.args);
+  const folder = findLabFolder(call.args);
   const optionNames = ["after", "format", "output"] as const;
   const syntax = { format: "hash" };
   if (folder === null) {

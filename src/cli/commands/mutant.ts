@@ -2,8 +2,8 @@ import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { afterStep, parametersOfFlags } from "../../labs/define.ts";
-import { digestsOf } from "../../labs/digests/digests.ts";
-import { runOf } from "../../labs/expected.ts";
+import { computeDigests } from "../../labs/digests/digests.ts";
+import { runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
@@ -143,13 +143,16 @@ function printEvents(scenario: Scenario, range: EventRange, { options }: Injecte
 }
 
 function dumpOf(scenario: Scenario, { options, encoding }: InjectedBugs): Uint8Array {
-  return runOf(scenario, options).dump(encoding);
+  return runScenarioSync(scenario, options).dump(encoding);
 }
 
 async function printDigests(scenario: Scenario, injected: InjectedBugs): Promise<void> {
   const whole = { from: 0, until: scenario.steps, stride: 1 };
   const lines: string[] = [];
-  const digests = digestsOf(scenario, whole, { ...injected, byteLimit: Number.POSITIVE_INFINITY });
+  const digests = computeDigests(scenario, whole, {
+    ...injected,
+    byteLimit: Number.POSITIVE_INFINITY,
+  });
   for await (const { step, sha256 } of digests) lines.push(`${step} ${sha256}\n`);
   process.stdout.write(lines.join(""));
 }

@@ -4,10 +4,10 @@ import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";
-import { linesOf } from "../../report/words/block.ts";
+import { renderBlocks } from "../../report/words/block.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { visible } from "../../report/words/visible.ts";
-import { matchingCases, select } from "../exam/cases.ts";
+import { matchingCases, selectCasesByPattern } from "../exam/cases.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
@@ -21,8 +21,8 @@ import { recordingRows } from "../lab_folder/recording_rows.ts";
 import { rejectBareUpdate, updateCommand } from "../lab_folder/update_command.ts";
 import {
   type CommandLine,
-  jobsOf,
   PROGRAM_OPTIONS,
+  parseJobs,
   REPORT_OPTIONS,
   readCommandLine,
   requireText,
@@ -79,11 +79,11 @@ async function recordIn(
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (recordedCase: RecordedCase) => updated.has(recordedCase.name);
   const recorder = { context, golden, program, mayChange, call, isForced: line.has("force") };
-  const selected = select(all, { scenario: line.text("scenario") });
+  const selected = selectCasesByPattern(all, { scenario: line.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
     selected.map(({ recordedCase }) => recordedCase),
-    jobsOf(line),
+    parseJobs(line),
   );
   const recorded = selected.map(({ name, recordedCase }, i) => {
     const recording = recordings[i] as Recording;
@@ -109,7 +109,7 @@ async function recordIn(
     renderRecordingText(
       recorded,
       [
-        ...linesOf(remarkBlocks(exam)),
+        ...renderBlocks(remarkBlocks(exam)),
         ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),
       ],
       [adviceOnUpdate(call, changed), isWritten ? [adviceOnCommit(folder, recordings)] : []],

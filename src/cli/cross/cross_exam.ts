@@ -1,23 +1,23 @@
 import { joinList } from "../../base/text/lists.ts";
 import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
-import { largeRunOf } from "../../engine/verdict/decide_suite.ts";
-import { settingsMembers } from "../../engine/verdict/offers.ts";
+import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
+import { buildSettingsFields } from "../../engine/verdict/offers.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_words.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
-import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
+import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { isBad } from "../../report/exam/summary.ts";
-import { artifactOf } from "../artifact.ts";
+import { findArtifact } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
 import { readKnownFailing } from "../exam/known_failing.ts";
-import { type ExamPlanner, interruptedOf } from "../exam/planned_runs.ts";
+import { type ExamPlanner, interruptionFields } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
-import { type CommandLine, jobsOf } from "../options.ts";
+import { type CommandLine, parseJobs } from "../options.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
-import { callMembers } from "../program/program_settings.ts";
-import { firstFailureLogger } from "../progress.ts";
+import { invocationFields } from "../program/program_settings.ts";
+import { createFirstFailureLogger } from "../progress.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
@@ -40,9 +40,9 @@ export async function runCrossExam<TCase extends NamedCase>(
 
   const shouldStopAfter = ([result]: ResultRow) =>
     line.has("fail-fast") && isBad(check(result as Case).outcome);
-  const logFailure = firstFailureLogger("exam");
+  const logFailure = createFirstFailureLogger("exam");
   const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
-  const schedule = { jobs: jobsOf(line), interruption, shouldStopAfter, onRow };
+  const schedule = { jobs: parseJobs(line), interruption, shouldStopAfter, onRow };
   clearOutputs(line);
   const plan = new Map(await examiner.open(schedule));
   const hasLargeRun = large && plan.delete(large);
@@ -52,7 +52,7 @@ export async function runCrossExam<TCase extends NamedCase>(
     hasLargeRun &&
     [...plan.keys()].every((testCase) => results.get(testCase)?.outcome === "passed");
   const largeResult = isLargeDue ? await examiner.examine(large) : null;
-  const large_run = large === undefined ? undefined : largeRunOf(largeResult);
+  const large_run = large === undefined ? undefined : classifyLargeRun(largeResult);
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 
   const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
@@ -103,10 +103,10 @@ export function writeCrossExam<TCase extends NamedCase>(
     ignored?.ignored_flags ? { name, flags: ignored.ignored_flags } : [],
   );
   const program = joinList(programs.map(({ name }) => name));
-  const facts = { program, lab: lab.id, suite, versions: lab.versions, ...callMembers(line) };
+  const facts = { program, lab: lab.id, suite, versions: lab.versions, ...invocationFields(line) };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
   const alerted = programs.find(({ name }) => name === differing) ?? programs[0];
-  const exam = examOf(facts, cases, stale_entries, {
+  const exam = buildExam(facts, cases, stale_entries, {
     cross: {
       programs: programs.map(({ name, command }) => ({ name, command })),
       is_random: isRandom,
@@ -117,11 +117,14 @@ export function writeCrossExam<TCase extends NamedCase>(
     ...(auto && { auto }),
     ...(untested_heal && { untested_heal }),
     ...(shared_property && { shared_property }),
-    artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
+    artifact: findArtifact(alerted?.command ?? "", [
+      line.text("known-failing"),
+      line.text("suite"),
+    ]),
     not_run,
-    ...interruptedOf(interruption, ...programs.map(({ runner }) => runner)),
+    ...interruptionFields(interruption, ...programs.map(({ runner }) => runner)),
     ...leftOutOf(lab),
-    ...settingsMembers(lab.settings),
+    ...buildSettingsFields(lab.settings),
     compared: { ...findings.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });

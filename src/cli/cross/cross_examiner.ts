@@ -2,7 +2,7 @@ import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../engine/plan/p
 import { decideCase } from "../../engine/verdict/decide_case.ts";
 import { afterSecondRun, decideCross } from "../../engine/verdict/decide_cross.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { findingsOf, knownOffers, startTally } from "../../engine/verdict/decide_suite.ts";
+import { createTally, knownOffers, summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import { commonOffers, missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
@@ -11,7 +11,7 @@ import type { Case, Compared, Exam, GroupDifference } from "../../report/exam/ex
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExamSchedule } from "../exam/examine.ts";
 import { PlannedRuns, type Planner } from "../exam/planned_runs.ts";
-import { type NamedProgram, programsOf } from "../exam/program_names.ts";
+import { type NamedProgram, parsePrograms } from "../exam/program_names.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { Interruption } from "../interruption.ts";
 import type { CommandLine } from "../options.ts";
@@ -61,14 +61,14 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     }
     this.lab = lab;
     this.planner = planner;
-    this.programs = programsOf(line).map((named) => {
+    this.programs = parsePrograms(line).map((named) => {
       const program = new UserProgram(named.command, lab.settings);
       const runner = new PlannedRuns(
         planner,
         (testCase, plan) => lab.collect(program, testCase, plan),
         interruption,
       );
-      return { ...named, program, runner, tally: startTally(lab.settings) };
+      return { ...named, program, runner, tally: createTally(lab.settings) };
     });
     if (this.programs.length < 2) {
       throw new UsageError(
@@ -178,7 +178,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   findings(suite: string): { notes: string[]; compared: Compared } {
     const { programs } = this;
     const notes = programs.flatMap(({ name, tally, ignored }) => [
-      ...(findingsOf(tally).notes ?? []).map((note) => `${name}: ${note}`),
+      ...(summarizeTally(tally).notes ?? []).map((note) => `${name}: ${note}`),
       ...describeMissingFlags(
         { ...missingFlags(tally.offers, tally.without), ...ignored, suite },
         name,

@@ -9,10 +9,10 @@ import {
 import { diffCommand } from "../../engine/files/diff_command.ts";
 import { groupOutputs } from "../../engine/files/group_outputs.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
 import { caseLines } from "../../report/exam/summary.ts";
 import type { Report } from "../../report/schema.ts";
-import { artifactOf } from "../artifact.ts";
+import { findArtifact } from "../artifact.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { isFolder, isLong, readFileDump } from "../files.ts";
 import { longText } from "../long_files.ts";
@@ -70,8 +70,10 @@ export async function diffSeveral(
       ? (caveat ?? "some files only agree apart from what is ignored or tolerated")
       : null,
   };
-  const artifact = artifactOf("", [cross.differences[0]?.name, ...words]);
-  const exam = examOf({ program: "", lab, suite: "files", versions }, [diffCase], [], { artifact });
+  const artifact = findArtifact("", [cross.differences[0]?.name, ...words]);
+  const exam = buildExam({ program: "", lab, suite: "files", versions }, [diffCase], [], {
+    artifact,
+  });
   writeOutputs(
     line,
     exam,

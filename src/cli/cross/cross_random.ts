@@ -9,10 +9,10 @@ import { notesOnUndrawnFlags } from "../exam/random_planner.ts";
 import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
-import { type CommandLine, jobsOf } from "../options.ts";
+import { type CommandLine, parseJobs } from "../options.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
-import { firstFailureLogger } from "../progress.ts";
+import { createFirstFailureLogger } from "../progress.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
 import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
@@ -37,10 +37,10 @@ export async function crossRandomScenarios(
     interruption,
   );
   const schedule = {
-    jobs: jobsOf(line),
+    jobs: parseJobs(line),
     interruption,
     shouldStopAfter,
-    onRow: firstFailureLogger("random"),
+    onRow: createFirstFailureLogger("random"),
   };
   clearOutputs(line);
   const plan = await examiner.open(schedule);

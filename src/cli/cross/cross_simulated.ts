@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { type AutoSuite, describeChoice, loadProbes } from "../../engine/auto_suite.ts";
-import { findingsOfCases } from "../../engine/case_findings.ts";
+import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
 import { expectedHash } from "../../engine/expected.ts";
 import { Comparer } from "../../engine/files/compare.ts";
 import { comparePeers, findBrokenInOne } from "../../engine/files/compare_peers.ts";
@@ -15,7 +15,7 @@ import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { givenOutput } from "../../engine/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { versionsOf } from "../../labs/version.ts";
+import { computeVersions } from "../../labs/version.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
@@ -57,7 +57,7 @@ export async function simulatedCrossLab(
   return {
     id: lab.id,
     settings,
-    versions: await versionsOf(lab),
+    versions: await computeVersions(lab),
     stepName: lab.step_name,
     hasSpecifiedDigests: true,
     caseOf,
@@ -102,7 +102,7 @@ export async function simulatedCrossLab(
         ...(auto && {
           auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
         }),
-        ...findingsOfCases(lab, [...results], runner.offers),
+        ...summarizeCaseOutcomes(lab, [...results], runner.offers),
       };
     },
 

@@ -1,16 +1,16 @@
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { findingsOf, knownOffers } from "../../engine/verdict/decide_suite.ts";
+import { knownOffers, summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Case, OddProgram } from "../../report/exam/exam.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { concludeExam } from "../exam/conclude_exam.ts";
-import { examineAll, planProgram, resultsOf } from "../exam/examine.ts";
+import { examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
 import { examinationOf, examinerOf } from "../exam/examine_scenario.ts";
 import type { Interruption } from "../interruption.ts";
-import { type CommandLine, jobsOf } from "../options.ts";
+import { type CommandLine, parseJobs } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import type { CrossRunner } from "./cross_lab.ts";
 
@@ -65,10 +65,10 @@ async function examineAlone(
   interruption: Interruption,
 ): Promise<Omit<OddProgram, "name" | "like">> {
   const examination = examinationOf(line, { ...settings, program }, await checkerOf(line));
-  const schedule = { jobs: jobsOf(line), interruption };
+  const schedule = { jobs: parseJobs(line), interruption };
   const planned = await planProgram(examinerOf(examination), plannedAlone, schedule);
   const { rows, tallies } = await examineAll([planned], cases, schedule);
-  const results = resultsOf(cases, rows, 0);
+  const results = resultsForProgram(cases, rows, 0);
   const tally = tallies[0] as SuiteTally;
   const context = { lab, examination, offers: knownOffers(tally), ...schedule };
   const { versions, conclusion = null, ...findings } = await concludeExam(context, results);
@@ -77,10 +77,10 @@ async function examineAlone(
     conclusion,
   );
   return {
-    totals: examOf({ program, lab: lab.id, suite: "", versions }, all).totals,
+    totals: buildExam({ program, lab: lab.id, suite: "", versions }, all).totals,
     cases: all.filter(({ outcome }) => isBad(outcome)),
     conclusion,
-    lacks: findingsOf(tally).lacks,
+    lacks: summarizeTally(tally).lacks,
     differing_runs: findings.differing_runs,
     ignored_flags: findings.ignored_flags,
   };

@@ -1,4 +1,4 @@
-import { scoreOf } from "../../diagnose/check/check_suite.ts";
+import { scoreVerdicts } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
@@ -30,6 +30,6 @@ async function scoreOfExam(
   cases: readonly Case[],
 ): Promise<Score | null> {
   if (suite === null) return null;
-  const score = scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
+  const score = scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
   return scoreDocument(score, await suiteSha256(suite));
 }

@@ -1,8 +1,8 @@
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { wrongRunOf } from "../../engine/wrong_runs.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { block, linesOf } from "../../report/words/block.ts";
+import { block, renderBlocks } from "../../report/words/block.ts";
 import type { Interruption } from "../interruption.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -30,7 +30,7 @@ export async function findEarlyDivergence(
   const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);
   const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
   const small = listedScenarios(lab)
-    .map((listed) => scenarioOfSuite(lab, listed))
+    .map((listed) => instantiateScenario(lab, listed))
     .toSorted((a, b) => a.steps - b.steps);
   for (let i = 0; i < small.length && shouldContinue(); i += jobs) {
     const batch = small.slice(i, i + jobs);
@@ -51,7 +51,7 @@ export async function findEarlyDivergence(
     const named = divergence?.state_only
       ? block("shows in", divergence.state_only.place)
       : block("rule", divergence?.rule?.place);
-    return linesOf([
+    return renderBlocks([
       block("wrong", divergence?.sentence),
       named,
       block("rerun", divergence?.command),

@@ -3,7 +3,7 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
-import { chooseCause, type Inquiry, membersOfCause } from "../../engine/choose_cause.ts";
+import { buildCauseFields, chooseCause, type Inquiry } from "../../engine/choose_cause.ts";
 import type { Offers } from "../../engine/verdict/offers.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
@@ -50,7 +50,7 @@ export async function findCause(
     .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
     .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
   const cause = await chooseCause(lab, scenarioResults, inquiryOf(context, results));
-  return membersOfCause(
+  return buildCauseFields(
     lab,
     results.map(({ result }) => result),
     cause,

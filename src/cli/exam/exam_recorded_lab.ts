@@ -32,7 +32,7 @@ import {
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { detectNondeterminism, findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
 import { warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
-import { jobsOf, type OptionName } from "../options.ts";
+import { type OptionName, parseJobs } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import {
   collectCase,
@@ -53,7 +53,7 @@ import {
 import { ownLabPlanner } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a recorded lab. `optionNames` are the options that the command accepts. */
-export async function examRecordedLab(
+export async function prepareRecordedExam(
   folder: string,
   call: Invocation,
   optionNames: readonly OptionName[],
@@ -89,7 +89,7 @@ export async function examRecordedLab(
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const isFetched = isServedLab(folder) && expectedDumps.reference === null;
-      const expectedOf = cacheRecent(jobsOf(line), (recordedCase) =>
+      const expectedOf = cacheRecent(parseJobs(line), (recordedCase) =>
         isFetched
           ? servedExpectation(expectedDumps, lab, recordedCase)
           : readExpectation(expectedDumps, recordedCase),

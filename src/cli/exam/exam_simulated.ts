@@ -1,11 +1,11 @@
-import { describeChoice, suiteOfChoice } from "../../engine/auto_suite.ts";
-import { findingsOfCases } from "../../engine/case_findings.ts";
+import { buildChosenSuite, describeChoice } from "../../engine/auto_suite.ts";
+import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownOffers } from "../../engine/verdict/decide_suite.ts";
 import { LARGE } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
-import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
+import { labOf, type OptionName, parseJobs, readCommandLine } from "../options.ts";
 import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { settingsOf } from "../program/program_settings.ts";
@@ -28,7 +28,7 @@ import { commandOf, examinationOf, examinerOf } from "./examine_scenario.ts";
 import { plannerOf } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
-export async function simulatedExam(
+export async function prepareSimulatedExam(
   call: Invocation,
   optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<SuiteCase>> {
@@ -63,14 +63,14 @@ export async function simulatedExam(
     async createExaminers(programs, interruption) {
       const checker = await checkerOf(line);
       const oracle = await batchOracleOf(line, lab);
-      const jobs = jobsOf(line);
+      const jobs = parseJobs(line);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
         const examination = examinationOf(line, { ...settings, program }, checker);
         const batched = oracle && batchedExaminer(examination, oracle, { jobs, interruption });
         return {
           ...(batched ?? examinerOf(examination)),
           async conclude(results, _, tally) {
-            const findings = findingsOfCases(
+            const findings = summarizeCaseOutcomes(
               lab,
               results.map(({ testCase, result }) => [testCase, result]),
               tally.opening,
@@ -94,7 +94,7 @@ export async function simulatedExam(
               tally.opening,
             );
             const ran = results.map(({ testCase }) => testCase);
-            const scored = suiteOfChoice(
+            const scored = buildChosenSuite(
               auto,
               [...new Set([...whole.keys(), ...ran])],
               tally.opening,

@@ -6,7 +6,7 @@ import type { GivenOutput } from "../../engine/verdict/outputs.ts";
 import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../engine/verdict/outputs.ts";
 import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { type Versions, versionsOf } from "../../labs/version.ts";
+import { computeVersions, type Versions } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
@@ -156,5 +156,5 @@ export async function oracleVersions(
   lab: Lab,
 ): Promise<Versions> {
   const checked = cases.find(({ report }) => report !== null);
-  return checked?.report?.versions ?? versionsOf(lab);
+  return checked?.report?.versions ?? computeVersions(lab);
 }

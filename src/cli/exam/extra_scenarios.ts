@@ -4,8 +4,8 @@ import {
   UNLIMITED,
 } from "../../diagnose/explain/observations.ts";
 import { loadAutoSuite } from "../../engine/auto_suite.ts";
-import { usesAny } from "../../engine/plan/plan_suite.ts";
-import { largeRunOf } from "../../engine/verdict/decide_suite.ts";
+import { usesAnyFlag } from "../../engine/plan/plan_suite.ts";
+import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
 import { missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -86,10 +86,11 @@ export async function runExtraScenarios(
 /** Examines the large run as an exam does. null unless the program fails it. */
 export async function failedLargeRun(lab: Lab, examination: Examination): Promise<Scenario | null> {
   const large = largeCaseOf(lab);
-  if (large === null || usesAny(examination.without, large)) return null;
+  if (large === null || usesAnyFlag(examination.without, large)) return null;
   const result = await examine(examination, large);
-  if (largeRunOf(result) === "compared") return result.outcome === "passed" ? null : large.scenario;
-  const why = largeRunOf(result) === "refused" ? "the program refused" : "took too long";
+  if (classifyLargeRun(result) === "compared")
+    return result.outcome === "passed" ? null : large.scenario;
+  const why = classifyLargeRun(result) === "refused" ? "the program refused" : "took too long";
   notice(`assay explain: skips the large run, which ${why}`);
   return null;
 }

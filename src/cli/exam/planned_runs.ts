@@ -1,14 +1,14 @@
 import {
   type CasePlan,
-  candidatesOf,
   EVERY_OUTPUT,
+  listCandidateCases,
   planOpening,
   planSuite,
   type SuitePlan,
   type SuiteRequest,
 } from "../../engine/plan/plan_suite.ts";
 import type { LabCase } from "../../engine/plan/suite_case.ts";
-import { type SuiteTally, startTally } from "../../engine/verdict/decide_suite.ts";
+import { createTally, type SuiteTally } from "../../engine/verdict/decide_suite.ts";
 import { type FlagSettings, NO_SETTINGS, type Offers } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
@@ -38,7 +38,7 @@ export interface ExamPlanner<TCase> extends Planner<TCase> {
 export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): ExamPlanner<TCase> {
   return {
     settings: request,
-    candidates: candidatesOf(request),
+    candidates: listCandidateCases(request),
     opening: planOpening(request),
     limitsTimeouts: true,
     plan: (offers) => planSuite(request, offers),
@@ -92,7 +92,7 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
       const run = await this.run(testCase, plan);
       if (run !== null) this.opened.set(testCase, run);
     });
-    return startTally(
+    return createTally(
       this.planner.settings,
       [...this.opened.values()].map(({ outputs }) => outputs),
     );
@@ -124,7 +124,7 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
 }
 
 /** The member of an exam that a signal has ended; none otherwise. */
-export function interruptedOf(
+export function interruptionFields(
   { isOver }: Interruption,
   ...runners: readonly { readonly cutOff: ReadonlySet<string> }[]
 ): Pick<Exam, "interrupted"> {

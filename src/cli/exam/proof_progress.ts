@@ -7,7 +7,7 @@ import { findingBlocks } from "../../report/blocks.ts";
 import { withWhoseRule } from "../../report/course/whose_rule.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { summarizeDiagnosis } from "../../report/next_step.ts";
-import { linesOf } from "../../report/words/block.ts";
+import { renderBlocks } from "../../report/words/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress, showProgress, suggestInterrupt } from "../progress.ts";
@@ -31,7 +31,7 @@ export class ProofProgress implements ProofListener {
       true,
     );
     // Only the log knows enough for the line on the course.
-    const lines = linesOf(findingBlocks(withWhoseRule(summary, this.course)));
+    const lines = renderBlocks(findingBlocks(withWhoseRule(summary, this.course)));
     const heading = `this fits so far. More runs test it${suggestInterrupt("skip them")}`;
     logProgress("exam", [heading, ...lines].join("\n"));
   }

@@ -1,10 +1,10 @@
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { UsageError } from "../usage.ts";
 
 /** The scenario for checking the contract: the lab's first with a step. */
 export function contractScenario(lab: Lab): Scenario {
-  const all = listedScenarios(lab).map((listed) => scenarioOfSuite(lab, listed));
+  const all = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const scenario = all.find(({ steps }) => steps > 0);
   if (scenario === undefined)
     throw new UsageError(`${lab.id} has no scenario to run the program on`);

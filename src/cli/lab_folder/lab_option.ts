@@ -34,7 +34,7 @@ export function warnOfHiddenFolder(id: string): void {
  * Finds the lab's folder in a command line, or the URL of a lab that an oracle serves. The URL is given by `--lab`, or made of
  * `--endpoint` and the lab's name.
  */
-export function labFolderIn(words: readonly string[]): string | null {
+export function findLabFolder(words: readonly string[]): string | null {
   const lab = optionIn(words, "lab")?.value;
   if (lab !== undefined && isServedLab(lab)) return lab.replace(/\/+$/, "");
   const endpoint = optionIn(words, "endpoint")?.value;

@@ -2,7 +2,7 @@ import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
-import { findingsOf, type SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
+import { type SuiteVerdict, summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import { missingFlags } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
@@ -56,7 +56,7 @@ async function runAndStore(
   const isStored = await golden.store(program.command, changes);
   const isRenewed = await renewOffsetTable(folder, golden);
   const notes = [
-    ...(findingsOf(decided.tally).notes ?? []),
+    ...(summarizeTally(decided.tally).notes ?? []),
     ...notesOnMissingFlags(outputs, decided),
     ...notesOnRemovals(changes),
     ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type * as z from "zod";
 import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { queryOf } from "../../report/build.ts";
+import { formatScenarioQuery } from "../../report/build.ts";
 import { parseResponse } from "../../report/parse_response.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
@@ -40,7 +40,7 @@ export class RemoteChecker {
     type: string,
     until: Depth,
   ): Promise<Report> {
-    const query = `${queryOf(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
+    const query = `${formatScenarioQuery(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
     const sent = { path: `verify?${query}`, body, type };
     // The report becomes a case of an exam, which gets its own answer.
     const {

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
-import { type CaseStarts, plannedCaseOf, stateIn } from "../../engine/verdict/case_starts.ts";
+import { type CaseStarts, planRecordedCase, stateIn } from "../../engine/verdict/case_starts.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import {
   decideSuite,
@@ -43,7 +43,7 @@ export async function collectCase(
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
-  const planned = plannedCaseOf(testCase, wantsDigests, program.command);
+  const planned = planRecordedCase(testCase, wantsDigests, program.command);
   const mayChoose = planned.required === "either";
   const run: Starter = async ({ flags, output }, before) => {
     if (output === null) return { start: await program.startWith({ ...testCase, flags }) };

@@ -3,7 +3,7 @@ import { decideCase } from "../../engine/verdict/decide_case.ts";
 import { decideSuite } from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { OutputCollector } from "../../engine/verdict/start_plan.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { ContractCheck } from "../../report/contract.ts";
@@ -27,7 +27,7 @@ export interface BadScenario {
 /** The scenarios of the lab's largest suite. */
 export function contractScenarios(lab: Lab): Scenario[] {
   const largest = lab.suites.reduce((a, b) => (b.scenarios.length > a.scenarios.length ? b : a));
-  return largest.scenarios.map((listed) => scenarioOfSuite(lab, listed));
+  return largest.scenarios.map((listed) => instantiateScenario(lab, listed));
 }
 
 /** Runs the program until a scenario fails; null if none does. Refused scenarios don't count, because their flags may be optional. */

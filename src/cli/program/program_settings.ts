@@ -20,7 +20,7 @@ export function settingsOf(
 }
 
 /** The members of a report that say how Assay was called, for the commands that it prints. */
-export function callMembers(line: CommandLine): Pick<Exam, "assay" | "timeout_seconds"> {
+export function invocationFields(line: CommandLine): Pick<Exam, "assay" | "timeout_seconds"> {
   const isGiven = line.text("timeout") !== undefined;
   return { assay: line.assay, ...(isGiven && { timeout_seconds: timeoutOf(line) / 1000 }) };
 }

@@ -1,5 +1,5 @@
 import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
-import { findingsOf } from "../../engine/verdict/decide_suite.ts";
+import { summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
@@ -57,7 +57,7 @@ export async function examOfRuns(
   const differed = groups.reduce((sum, group) => sum + group.runs, 0);
   return {
     ...examOfFolder(context, program, "random", cases, {
-      ...findingsOf(tally),
+      ...summarizeTally(tally),
       folder: folderInfoOf({ ...context, lab }),
       ...(differing && { differing_runs: differing }),
     }),

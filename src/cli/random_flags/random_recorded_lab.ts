@@ -5,8 +5,8 @@ import { Draws } from "../../labs/kernel/draws.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
-import { interruptedOf } from "../exam/planned_runs.ts";
-import { programsOf } from "../exam/program_names.ts";
+import { interruptionFields } from "../exam/planned_runs.ts";
+import { parsePrograms } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
@@ -16,8 +16,8 @@ import { openLabFolder } from "../lab_folder/open_folder.ts";
 import {
   type CommandLine,
   integerOption,
-  jobsOf,
   PROGRAM_OPTIONS,
+  parseJobs,
   REPORT_OPTIONS,
   readCommandLine,
   requireText,
@@ -54,7 +54,7 @@ export async function randomRecordedLab(
   const pattern = readPatternOf(folder, call.args.slice(end + 1));
   const draws = new Draws(seedOf(line));
   if (line.has("list")) return list(line, pattern, draws);
-  const programs = programsOf(line);
+  const programs = parsePrograms(line);
   const context = await openLabContext(folder, line);
   const plan = {
     context,
@@ -62,7 +62,7 @@ export async function randomRecordedLab(
     programs: programs.map(({ command }) => new UserProgram(command, context.programSettings)),
     pattern,
     draws,
-    jobs: jobsOf(line),
+    jobs: parseJobs(line),
     ...boundsOf(line, interruption),
   };
   if (line.has("cross")) {
@@ -82,7 +82,7 @@ export async function randomRecordedLab(
     : null;
   const named = programs.map(({ name }, i) => ({
     name,
-    exam: { ...(exams[i] as Exam), ...interruptedOf(interruption) },
+    exam: { ...(exams[i] as Exam), ...interruptionFields(interruption) },
   }));
   writeExams(line, named, (paint) => renderRandomText(named, storedNames, paint));
   return exitCodeOf(exams, interruption.isOver);

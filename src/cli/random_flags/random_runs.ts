@@ -2,7 +2,7 @@ import { errorSummary } from "../../base/text/error_output.ts";
 import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
 import { decideCase } from "../../engine/verdict/decide_case.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { decideSuite, startTally } from "../../engine/verdict/decide_suite.ts";
+import { createTally, decideSuite } from "../../engine/verdict/decide_suite.ts";
 import { type CaseOutputs, uncheckedOutput } from "../../engine/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
@@ -75,7 +75,7 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
       agreed: 0,
       both_failed: 0,
       failure: null,
-      tally: startTally(plan.context.programSettings),
+      tally: createTally(plan.context.programSettings),
     }),
   );
   let runs = 0;

@@ -3,7 +3,7 @@ import { LruCache } from "../../base/lru_cache.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { runScenario } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { estimateRunBytes, estimateScenarioBytes } from "../../labs/memory_estimates.ts";
@@ -68,7 +68,7 @@ export async function lookUpScenarios(
   const byBug: SuiteScenario[] = [];
   const byMutation: SuiteScenario[] = [];
   for (const listed of candidates.filter(({ id }) => ids.includes(id))) {
-    const causes = await readCauses(scenarioOfSuite(lab, listed), sha256, runContext);
+    const causes = await readCauses(instantiateScenario(lab, listed), sha256, runContext);
     if (causes !== null) (causes.hasKnownBug ? byBug : byMutation).push(listed);
   }
   return { byBug, byMutation };
@@ -87,7 +87,7 @@ async function readCauses(
   const entry = readEntry(file, sha256);
   if (entry === null) return null;
   const fingerprint =
-    fingerprints.get(listed) ?? (await fingerprintOf(scenarioOfSuite(lab, listed)));
+    fingerprints.get(listed) ?? (await fingerprintOf(instantiateScenario(lab, listed)));
   fingerprints.set(listed, fingerprint);
   const header = readHeader(file, fingerprint);
   if (header === null) return null;

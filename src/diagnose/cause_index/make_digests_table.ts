@@ -1,4 +1,4 @@
-import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
@@ -16,7 +16,7 @@ export async function makeDigestsTable(lab: Lab): Promise<string> {
   const { hypotheses, sha256: fingerprint } = await numberingOf(lab);
   const columns = new Map<string, Map<number, string>>();
   for (const listed of offeredScenarios(lab)) {
-    const scenario = scenarioOfSuite(lab, listed);
+    const scenario = instantiateScenario(lab, listed);
     const column = new Map<number, string>();
     for (const [number, hypothesis] of hypotheses.entries()) {
       const sha256 = hypothesis.changes === 0 ? await digestsSha256(hypothesis, scenario) : null;

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { finished } from "../../base/work.ts";
-import { runOf, toExpected } from "../../labs/expected.ts";
+import { runScenarioSync, toExpected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { SkippedSearch } from "../dump/budget.ts";
 import { Suspects } from "../dump/suspects.ts";
@@ -10,7 +10,7 @@ import { fingerprintOf, numberingOf } from "./numbering.ts";
 
 /** The index file of a listed scenario: every dump that the search would compare with a submission, by its hash. */
 export async function makeIndex(scenario: Scenario): Promise<string> {
-  const correct = runOf(scenario);
+  const correct = runScenarioSync(scenario);
   const suspects = new Suspects(await toExpected(scenario, correct.dump()));
   // These calls share one budget, so they must be in the same order as in the search.
   const bugs = [finished(suspects.encodings()), finished(suspects.protocols())];

@@ -122,7 +122,7 @@ export function differingLabs(
 }
 
 /** The lab of the dumps, if one has its magic and one parses with its layout. Null for other files. */
-export async function labOfDumps(
+export async function detectDumpLab(
   registry: Registry,
   dumps: readonly Uint8Array[],
 ): Promise<Lab | null> {

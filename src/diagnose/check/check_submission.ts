@@ -15,10 +15,10 @@ import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import {
   type DifferenceShape,
+  detectDifferenceShape,
   detectKeyReordering,
   detectReordering,
   detectWrongParameter,
-  shapeOf,
 } from "../dump/difference_shape.ts";
 import { isExplainedOutsideCatchUp } from "../dump/lagging_follower.ts";
 import { type Diagnosis, isReproducing } from "../findings.ts";
@@ -30,7 +30,7 @@ import {
   wrongLabRow,
 } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
-import { type Violation, violationsOf } from "./violations.ts";
+import { findDumpViolations, type Violation } from "./violations.ts";
 
 /**
  * How far to analyse a submission. `place` finds the first difference, and `alignment` finds
@@ -82,7 +82,7 @@ export async function checkSubmission(
   runContext?: RunContext,
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
-  return checkFurther(
+  return runRemainingStages(
     await addEntryAndShift(findings, findEntryAndShift, runContext),
     until,
     registry,
@@ -129,7 +129,7 @@ function hasExpectedLayout(findings: Findings): boolean {
 }
 
 /** Runs the remaining stages, up to and including `until`. */
-export async function checkFurther(
+export async function runRemainingStages(
   findings: Findings,
   until: Stage,
   registry: Registry,
@@ -164,7 +164,7 @@ function locateDifference(
     is_healed_follower: isHealedFollower(scenario),
   });
   const row = isForeign ? wrongLabRow(detectedLab) : rows.row;
-  const violations = isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes);
+  const violations = isForeign || !checksInvariants ? [] : findDumpViolations(scenario.lab, bytes);
   return {
     expected,
     submission,
@@ -177,7 +177,8 @@ function locateDifference(
     shape: isForeign
       ? null
       : comparison &&
-        (detectWrongParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
+        (detectWrongParameter(scenario, comparison, row) ??
+          detectDifferenceShape(comparison, kinds)),
     violations,
     shift: null,
     entry: null,

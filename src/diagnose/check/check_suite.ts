@@ -23,7 +23,7 @@ export interface SuiteScore {
 }
 
 /** Scores the verdicts on a suite's scenarios, given by id. A bug is ruled out if all its variants fail a passed scenario. */
-export function scoreOf(
+export function scoreVerdicts(
   suite: Suite,
   bugs: readonly Bug[],
   verdicts: ReadonlyMap<string, ScenarioVerdict>,

@@ -1,6 +1,6 @@
 import { InputText } from "../../base/text/input_text.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
-import { digestsOf, type StepDigest } from "../../labs/digests/digests.ts";
+import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
+import { computeDigests, type StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
@@ -58,7 +58,7 @@ export async function recogniseRunLog(
   const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
   const fallback = guessed && hasLength(likely) ? guessed : null;
   for (const { lab, scenario, count } of candidates) {
-    const run = scenarioOfSuite(lab, scenario);
+    const run = instantiateScenario(lab, scenario);
     const allLinesMatch = count >= Math.min(steps, COMPARED_LINES);
     if (fallback !== null && scenario !== fallback.scenario && !allLinesMatch) continue;
     const isAsLong = hasLength(run);
@@ -83,7 +83,7 @@ async function candidatesFor(
   const candidates: ScenarioMatch[] = [];
   for (const lab of await loadLabs(registry)) {
     for (const scenario of listedScenarios(lab)) {
-      const count = await sharedLines(actualLines, linesOf(scenarioOfSuite(lab, scenario)));
+      const count = await sharedLines(actualLines, linesOf(instantiateScenario(lab, scenario)));
       if (count > 0) candidates.push({ lab, scenario, count });
     }
   }
@@ -119,7 +119,7 @@ function lastDigest(digests: Uint8Array): StepDigest | null {
 async function hasDigest(scenario: Scenario, { step, sha256 }: StepDigest): Promise<boolean> {
   if (step >= scenario.steps) return false;
   const range = { from: step, until: step + 1, stride: 1 };
-  for await (const expected of digestsOf(scenario, range)) return expected.sha256 === sha256;
+  for await (const expected of computeDigests(scenario, range)) return expected.sha256 === sha256;
   return false;
 }
 
@@ -138,7 +138,7 @@ async function sharedLines(
 
 async function* digestLines(scenario: Scenario): AsyncGenerator<string> {
   const until = Math.min(scenario.steps, COMPARED_LINES);
-  for await (const { step, sha256 } of digestsOf(scenario, { from: 0, until, stride: 1 })) {
+  for await (const { step, sha256 } of computeDigests(scenario, { from: 0, until, stride: 1 })) {
     yield `${step} ${sha256}`;
   }
 }

@@ -1,4 +1,4 @@
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
@@ -16,7 +16,7 @@ export async function recogniseWrongHash(
 ): Promise<Recognition | null> {
   for (const lab of await loadLabs(registry)) {
     for (const listed of lab.scenarios) {
-      const scenario = scenarioOfSuite(lab, listed);
+      const scenario = instantiateScenario(lab, listed);
       const expected = await toExpected(scenario, simulate(scenario));
       const submission = { kind: "hash" as const, sha256 };
       const { diagnosis } = await checkSubmission(expected, submission, "bugs", registry);

@@ -71,7 +71,10 @@ class SubmissionReader {
 }
 
 /** The submission for a dump that is already in memory. */
-export async function submissionOf(expected: Expected, dump: Uint8Array): Promise<DumpSubmission> {
+export async function buildDumpSubmission(
+  expected: Expected,
+  dump: Uint8Array,
+): Promise<DumpSubmission> {
   const reader = new SubmissionReader(expected);
   reader.push(dump);
   return reader.finish(await sha256Hex(dump));

@@ -17,7 +17,7 @@ export interface Violation {
  * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't buffered, or is
  * larger than LIMITS.weighed_dump_bytes.
  */
-export function violationsOf(
+export function findDumpViolations(
   { layout, dump_invariants = [] }: Lab,
   bytes: Uint8Array | null,
 ): readonly Violation[] {

@@ -136,7 +136,7 @@ function keysByList(map: FieldMap, dump: Uint8Array) {
 }
 
 /** The pattern in the differences between two dumps of the same size; null if there is none. */
-export function shapeOf(
+export function detectDifferenceShape(
   comparison: Comparison,
   kinds: readonly KindDifferences[] | null,
 ): DifferenceShape | null {

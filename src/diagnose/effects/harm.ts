@@ -1,11 +1,11 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isKnownToPass } from "../../labs/parts/suite.ts";
-import { violationsOf } from "../check/violations.ts";
+import { findDumpViolations } from "../check/violations.ts";
 import { changedScenarios } from "./changed_scenario.ts";
 
 /** Where the run with a bug first breaks an invariant. */
@@ -64,7 +64,7 @@ function* findFirstViolation(
       if (counter.shouldYieldAfter(units)) yield;
     }
     // Some invariants are only checked in dumps, and the run of a mutation checks none itself.
-    const [broken] = violationsOf(scenario.lab, run.dump());
+    const [broken] = findDumpViolations(scenario.lab, run.dump());
     if (broken === undefined) return null;
     const how = `in the final dump, ${broken.details[0]}`;
     return { step: run.steps - 1, invariant: broken.invariant, how };
@@ -80,5 +80,5 @@ function harmfulScenarios(lab: Lab, name: string): Scenario[] {
   if (bug.unsafe_in) return [lab.scenario(new Map(new URLSearchParams(bug.unsafe_in)))];
   return listedScenarios(lab)
     .filter(({ id }) => !isKnownToPass(lab.suites, id, { bug: bug.id, variant: 0 }))
-    .map((listed) => scenarioOfSuite(lab, listed));
+    .map((listed) => instantiateScenario(lab, listed));
 }

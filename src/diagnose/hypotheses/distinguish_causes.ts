@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import { simulate } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
@@ -48,7 +48,7 @@ export async function bestDistinguishingScenario(
   let best = { id: null as string | null, pairs: 0 };
   for (const { listed, max } of ranked) {
     if (max <= best.pairs) break;
-    const scenario = parsedScenarios.get(listed) ?? scenarioOfSuite(lab, listed);
+    const scenario = parsedScenarios.get(listed) ?? instantiateScenario(lab, listed);
     parsedScenarios.set(listed, scenario);
     const ran = new Map<Hypothesis, string>();
     for (const hypothesis of rivals.flat()) {

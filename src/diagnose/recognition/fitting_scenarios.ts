@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { runScenario, workOf } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { INSTRUMENTED_SLOWDOWN } from "../../labs/mutations/run.ts";
@@ -37,7 +37,7 @@ export async function fittingScenarios(
   const fitting: SuiteScenario[] = [];
   for (const hypothesesIn of kinds) {
     for (const listed of scenarios.filter((scenario) => !fitting.includes(scenario))) {
-      if (await search.isReproduced(scenarioOfSuite(lab, listed), hypothesesIn(listed))) {
+      if (await search.isReproduced(instantiateScenario(lab, listed), hypothesesIn(listed))) {
         fitting.push(listed);
       }
     }

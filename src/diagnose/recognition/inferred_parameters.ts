@@ -1,5 +1,5 @@
 import { dumpParseError } from "../../dumps/layout/fields.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 
@@ -85,7 +85,7 @@ export function inferParametersFromDigests(
 ): InferredParameter[] {
   const isStepCount = (name: string): boolean =>
     lab.scenarios.every(
-      (listed) => Number(listed.parameters[name]) === scenarioOfSuite(lab, listed).steps,
+      (listed) => Number(listed.parameters[name]) === instantiateScenario(lab, listed).steps,
     );
   const same = (lab.shown_parameters ?? []).filter(({ is_lower_bound }) => !is_lower_bound);
   return [

@@ -5,7 +5,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
-import { basicScenarios, listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { basicScenarios, instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import { runScenario, simulateInSlices } from "../../labs/expected.ts";
 import type { Lab, Run } from "../../labs/lab.ts";
 import { findLabByMagic, type LabEntry, loadLabs, type Registry } from "../../labs/lab_entry.ts";
@@ -304,7 +304,7 @@ async function isReproducedByBug(
   const gives = async (bugs: BugVariant[], encodings: readonly (BugVariant | undefined)[]) => {
     let run: Run | undefined;
     try {
-      run = await runInSlices(runScenario(scenarioOfSuite(lab, listed), { bugs }), runContext);
+      run = await runInSlices(runScenario(instantiateScenario(lab, listed), { bugs }), runContext);
       return encodings.some((encoding) => fits((run as Run).dump(encoding)));
     } catch (error) {
       if (error instanceof WorkLimitError) return false;
@@ -328,7 +328,7 @@ async function scenarioByPrefix(
   for (const scenario of scenarios) {
     if (scenario.size_bytes <= dump.length) continue;
     const expected = await runInSlices(
-      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      simulateInSlices(instantiateScenario(lab, scenario)),
       runContext,
     );
     if (areEqual(expected.subarray(0, dump.length), dump)) return scenario;
@@ -370,7 +370,7 @@ async function mostSimilar(
   for (const { scenario, max } of candidates) {
     if (max <= (best[MAX_SIMILAR_SCENARIOS - 1]?.score ?? -1)) break;
     const expected = await runInSlices(
-      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      simulateInSlices(instantiateScenario(lab, scenario)),
       runContext,
     );
     if (shown !== null && lacksOverHalf(shown, inferParameters(lab, expected))) continue;

@@ -12,7 +12,12 @@ import {
   interpret,
   type UnalignedReason,
 } from "./interpretation.ts";
-import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
+import {
+  type Reordering,
+  type Swap,
+  summarizeReorderings,
+  summarizeSwaps,
+} from "./order_findings.ts";
 
 /**
  * How a submission differs from the expected dump: what was inserted, removed, replaced or
@@ -114,8 +119,8 @@ function* buildAlignment(
     changes: order === null ? changes : null,
     edits,
     patterns: recurringPatterns(patterns),
-    reordered: order === null ? [] : reorderingsOf(order.whole, order.repeats),
-    swapped: order === null ? [] : swapsOf(order.whole, order.swaps),
+    reordered: order === null ? [] : summarizeReorderings(order.whole, order.repeats),
+    swapped: order === null ? [] : summarizeSwaps(order.whole, order.swaps),
     equal_bytes: expected.length - removed,
     unaligned_expected_bytes: removed,
     unaligned_actual_bytes: inserted,

@@ -48,7 +48,7 @@ export interface FieldSample {
 }
 
 /** One reordering for each kind of repeat. */
-export function reorderingsOf(
+export function summarizeReorderings(
   table: FieldTable,
   reordered: readonly ReorderedRepeat[],
 ): Reordering[] {
@@ -82,7 +82,7 @@ function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
   return null;
 }
 
-export function swapsOf(table: FieldTable, swaps: readonly SwappedSiblings[]): Swap[] {
+export function summarizeSwaps(table: FieldTable, swaps: readonly SwappedSiblings[]): Swap[] {
   return swaps.map(({ first, second, visibleAt, total }) => {
     const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
     const field = visibleAt[0] as number;

@@ -289,7 +289,7 @@ export class Comparator {
     return {
       ...this.first,
       actual: this.readActualBytes(field_offset, end),
-      context: contextRows(
+      context: buildContextRows(
         this.expected,
         (from, until) => this.readActualBytes(from, until),
         offset,
@@ -300,7 +300,7 @@ export class Comparator {
 }
 
 /** Builds the hex view rows around `offset`. `readActual` reads a range of submitted bytes. */
-export function contextRows(
+export function buildContextRows(
   expected: Uint8Array,
   readActual: (from: number, until: number) => Uint8Array,
   offset: number,

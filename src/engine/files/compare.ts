@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { mayBePasted } from "../../base/pasted/quick_check.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { differingLabs, isDumpOf, labOfDumps } from "../../diagnose/check/check_dumps.ts";
+import { detectDumpLab, differingLabs, isDumpOf } from "../../diagnose/check/check_dumps.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { NothingCompared } from "../../files/diff/format_diff.ts";
@@ -149,7 +149,7 @@ export class Comparer {
     const { lab } = this;
     if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
     if (this.lab !== null || this.format !== undefined) return this.lab;
-    const detectedLab = await labOfDumps(this.context.registry, dumps);
+    const detectedLab = await detectDumpLab(this.context.registry, dumps);
     // A served lab without a layout may have changed the built-in format. Don't let a second dump
     // in the old format become the expected side just because it is the only one that parses.
     const mayBeOutdated = detectedLab !== null && this.replacementOf(detectedLab)?.layout === null;

@@ -8,8 +8,8 @@ import {
 import { maskIgnoredSpans, withOriginalBytes } from "../../files/diff/compare_files.ts";
 import type { ByteSpan, TwoFiles } from "../../files/diff/files_findings.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { versionsOf } from "../../labs/version.ts";
-import { reportOfTwoDumps } from "../../report/build.ts";
+import { computeVersions } from "../../labs/version.ts";
+import { buildDumpPairReport } from "../../report/build.ts";
 import { caveatDocument } from "../../report/files/match_words.ts";
 import type { Report } from "../../report/schema.ts";
 
@@ -40,7 +40,11 @@ export async function compareInLab(
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
   const { findings, ignored, isAllIgnored } = await excludeSpans(spans, whole, runContext);
-  const report = reportOfTwoDumps(findings, await versionsOf(lab), commandFor(swapped !== null));
+  const report = buildDumpPairReport(
+    findings,
+    await computeVersions(lab),
+    commandFor(swapped !== null),
+  );
   if (swapped !== null && "parseError" in swapped) {
     report.notes = [
       `${a} does not read as a dump of ${lab.id} (${swapped.parseError}); ${b} is the expected side`,

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { violationsOf } from "../../diagnose/check/violations.ts";
+import { findDumpViolations } from "../../diagnose/check/violations.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { readDump } from "../../files/formats/kaitai/read_dump.ts";
 import { listedScenarios } from "../../labs/define.ts";
@@ -32,7 +32,7 @@ export function findBrokenInOne(
   pair: readonly { readonly name: string; readonly dump: Uint8Array | null }[],
 ): Pick<PairDifference, "broken"> {
   const all = pair.flatMap(({ name, dump }) =>
-    violationsOf(lab, dump)
+    findDumpViolations(lab, dump)
       .filter(({ invariant }) => !courseMarkOfInvariant(lab, invariant).course_may_break)
       .map(({ invariant, details: [detail = ""] }) => ({ name, invariant, detail })),
   );

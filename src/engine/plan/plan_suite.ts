@@ -38,7 +38,7 @@ export function planOpening<TCase extends LabCase>({
   without,
 }: Pick<SuiteRequest<TCase>, "opening" | "without">): SuitePlan<TCase> {
   return planOutputs(
-    opening.filter((testCase) => !usesAny(without, testCase)),
+    opening.filter((testCase) => !usesAnyFlag(without, testCase)),
     {},
   );
 }
@@ -52,7 +52,7 @@ export function planSuite<TCase extends LabCase>(
   offers: Offers,
 ): SuitePlan<TCase> {
   const { adapts, selected, checks, required, without } = request;
-  const allowed = selected.filter((testCase) => !usesAny(without, testCase));
+  const allowed = selected.filter((testCase) => !usesAnyFlag(without, testCase));
   const suited = adapts ? allowed.filter((testCase) => suitsProgram(testCase, offers)) : allowed;
   // If the program supports none of the selected cases, run them anyway so the errors show why.
   const chosen = new Set(suited.length > 0 ? suited : allowed);
@@ -64,13 +64,13 @@ export function planSuite<TCase extends LabCase>(
     if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
   }
   return planOutputs(
-    candidatesOf(request).filter((testCase) => chosen.has(testCase)),
+    listCandidateCases(request).filter((testCase) => chosen.has(testCase)),
     offers,
   );
 }
 
 /** Every case that a plan for this request could include. */
-export function candidatesOf<TCase extends LabCase>({
+export function listCandidateCases<TCase extends LabCase>({
   selected,
   checks,
 }: SuiteRequest<TCase>): TCase[] {
@@ -91,7 +91,7 @@ export function takesParameters(
   );
 }
 
-export function usesAny(flags: readonly string[], testCase: LabCase): boolean {
+export function usesAnyFlag(flags: readonly string[], testCase: LabCase): boolean {
   return flags.length > 0 && leftOutFlagOf(testCase.scenario, flags) !== undefined;
 }
 

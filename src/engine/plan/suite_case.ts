@@ -1,4 +1,4 @@
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
 import type { AutoPart } from "../../report/exam/exam.ts";
@@ -30,7 +30,7 @@ export function casesOf(lab: Lab, { scenarios }: Pick<Suite, "scenarios">): List
     if (known?.scenario.lab === lab) return known;
     const testCase = {
       name: `${lab.id}/${listed.id}`,
-      scenario: scenarioOfSuite(lab, listed),
+      scenario: instantiateScenario(lab, listed),
       listed,
     };
     parsed.set(listed, testCase);

@@ -5,7 +5,7 @@ import { type AutoSuite, loadProbes } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
 import { hashWithout } from "../verdict/ignored_flags.ts";
 import type { FlagSettings } from "../verdict/offers.ts";
-import { comparesEveryOutput, type SuiteRequest, usesAny } from "./plan_suite.ts";
+import { comparesEveryOutput, type SuiteRequest, usesAnyFlag } from "./plan_suite.ts";
 import { casesOf, type LabCase, type ListedCase } from "./suite_case.ts";
 
 /** Adds to a selection the cases that its plan may need. `auto` is null for a fixed suite. */
@@ -30,7 +30,7 @@ export async function requestSuite<TCase extends LabCase>(
   const certain = selected.filter(
     (testCase) =>
       !testCase.is_large &&
-      !usesAny(without, testCase) &&
+      !usesAnyFlag(without, testCase) &&
       (!auto || testCase.part === "published" || testCase.part === "basic"),
   );
   const spare = (opening ?? casesOf(lab, { scenarios: listedScenarios(lab) })).filter(

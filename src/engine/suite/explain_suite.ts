@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
-import { type Violation, violationsOf } from "../../diagnose/check/violations.ts";
+import { findDumpViolations, type Violation } from "../../diagnose/check/violations.ts";
 import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -13,7 +13,7 @@ import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { type Cause, chooseCause, type Inquiry, membersOfCause } from "../choose_cause.ts";
+import { buildCauseFields, type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -62,7 +62,7 @@ export async function explainSuite(
   // Drop the suggested follow-up runs. They serve a proof, which only `assay exam` attempts.
   const unproven = { ...chosenCause, diagnosis: diagnosis && { ...diagnosis, next: null } };
   const buildExplanation = () =>
-    membersOfCause(lab, exam.cases, unproven, exam.untested_heal === undefined);
+    buildCauseFields(lab, exam.cases, unproven, exam.untested_heal === undefined);
 
   const draft = { ...exam, ...buildExplanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
@@ -128,7 +128,7 @@ function findBrokenDump(
   if (context.posted.isPending) return undefined;
   const isUnexcused = ({ invariant }: Violation) =>
     !courseMarkOfInvariant(lab, invariant).course_may_break;
-  return dumps.find(({ dump }) => violationsOf(lab, dump).some(isUnexcused))?.caseResult;
+  return dumps.find(({ dump }) => findDumpViolations(lab, dump).some(isUnexcused))?.caseResult;
 }
 
 /** The driver for a job. It checks determinism on just one execution, and can't prove a cause. */
@@ -143,7 +143,7 @@ function createProgramDriver(
     runContext,
     required: context.required,
     hashProbe: async () =>
-      (await import("./posted_divergence.ts")).probeOf(sorted, offers, context),
+      (await import("./posted_divergence.ts")).createPostedProbe(sorted, offers, context),
     isUnexplained: posted.note(UNEXPLAINED) !== undefined,
     isOver: () => posted.isPending,
     findDifferingRuns: async () => checkDeterminism(sorted, context).differing_runs,

@@ -41,7 +41,7 @@ export async function findDivergence(
     // The log shows the final dump of whichever case has the clearest divergence.
     if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
   }
-  const finder = new DivergenceFinder(probeOf(results, offers, context), offers);
+  const finder = new DivergenceFinder(createPostedProbe(results, offers, context), offers);
   await finder.searchSuite(wrong, context);
   return finder;
 }
@@ -63,7 +63,7 @@ function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null
   return start && asStart(start).kind === "trouble" ? null : posted.requestBytes(request);
 }
 
-export function probeOf(
+export function createPostedProbe(
   results: readonly ScenarioResult[],
   offers: Offers,
   context: SimulatedContext,

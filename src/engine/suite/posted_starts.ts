@@ -9,7 +9,7 @@ import {
 import { copyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { type CaseKind, failureOf } from "../verdict/ending.ts";
+import { type CaseKind, classifyRunFailure } from "../verdict/ending.ts";
 import {
   badOutput,
   type CaseOutputs,
@@ -61,7 +61,7 @@ export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, 
 /** `stdout` may be only the beginning of the output. */
 export function asStart({ code, stderr, output }: PostedStart, caseKind: CaseKind = {}): Start {
   const ending = { code, signal: null };
-  const trouble = failureOf(ending, stderr, caseKind);
+  const trouble = classifyRunFailure(ending, stderr, caseKind);
   const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
   if (trouble !== null) return { kind: "trouble", trouble, ending, ...printed };
   if (output === null && !caseKind.isRejected) {

@@ -12,20 +12,20 @@ import {
 } from "../../recorded/recorded_lab.ts";
 import { adviceOnRules } from "../../recorded/start_rules.ts";
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
-import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
+import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/words/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
 import {
   type CaseStarts,
-  plannedCaseOf,
+  planRecordedCase,
   type StartResult,
   stateIn,
 } from "../verdict/case_starts.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
-import { caseOf } from "../verdict/decide_case.ts";
-import { decideSuite, findingsOf, startTally } from "../verdict/decide_suite.ts";
+import { verdictToCase } from "../verdict/decide_case.ts";
+import { createTally, decideSuite, summarizeTally } from "../verdict/decide_suite.ts";
 import { withDoubtOnRules } from "../verdict/former_rules.ts";
 import type { CaseOutputs, Output } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -70,7 +70,7 @@ export async function verifyRecordedSuite(
   const outputs = await reader.readAll(all);
   if (posted.isPending) return null;
 
-  const { verdicts, tally } = decideSuite(outputs, startTally(context));
+  const { verdicts, tally } = decideSuite(outputs, createTally(context));
   const results = all.map((testCase) => ({
     testCase,
     result: reader.caseOf(testCase, verdicts[testCase.index] as CaseVerdict),
@@ -94,9 +94,9 @@ export async function verifyRecordedSuite(
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);
-  const findings = findingsOf(tally);
+  const findings = summarizeTally(tally);
   const notes = [...(findings.notes ?? []), ...adviceOnRules(lab.manifest, `./${lab.id}`, results)];
-  return examOf(facts, cases, [], {
+  return buildExam(facts, cases, [], {
     ...findings,
     ...(notes.length > 0 && { notes }),
     ...leftOutOf(lab),
@@ -136,7 +136,7 @@ class CaseReader {
         continue;
       }
       const { outputs } = await collector.collect(
-        plannedCaseOf(this.asPosted(testCase), wantsDigests, posted.program),
+        planRecordedCase(this.asPosted(testCase), wantsDigests, posted.program),
         (planned, before) => this.read(testCase, planned, before),
       );
       const doubted = await withDoubtOnRules(this.lab.manifest, testCase, outputs, async () => {
@@ -204,7 +204,7 @@ class CaseReader {
       verdict.shownBy === "digests"
         ? requestFor(testCase, "digests")
         : this.stateRequest(testCase, verdict.shownBy);
-    return caseOf(`${this.lab.id}/${testCase.name}`, this.commandOf(request), verdict);
+    return verdictToCase(`${this.lab.id}/${testCase.name}`, this.commandOf(request), verdict);
   }
 
   async compare(testCase: SuiteCase, dump: Uint8Array): Promise<Report> {

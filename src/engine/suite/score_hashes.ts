@@ -5,12 +5,12 @@ import { checkSubmission, type Findings } from "../../diagnose/check/check_submi
 import {
   type ScenarioVerdict,
   type SuiteScore,
-  scoreOf,
+  scoreVerdicts,
 } from "../../diagnose/check/check_suite.ts";
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Evidence } from "../../diagnose/program/evidence.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import { simulateInSlices, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
@@ -76,7 +76,7 @@ export async function checkHashes(
     runContext,
     usesIndex: false,
   });
-  return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
+  return { scenarios, score: scoreVerdicts(suite, lab.bugs, verdicts), diagnosis };
 }
 
 /** The hashes for all scenarios as evidence. */
@@ -91,7 +91,7 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
             agrees: actual_digests === scenario.digests_sha256,
           };
     return caseEvidence(
-      scenarioOfSuite(lab, scenario),
+      instantiateScenario(lab, scenario),
       actual,
       actual === scenario.sha256,
       digestsHash,
@@ -124,7 +124,7 @@ async function findingsOfHash(
   registry: Registry,
   runContext: RunContext | undefined,
 ): Promise<Findings> {
-  const scenario = scenarioOfSuite(lab, of);
+  const scenario = instantiateScenario(lab, of);
   const expected = await toExpected(
     scenario,
     await runInSlices(simulateInSlices(scenario), runContext),

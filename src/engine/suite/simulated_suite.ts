@@ -1,34 +1,34 @@
 import { Problem } from "../../base/errors.ts";
-import { scoreOf } from "../../diagnose/check/check_suite.ts";
+import { scoreVerdicts } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
-import { ENGINE_VERSION, suiteSha256, type Versions, versionsOf } from "../../labs/version.ts";
+import { computeVersions, ENGINE_VERSION, suiteSha256, type Versions } from "../../labs/version.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { buildDumpCommands } from "../../report/words/dump_commands.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { type AutoSuite, describeChoice, suiteOfChoice } from "../auto_suite.ts";
-import { findingsOfCases } from "../case_findings.ts";
+import { type AutoSuite, buildChosenSuite, describeChoice } from "../auto_suite.ts";
+import { summarizeCaseOutcomes } from "../case_findings.ts";
 import {
-  candidatesOf,
   EVERY_OUTPUT,
+  listCandidateCases,
   planOpening,
   planSuite,
   type SuiteRequest,
 } from "../plan/plan_suite.ts";
 import type { ListedCase } from "../plan/suite_case.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
-import { caseOf, commandForVerdict } from "../verdict/decide_case.ts";
+import { commandForVerdict, verdictToCase } from "../verdict/decide_case.ts";
 import {
+  createTally,
   decideSuite,
-  findingsOf,
   knownOffers,
   type SuiteTally,
-  startTally,
   suiteOutcome,
+  summarizeTally,
 } from "../verdict/decide_suite.ts";
 import { type CaseOutputs, type Output, withReport } from "../verdict/outputs.ts";
 import { hashReport, subjectOfScenario } from "./hash_report.ts";
@@ -55,7 +55,7 @@ export async function verifySimulatedSuite(
     posted,
     isAuto ? `${ENGINE_VERSION}-${suite.version}` : await suiteSha256(suite),
   );
-  const allCases = [...new Set([...candidatesOf(request), ...request.opening])];
+  const allCases = [...new Set([...listCandidateCases(request), ...request.opening])];
   const reader = new ScenarioReader(posted, allCases, request.without);
   if (posted.isPart) {
     // A partial post has too few outputs to show the program's capabilities, so only compare them.
@@ -63,7 +63,7 @@ export async function verifySimulatedSuite(
     return null;
   }
   const probeCases = await reader.readAll(planOpening(request));
-  const initialTally = startTally(
+  const initialTally = createTally(
     request,
     probeCases.map(({ outputs }) => outputs),
   );
@@ -71,7 +71,7 @@ export async function verifySimulatedSuite(
   const readCases = await reader.readAll(plan);
   if (posted.isPending) return null;
 
-  const scored = isAuto ? suiteOfChoice(suite, [...plan.keys()], initialTally.opening) : suite;
+  const scored = isAuto ? buildChosenSuite(suite, [...plan.keys()], initialTally.opening) : suite;
   const isStopped = reader.timeouts.isReached;
   const exam = await decideScenarios(
     lab,
@@ -95,7 +95,7 @@ async function decideScenarios(
 ): Promise<Exam | null> {
   const { posted } = context;
   const sha256 = await suiteSha256(suite);
-  const versions = await versionsOf(lab);
+  const versions = await computeVersions(lab);
   const outputs = readCases.map((testCase) =>
     attachReports(testCase.outputs, testCase, versions, context),
   );
@@ -104,18 +104,18 @@ async function decideScenarios(
     const verdict = verdicts[i] as CaseVerdict;
     const { shownBy } = verdict;
     const command = commandForVerdict(commandOf(posted, testCase), verdict);
-    const result = caseOf(testCase.name, command, verdict);
+    const result = verdictToCase(testCase.name, command, verdict);
     return { ...testCase, outputs: outputs[i] as CaseOutputs, shownBy, result };
   });
   const cases = results.map(({ result }) => result);
-  const exam = examOf({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
-    ...findingsOf(tally, lab.large !== undefined),
-    ...findingsOfCases(
+  const exam = buildExam({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
+    ...summarizeTally(tally, lab.large !== undefined),
+    ...summarizeCaseOutcomes(
       lab,
       results.map((caseResult) => [caseResult, caseResult.result]),
       tally.opening,
     ),
-    score: scoreDocument(scoreOf(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
+    score: scoreDocument(scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
   });
   if (suiteOutcome(exam.totals) === "passed") return exam;
 

@@ -38,7 +38,7 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
 }
 
 /** A case of a user's own lab. A program gets no flags for an input file, so it has no digests there. */
-export function plannedCaseOf(
+export function planRecordedCase(
   testCase: RecordedCase,
   wantsDigests: boolean,
   command: string,
@@ -91,7 +91,7 @@ export function stateIn({ dump, hash }: CaseStarts): StartResult | null | undefi
  * Derives a case's outputs from its executions so far. `probed` is another case of the same program
  * that has an execution with an unknown flag.
  */
-export function outputsOf(
+export function deriveCaseOutputs(
   testCase: PlannedCase,
   starts: CaseStarts,
   probed?: CaseStarts,

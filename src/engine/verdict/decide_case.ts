@@ -98,7 +98,7 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
 }
 
 /** Converts a verdict to a case in the report. */
-export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
+export function verdictToCase(name: string, command: string, verdict: CaseVerdict): Case {
   const { shownBy, outcome, ...findings } = verdict;
   const output = findings.trouble && shownBy && { trouble_in: shownBy };
   return { name, outcome, command, ...findings, ...output, seconds: null };

@@ -1,15 +1,15 @@
 import { errorSummary } from "../../base/text/error_output.ts";
 import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
-import { countBadCases, statusOf } from "../../report/exam/exam_status.ts";
+import { countBadCases, decideExamStatus } from "../../report/exam/exam_status.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
 import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
 import {
+  buildSettingsFields,
   type FlagSettings,
   missingFlags,
   type Offers,
   offersAfter,
-  settingsMembers,
   untriedOffers,
 } from "./offers.ts";
 import {
@@ -49,7 +49,7 @@ export const EMPTY_TALLY: SuiteTally = {
 };
 
 /** Builds the initial tally from the outputs of the probes, before any case has been counted. */
-export function startTally(
+export function createTally(
   { required, without }: FlagSettings,
   probeOutputs: readonly CaseOutputs[] = [],
 ): SuiteTally {
@@ -120,7 +120,7 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
 }
 
 /** Builds the exam fields that say what was and wasn't compared, with any caveats. */
-export function findingsOf(
+export function summarizeTally(
   tally: SuiteTally,
   hasLargeRun = false,
 ): Pick<Exam, "compared" | "lacks" | "refused_flags" | "required" | "without" | "notes"> {
@@ -132,7 +132,7 @@ export function findingsOf(
   return {
     compared,
     ...missingFlags(tally.offers, tally.without),
-    ...settingsMembers(tally),
+    ...buildSettingsFields(tally),
     ...(notes.length > 0 && { notes }),
   };
 }
@@ -161,7 +161,7 @@ function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string 
  * Classifies the result of the large run. That run is optional, so a program may time out or refuse
  * it for its size. Any other failure counts.
  */
-export function largeRunOf(
+export function classifyLargeRun(
   result: Pick<Case, "trouble" | "cross"> | null,
 ): NonNullable<Compared["large_run"]> {
   if (result === null) return "not-run";
@@ -196,7 +196,7 @@ export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
   const outcomes = exams.map((exam) =>
     suiteOutcome(
       { ...exam.totals, stale_entries: exam.stale_entries.length },
-      hasFailure ? exam.interrupted !== undefined : statusOf(exam) !== "passed",
+      hasFailure ? exam.interrupted !== undefined : decideExamStatus(exam) !== "passed",
     ),
   );
   return BY_SEVERITY.find((outcome) => outcomes.includes(outcome)) ?? "passed";

@@ -38,7 +38,7 @@ const SIGNALS: Readonly<Record<string, number>> = {
 export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
 
 /** Why a process gave no output to compare; null if it ended well. */
-export function failureOf(
+export function classifyRunFailure(
   end: ProcessEnd,
   stderr: string,
   caseKind: CaseKind = {},

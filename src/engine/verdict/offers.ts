@@ -26,7 +26,7 @@ export interface FlagSettings {
 export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 
 /** Builds the report fields that echo the settings. */
-export function settingsMembers({
+export function buildSettingsFields({
   required = [],
   without,
 }: Partial<FlagSettings> & Pick<FlagSettings, "without">): {

@@ -3,9 +3,9 @@ import type { OutputName } from "../../report/exam/exam.ts";
 import { UNKNOWN_FLAG } from "./answers.ts";
 import {
   type CaseStarts,
+  deriveCaseOutputs,
   isDoubtful,
   isDumpDue,
-  outputsOf,
   type PlannedCase,
   REPEATS,
   type StartName,
@@ -59,7 +59,7 @@ export function planCase(
   const [leading] = planMissing(testCase.outputs.slice(0, 1));
   if (leading !== undefined) return [leading];
   if (hasHung(starts[testCase.outputs[0] as OutputName]))
-    return outputsOf(testCase, starts, probed);
+    return deriveCaseOutputs(testCase, starts, probed);
   const atOnce: StartName[] = [
     ...testCase.outputs,
     ...(testCase.isProbe ? bareStartsOf(testCase) : []),
@@ -68,7 +68,7 @@ export function planCase(
     atOnce.push("unknown");
   const together = isAtOnce ? planMissing(atOnce) : [];
   if (together.length > 0) return together;
-  const outputs = outputsOf(testCase, starts, probed);
+  const outputs = deriveCaseOutputs(testCase, starts, probed);
   const next = planMissing([...followingStarts(testCase, starts, outputs)]);
   if (next.length === 0) return outputs;
   return isAtOnce ? next : next.slice(0, 1);

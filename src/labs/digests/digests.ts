@@ -31,7 +31,7 @@ interface DigestOptions {
  * The digests of a run after each step of `range` (docs/specification/kernel.md, "Digests"). Throws a WorkLimitError if
  * there are too many bytes to hash or the simulation exceeds its limits.
  */
-export async function* digestsOf(
+export async function* computeDigests(
   scenario: Scenario,
   range: StepRange,
   { byteLimit = LIMITS.digest_bytes, options = {}, encoding, runContext }: DigestOptions = {},

@@ -2,8 +2,8 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { byteChangesOf } from "../../dumps/layout/byte_changes.ts";
 import type { ByteChange } from "../../dumps/layout/layout.ts";
-import { listedScenarios, scenarioOfSuite } from "../define.ts";
-import { runOf } from "../expected.ts";
+import { instantiateScenario, listedScenarios } from "../define.ts";
+import { runScenarioSync } from "../expected.ts";
 import type { Lab, Run } from "../lab.ts";
 import { bugsOf, type Encoding, variantsOf } from "../parts/bug.ts";
 
@@ -29,10 +29,10 @@ export function layoutChangesOf(lab: Lab): readonly ByteChange[] {
  */
 export function findLayoutBugs(lab: Lab): LayoutBugs {
   const states = listedScenarios(lab)
-    .map((listed) => scenarioOfSuite(lab, listed))
+    .map((listed) => instantiateScenario(lab, listed))
     .filter(({ steps }) => steps <= LIMITS.naming_steps)
     .slice(0, LIMITS.naming_states)
-    .map((scenario) => cachedDumps(runOf(scenario)));
+    .map((scenario) => cachedDumps(runScenarioSync(scenario)));
   const variants = bugsOf(lab.bugs, "encoding").flatMap((bug) => variantsOf(bug));
 
   const bugs: Record<string, string> = {};

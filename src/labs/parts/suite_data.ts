@@ -132,14 +132,14 @@ function scenarioOf(line: string): SuiteScenario {
   return {
     id,
     title: title.join(" "),
-    parameters: Object.fromEntries(pairsOf(query)),
+    parameters: Object.fromEntries(parseQueryPairs(query)),
     sha256,
     digests_sha256,
     size_bytes: Number(size),
   };
 }
 
-export function pairsOf(query: string): [name: string, value: string][] {
+export function parseQueryPairs(query: string): [name: string, value: string][] {
   return query.split("&").map((pair) => pair.split("=") as [string, string]);
 }
 
@@ -167,7 +167,7 @@ function scoreOf(
     by_listing,
     random,
     by_scenario: Object.fromEntries(
-      pairsOf(by_scenario).flatMap(([scenarioId, count]) =>
+      parseQueryPairs(by_scenario).flatMap(([scenarioId, count]) =>
         scenarioIds.has(scenarioId) ? [[scenarioId, Number(count)]] : [],
       ),
     ),

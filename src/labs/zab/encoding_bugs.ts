@@ -14,7 +14,7 @@ import {
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
-import { historyOf, layout, type NodeView, type Transaction } from "./layout.ts";
+import { iterateHistory, layout, type NodeView, type Transaction } from "./layout.ts";
 import { ROLE_NAMES } from "./node.ts";
 
 const { changed, at } = layoutEditor(layout);
@@ -140,7 +140,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
         return [{ ...field, value: (of: NodeView) => committed(of).length } as AnyField];
       }
       if (kind !== "nodes[].history") return [field];
-      const entries = (of: NodeView) => historyOf(of, committed(of));
+      const entries = (of: NodeView) => iterateHistory(of, committed(of));
       return [{ ...(field as RepeatField<NodeView>), items: entries }];
     }),
   },

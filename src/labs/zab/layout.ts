@@ -43,11 +43,11 @@ function nodes(cluster: Cluster) {
 }
 
 function history(view: NodeView) {
-  return historyOf(view, view.histories.transactions(view.node.last_zxid));
+  return iterateHistory(view, view.histories.transactions(view.node.last_zxid));
 }
 
 /** Iterates over a history, reusing one object for all its transactions. */
-export function historyOf({ histories }: NodeView, ids: Int32Array) {
+export function iterateHistory({ histories }: NodeView, ids: Int32Array) {
   return sharedViewSequence<Transaction>(ids, { histories, id: 0 });
 }
 

@@ -7,16 +7,16 @@ import { hasOneCause } from "../exam/conclusion.ts";
 import { describeDisagreement } from "../exam/cross_conclusion.ts";
 import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
-import { adviceLines, commandOfCase, describeSharedFailures } from "../exam/programs_exam.ts";
+import { adviceLines, buildCaseCommand, describeSharedFailures } from "../exam/programs_exam.ts";
 import { scoreLine } from "../exam/score.ts";
 import { idOfCase, isBad, isDigestsFailure, shownName } from "../exam/summary.ts";
-import { asDetails, type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
+import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { Answer } from "./answer.ts";
-import { titledCaseLines } from "./case_text.ts";
-import { crossParagraphs } from "./cross_text.ts";
-import { findingParagraphs } from "./finding_text.ts";
+import { renderTitledCase } from "./case_text.ts";
+import { renderCrossFindings } from "./cross_text.ts";
+import { renderFindings } from "./finding_text.ts";
 import { hasPart } from "./leads.ts";
 
 /** Renders answers as lines of text, which every report format embeds. */
@@ -27,32 +27,34 @@ const LISTED_NAMES = 6;
  * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
  * is printed once, after the last program that it applies to.
  */
-export function answerTexts(answers: readonly Answer[], look: RenderOptions = {}): string[][] {
+export function renderAnswers(answers: readonly Answer[], look: RenderOptions = {}): string[][] {
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   return answers.map((answer) => {
     if (isSingleReport(answer.exam)) return [];
     const course = answer === excused.at(-1) ? [courseBlock(excused, answers)] : [];
     const ending = [aloneBlock(answer), ...course, ...(hasFailed(answer) ? answer.next : [])];
     const { cross, trouble } = answer;
-    const findings = cross ? crossParagraphs(answer, cross, look) : findingParagraphs(answer, look);
-    const troubleLines = trouble ? titledCaseLines(trouble, answer, look) : [];
+    const findings = cross
+      ? renderCrossFindings(answer, cross, look)
+      : renderFindings(answer, look);
+    const troubleLines = trouble ? renderTitledCase(trouble, answer, look) : [];
     // No blank line after the count, so that the answer starts on the second line.
     return [
       ...countLine(answer),
-      ...joinParagraphs([...findings, troubleLines, linesOf(ending, look)]),
+      ...joinParagraphs([...findings, troubleLines, renderBlocks(ending, look)]),
     ];
   });
 }
 
 /** Renders the answers followed by the remarks, for formats that list the cases separately. */
-export function overviewLines(answers: readonly Answer[], look: RenderOptions = {}): string[] {
-  return joinParagraphs([...answerTexts(answers, look), remarkLines(answers, look)]);
+export function renderOverview(answers: readonly Answer[], look: RenderOptions = {}): string[] {
+  return joinParagraphs([...renderAnswers(answers, look), renderRemarks(answers, look)]);
 }
 
 /**
  * Renders the remarks below the answers: notes, what was compared, and the next step after a pass.
  */
-export function remarkLines(
+export function renderRemarks(
   answers: readonly Answer[],
   look: RenderOptions = {},
   hasScore = true,
@@ -76,13 +78,13 @@ export function remarkLines(
     ...(hasFailed(answer) ? [] : next),
   ];
   const scoreLines = score !== null && isScored && hasScore ? scoreLine(score) : [];
-  return [...scoreLines, ...linesOf(blocks, look)];
+  return [...scoreLines, ...renderBlocks(blocks, look)];
 }
 
 /** In a multi-program exam, the command that reruns the shown case for this program only. */
 function aloneBlock({ name, exam, failure, trouble }: Answer): Block {
   const shownCase = failure ?? trouble;
-  return block("alone", shownCase && name !== "" ? commandOfCase(exam, shownCase) : null);
+  return block("alone", shownCase && name !== "" ? buildCaseCommand(exam, shownCase) : null);
 }
 
 /** Whether the program failed any case, even a known-failing one. */

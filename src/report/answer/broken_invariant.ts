@@ -35,7 +35,7 @@ export function findBrokenDump(exam: Exam, published?: Case): BrokenInvariant | 
     ...cases.filter(({ name }) => name === divergingCase).map(findInCase),
     ...cases.filter(({ outcome }) => outcome === "failed").map(findInCase),
     ...cases.filter(({ outcome }) => outcome === "known-failing").map(findInCase),
-    conclusion?.first_fault && brokenInSearch(conclusion.first_fault),
+    conclusion?.first_fault && findViolationInSearch(conclusion.first_fault),
   ];
   return candidates.find((candidate) => candidate != null) ?? null;
 }
@@ -59,7 +59,7 @@ function findInReport(
 }
 
 /** Returns the invariant violation, possibly mid-run, that the divergence search came across. */
-export function brokenInSearch({ broken }: RunDivergence): BrokenInvariant | null {
+export function findViolationInSearch({ broken }: RunDivergence): BrokenInvariant | null {
   if (broken === undefined) return null;
   const { invariant, state, detail, command } = broken;
   return { invariant, sentence: describeBrokenDump(state, invariant, detail), command };

@@ -10,7 +10,7 @@ import { UNPAINTED } from "../words/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 
 /** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */
-export function titledCaseLines(
+export function renderTitledCase(
   testCase: SummarizedCase,
   { name, exam, hasOwnCause }: Answer,
   look: RenderOptions,

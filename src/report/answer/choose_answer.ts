@@ -3,7 +3,7 @@ import { withWhoseRule } from "../course/whose_rule.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
-import { examFailures, statusOf } from "../exam/exam_status.ts";
+import { decideExamStatus, listExamFailures } from "../exam/exam_status.ts";
 import {
   isBad,
   isDigestsFailure,
@@ -21,10 +21,10 @@ import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
-import { findDecidingHarm, observationsOf } from "./course_verdict.ts";
+import { collectCourseFacts, findDecidingHarm } from "./course_verdict.ts";
 import { collectFindings } from "./exam_findings.ts";
 import { chooseLead, hasPart } from "./leads.ts";
-import { nextAfterExam } from "./next_after_exam.ts";
+import { suggestAfterExam } from "./next_after_exam.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
 /** Chooses a program's answer using only its report, so a saved report gets the same answer. */
@@ -40,7 +40,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const findings = collectFindings(exam, topFailure);
   const { summary, doubtful, hasOwnCause } = findings;
   const brokenDump = findBrokenDump(exam, publishedFailure);
-  const courseFacts = observationsOf(exam, { ...findings, broken: brokenDump });
+  const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
   const causes = hasOwnCause ? caseCauses : summary.causes;
   const judgedSummary = withWhoseRule(summary, courseFacts, causes);
   const cases = exam.cases.map((testCase) => withCaseSummary(testCase, exam, judgedSummary));
@@ -76,8 +76,8 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const answer = {
     name,
     exam: { ...exam, cases },
-    status: statusOf(exam),
-    failures: examFailures(exam),
+    status: decideExamStatus(exam),
+    failures: listExamFailures(exam),
     failure,
     isFailureShown: shorterRuns === undefined,
     shownCase: shorterRuns
@@ -94,7 +94,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     hasOwnCause,
     broken,
     cross: null,
-    next: nextAfterExam(exam, next, judgedSummary, failure),
+    next: suggestAfterExam(exam, next, judgedSummary, failure),
   };
   return { ...answer, rows: chooseRows(answer) };
 }

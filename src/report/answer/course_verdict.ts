@@ -6,7 +6,7 @@ import type { BrokenInvariant } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
 /** Collects the facts about an exam that {@link mayFollowCourse} needs. */
-export function observationsOf(exam: Exam, facts: LeadFacts): Observations {
+export function collectCourseFacts(exam: Exam, facts: LeadFacts): Observations {
   const { cases, conclusion } = exam;
   return {
     beyond_course: (conclusion ?? deriveCourseMarks(exam)).beyond_course,

@@ -11,16 +11,16 @@ import {
 } from "../exam/cross_words.ts";
 import type { Exam, GroupDifference, LogDifference, Split } from "../exam/exam.ts";
 import { caseLines, type SummarizedCase } from "../exam/summary.ts";
-import { asDetails, type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
+import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
 import { indented } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
-import { titledCaseLines } from "./case_text.ts";
-import { findingParagraphs, patternBlocks } from "./finding_text.ts";
+import { renderTitledCase } from "./case_text.ts";
+import { patternBlocks, renderFindings } from "./finding_text.ts";
 
 /** Renders a cross exam's lead and example run. --details adds the findings for all pairs. */
 
-export function crossParagraphs(
+export function renderCrossFindings(
   answer: Answer,
   cross: CrossAnswer,
   look: RenderOptions,
@@ -28,7 +28,7 @@ export function crossParagraphs(
   const { exam, failure, trouble } = answer;
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
   // If nothing failed, there is no run to show, so print the counts.
-  if (!failure && !trouble) return [linesOf([...programFaultBlocks(exam), ...counts], look)];
+  if (!failure && !trouble) return [renderBlocks([...programFaultBlocks(exam), ...counts], look)];
   const paragraphs = cross.leadingOdd
     ? oddParagraphs(cross.leadingOdd, look)
     : pairParagraphs(answer, cross, look);
@@ -39,18 +39,18 @@ export function crossParagraphs(
     ...cross.odd
       .filter((odd) => odd !== cross.leadingOdd)
       .flatMap((odd) => oddParagraphs(odd, look)),
-    ...logs.filter((log) => log !== cross.log).map((log) => linesOf(logBlocks(log), look)),
+    ...logs.filter((log) => log !== cross.log).map((log) => renderBlocks(logBlocks(log), look)),
     ...splits
       .filter((split) => split !== cross.split)
-      .map((split) => linesOf(splitBlocks(split, {}), look)),
-    linesOf(counts, look),
+      .map((split) => renderBlocks(splitBlocks(split, {}), look)),
+    renderBlocks(counts, look),
   ];
 }
 
 function oddParagraphs(odd: OddAnswer, look: RenderOptions): string[][] {
   const why = `${odd.like} matches Assay's specification in every case, so Assay checked ${odd.name} against that.`;
-  const [first = [], ...rest] = findingParagraphs(odd, look).filter(({ length }) => length > 0);
-  return [[...linesOf([block("odd", why)]), ...first], ...rest];
+  const [first = [], ...rest] = renderFindings(odd, look).filter(({ length }) => length > 0);
+  return [[...renderBlocks([block("odd", why)]), ...first], ...rest];
 }
 
 /** Reports the programs that are nondeterministic or ignore a flag. */
@@ -70,7 +70,7 @@ function pairParagraphs(
   look: RenderOptions,
 ): string[][] {
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
-  const lines = (...blocks: readonly Block[]) => linesOf(blocks, look);
+  const lines = (...blocks: readonly Block[]) => renderBlocks(blocks, look);
   const hasDifferingLogs = leadKind === "event";
   const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log);
@@ -155,7 +155,7 @@ function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptio
   const isPlain =
     cross?.baseline && cross.baseline.provenance !== "recorded" && !cross.failures?.length;
   if (!isPlain || difference === undefined || note !== null || look.isDetailed)
-    return titledCaseLines(failure, answer, look, caseLines(failure, look));
+    return renderTitledCase(failure, answer, look, caseLines(failure, look));
   const { report } = difference;
   const commands = report
     ? [report.reproduce.program, report.reproduce.assay]
@@ -167,7 +167,7 @@ function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptio
   ];
   const lines = [
     visible(describeGroups(cross, describeDifference)),
-    ...indented(linesOf(blocks, look)),
+    ...indented(renderBlocks(blocks, look)),
   ];
-  return titledCaseLines(failure, answer, look, lines);
+  return renderTitledCase(failure, answer, look, lines);
 }

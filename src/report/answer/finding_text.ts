@@ -4,10 +4,10 @@ import { describeMissingFlags } from "../exam/advice.ts";
 import { caseLines, isDigestsFailure, summaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
-import { type Block, block, linesOf, type RenderOptions } from "../words/block.ts";
+import { type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
 import { indented } from "../words/labelled.ts";
 import type { Answer } from "./answer.ts";
-import { titledCaseLines } from "./case_text.ts";
+import { renderTitledCase } from "./case_text.ts";
 import type { LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
@@ -17,17 +17,17 @@ const OTHER_RUN_NOTICE = block(
   "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
 );
 
-export function findingParagraphs(answer: Answer, look: RenderOptions): string[][] {
+export function renderFindings(answer: Answer, look: RenderOptions): string[][] {
   const { leadKind, layout, lead, isPublished } = answer;
   const run = runLines(answer, look);
   const details = look.isDetailed ? detailParagraphs(answer, look) : [];
   // Without a lead, these blocks say what was and wasn't tried.
-  if (leadKind === null) return [run, linesOf(causeListBlocks(lead), look), ...details];
+  if (leadKind === null) return [run, renderBlocks(causeListBlocks(lead), look), ...details];
   const parts = buildLeadParts(answer, look);
   const first = layout.first.flatMap((part) => parts[part]);
   const later = layout.later.flatMap((part) => parts[part]);
-  if (!isPublished) return [linesOf([...first, ...later], look), run, ...details];
-  return [linesOf(first, look), run, linesOf(later, look), ...details];
+  if (!isPublished) return [renderBlocks([...first, ...later], look), run, ...details];
+  return [renderBlocks(first, look), run, renderBlocks(later, look), ...details];
 }
 
 /** Builds the blocks for every part that a lead's layout can include. */
@@ -121,13 +121,13 @@ function runLines(answer: Answer, look: RenderOptions): string[] {
   // The `trouble` case, which is printed next, already illustrates the hashing bug.
   if (answer.trouble && answer.pattern?.kind === "hash" && isDigestsFailure(failure)) return [];
   // A custom lab has no exam-wide diagnosis, so print the case's full report.
-  if (failure.report?.files) return titledCaseLines(failure, answer, look);
+  if (failure.report?.files) return renderTitledCase(failure, answer, look);
   const summary = failure.summary && { ...failure.summary, causes: lead.causes };
   const isDetail = failure.note === failure.detail_notes?.join("; ");
   const note = isDetail && !look.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
   const caseOptions = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
-  return titledCaseLines(failure, answer, look, caseLines(shown, caseOptions));
+  return renderTitledCase(failure, answer, look, caseLines(shown, caseOptions));
 }
 
 /**
@@ -136,22 +136,22 @@ function runLines(answer: Answer, look: RenderOptions): string[] {
  */
 function shorterRunLines(summary: ReportSummary, look: RenderOptions): string[] {
   const report = summary.wrong?.shorter_runs?.report;
-  if (report === undefined) return linesOf(runBlocks(summary), look);
+  if (report === undefined) return renderBlocks(runBlocks(summary), look);
   const runbook = runbookBlocks(report, { cause: summary.causes[0], isBesideLead: true });
-  const lines = linesOf([...runbook, ...runBlocks(summary)], look);
+  const lines = renderBlocks([...runbook, ...runBlocks(summary)], look);
   return [renderVerdict(report, look.paint).trimEnd(), ...indented(lines)];
 }
 
 function detailParagraphs(answer: Answer, look: RenderOptions): string[][] {
   const { lead, details, failure, isPublished } = answer;
-  const causes = linesOf(causeListBlocks(details), look);
+  const causes = renderBlocks(causeListBlocks(details), look);
   if (details.wrong === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
   const also = isPublished && details.wrong.case !== failure?.name ? [OTHER_RUN_NOTICE] : [];
   return [
     causes,
-    linesOf([...also, ...divergenceBlocks(summary, answer)], look),
+    renderBlocks([...also, ...divergenceBlocks(summary, answer)], look),
     shorterRunLines(summary, look),
   ];
 }

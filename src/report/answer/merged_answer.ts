@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Exam } from "../exam/exam.ts";
-import { examOf } from "../exam/exam_of.ts";
+import { buildExam } from "../exam/exam_of.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { totalsLine } from "../exam/summary.ts";
@@ -33,7 +33,7 @@ export function mergeAnswers(answers: readonly Answer[]): MergedAnswer {
     answers.length > 1 ? [...Map.groupBy(taggedRows, ({ id }) => id).values()].flat() : taggedRows;
   const rows = byCase.map(({ row }) => row);
   const leading = taggedRows.filter(({ isLeading }) => isLeading).map(({ row }) => row);
-  const failures = answers.flatMap((_, i) => failuresOfProgram(answers, i));
+  const failures = answers.flatMap((_, i) => listProgramFailures(answers, i));
   return {
     heading: describeStatus(answers, rows, failures),
     totals: totalsLine(mergeExams(answers, rows)),
@@ -52,7 +52,7 @@ function findLeadingCaseName({ failure, trouble, rows }: Answer): string | undef
  * Returns a program's exam-level failures, prefixed with its name. A stale known-failing entry
  * applies to all programs, so it is reported only for the first.
  */
-export function failuresOfProgram(answers: readonly Answer[], index: number): ExamFailure[] {
+export function listProgramFailures(answers: readonly Answer[], index: number): ExamFailure[] {
   const { name, failures } = answers[index] as Answer;
   return failures.flatMap((failure) => {
     if (failure.kind === "stale-entry") return index === 0 ? failure : [];
@@ -65,7 +65,7 @@ function mergeExams(answers: readonly Answer[], rows: readonly CaseRow[]): Exam 
   const { exam } = answers[0] as Answer;
   const { stale_entries, left_out, interrupted } = exam;
   const not_run = answers.reduce((sum, answer) => sum + answer.exam.not_run, 0);
-  return examOf(exam, rows, stale_entries, { not_run, left_out, interrupted });
+  return buildExam(exam, rows, stale_entries, { not_run, left_out, interrupted });
 }
 
 function describeStatus(

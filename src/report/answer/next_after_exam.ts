@@ -30,7 +30,7 @@ import type { LeadStep } from "./leads.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** Suggests a single next step after an exam. `failure` is the case that the answer shows. */
-export function nextAfterExam(
+export function suggestAfterExam(
   exam: Exam,
   step: LeadStep,
   lead: ReportSummary,

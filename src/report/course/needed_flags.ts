@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 
@@ -10,10 +10,10 @@ export interface NeededFlags {
 }
 
 /** The member of a report for the scenario with this id; none if the published flags suffice. */
-export function neededFlagsOf(lab: Lab, id: string | undefined): NeededFlags {
+export function findNeededFlags(lab: Lab, id: string | undefined): NeededFlags {
   const listed =
     id === undefined ? id : offeredScenarios(lab).find((scenario) => scenario.id === id);
-  const names = listed ? ownFlagsOf(scenarioOfSuite(lab, listed)) : [];
+  const names = listed ? ownFlagsOf(instantiateScenario(lab, listed)) : [];
   return names.length === 0 ? {} : { needs_flags: names.map((name) => `--${name}`) };
 }
 

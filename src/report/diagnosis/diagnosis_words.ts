@@ -17,7 +17,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { type CourseMarks, courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
-import { describeNeededFlags, type NeededFlags, neededFlagsOf } from "../course/needed_flags.ts";
+import { describeNeededFlags, findNeededFlags, type NeededFlags } from "../course/needed_flags.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
@@ -42,7 +42,7 @@ export function diagnosisDocument(
     told_apart_by: [...told_apart_by],
     decided_by: diagnosis.decided_by ?? null,
     ...(diagnosis.decided_by_published && { decided_by_published: diagnosis.decided_by_published }),
-    ...neededFlagsOf(lab, diagnosis.decided_by ?? told_apart_by[0]),
+    ...findNeededFlags(lab, diagnosis.decided_by ?? told_apart_by[0]),
     ...(foretold !== null && foretold.runs > 0 && { foretold: { ...foretold } }),
     next: next && {
       ask: next.kind,
@@ -285,7 +285,7 @@ function describeNext(lab: Lab, next: NextObservation): string {
     case "listing":
       return `Run assay bisect to find the first wrong ${lab.step_name}.`;
     case "scenario":
-      return describeDecidingScenario(next.id, neededFlagsOf(lab, next.id));
+      return describeDecidingScenario(next.id, findNeededFlags(lab, next.id));
     case "suite":
       return `Run the suite ${next.id} with --digests and --events: it proves the cause or refutes it.`;
     case "events":

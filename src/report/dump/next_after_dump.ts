@@ -6,7 +6,7 @@ import { commandOf, type ProgramUnderTest, suggestExplain, textStep } from "../n
 import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { givenParameters } from "../words/local_commands.ts";
-import { describePlaceholder, flagsOf, isOfBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
+import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
 /**
  * Suggests a single next step after a wrong dump or hash. Assay doesn't know which flags the
@@ -24,7 +24,7 @@ export interface Reader {
 }
 
 /** Returns null if there is nothing to add, e.g. after a match or if the cause has a clear fix. */
-export function nextStepAfterDump(
+export function suggestAfterDump(
   report: Report,
   summary: ReportSummary,
   reader: Reader = {},
@@ -38,7 +38,7 @@ export function nextStepAfterDump(
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isLabDump && isUnexplained)
     return textStep("Write the dump alone: all other output belongs on standard error.");
-  if (!isOfBuiltInLab(report)) {
+  if (!isFromBuiltInLab(report)) {
     const mayLocate =
       divergence === null && report.expected.size_bytes !== null && !reader.bisected;
     return mayLocate ? textStep("Submit the dump itself to see the first wrong field.") : null;

@@ -10,7 +10,7 @@ import { curlVerifyCommand, localVerifyCommand } from "../words/dump_commands.ts
 export const YOUR_PROGRAM = "./YOUR_PROGRAM";
 
 /** Whether the report is for a built-in lab, whose expected dump Assay simulates. */
-export function isOfBuiltInLab({ provenance }: Pick<Report, "provenance">): boolean {
+export function isFromBuiltInLab({ provenance }: Pick<Report, "provenance">): boolean {
   return provenance === "published" || provenance === "computed";
 }
 

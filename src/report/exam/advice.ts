@@ -10,7 +10,7 @@ import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { describeDifferingRuns } from "./cross_words.ts";
 import type { AutoPart, Exam } from "./exam.ts";
-import { statusOf } from "./exam_status.ts";
+import { decideExamStatus } from "./exam_status.ts";
 import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
@@ -42,7 +42,7 @@ export function suggestNextOutput(
 /** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */
 export function describeCompared(exam: Exam): string | null {
   const { compared } = exam;
-  if (compared === undefined || statusOf(exam) !== "passed") return null;
+  if (compared === undefined || decideExamStatus(exam) !== "passed") return null;
   const { cases, rejections, large_run } = compared;
   const outputs = ["hash", "dump", "digests"] as const;
   const byCount = Map.groupBy(
@@ -68,7 +68,7 @@ export function describeCompared(exam: Exam): string | null {
 /** The notes on a whole exam, and what its pass rests on. */
 export function remarkBlocks(exam: Exam): Block[] {
   const parts =
-    statusOf(exam) === "passed"
+    decideExamStatus(exam) === "passed"
       ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
       : null;
   const inAnswer = [
@@ -121,7 +121,7 @@ const SMALLER_SUITES = ["published", "catalogue", "basic"];
 
 /** The command that runs a stronger suite if all programs passed a smaller one; after `auto`, the flag to add. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
-  if (!exams.every((exam) => statusOf(exam) === "passed")) return [];
+  if (!exams.every((exam) => decideExamStatus(exam) === "passed")) return [];
   const heal = suggestHealTest(exams);
   if (heal !== null) return [block("next", heal)];
   const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;

@@ -1,9 +1,9 @@
 import type { Report } from "../schema.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
-import { statusOf } from "./exam_status.ts";
+import { decideExamStatus } from "./exam_status.ts";
 
 /** Builds an exam from its cases and computes the totals. */
-export function examOf(
+export function buildExam(
   facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay" | "timeout_seconds">,
   cases: readonly Case[],
   staleEntries: readonly string[] = [],
@@ -50,7 +50,8 @@ export function onlyReportOf(exam: Exam): { name: string; report: Report } | nul
   const { cases, program, conclusion, notes } = exam;
   const [firstCase] = cases;
   if (!firstCase?.report || firstCase.cross || cases.length > 1) return null;
-  const hasOtherStatus = (statusOf(exam) === "passed") !== (firstCase.report.verdict === "match");
+  const hasOtherStatus =
+    (decideExamStatus(exam) === "passed") !== (firstCase.report.verdict === "match");
   const saysMore = program !== "" || conclusion !== null || notes || hasOtherStatus;
   return saysMore ? null : { name: firstCase.name, report: firstCase.report };
 }
@@ -73,7 +74,7 @@ export function examOfReport(
     seconds: null,
   } as const;
   const { lab, versions } = report;
-  return examOf({ program: "", lab, suite: ONE_SUBMISSION, versions }, [testCase], [], {
+  return buildExam({ program: "", lab, suite: ONE_SUBMISSION, versions }, [testCase], [], {
     artifact,
   });
 }

@@ -19,9 +19,9 @@ export interface ExamFailure {
   readonly isInterruption?: true;
 }
 
-export function statusOf(exam: Exam): ExamStatus {
+export function decideExamStatus(exam: Exam): ExamStatus {
   if (exam.interrupted !== undefined || exam.not_run > 0) return "unfinished";
-  return countBadCases(exam) > 0 || examFailures(exam).length > 0 ? "failed" : "passed";
+  return countBadCases(exam) > 0 || listExamFailures(exam).length > 0 ? "failed" : "passed";
 }
 
 export function countBadCases({ totals }: { readonly totals: Partial<Exam["totals"]> }): number {
@@ -33,7 +33,7 @@ export function countBadCases({ totals }: { readonly totals: Partial<Exam["total
  * Lists the exam-level failures. Every exam that doesn't pass has either one of these or a bad
  * case, so formats that only list results still show a failure.
  */
-export function examFailures(exam: Exam): ExamFailure[] {
+export function listExamFailures(exam: Exam): ExamFailure[] {
   const stale = exam.stale_entries.map(
     (entry): ExamFailure => ({
       kind: "stale-entry",

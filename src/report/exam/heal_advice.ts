@@ -1,13 +1,13 @@
 import { joinList } from "../../base/text/lists.ts";
 import { autoCommand, crossCommand } from "../course/ways_on.ts";
 import type { Exam } from "./exam.ts";
-import { statusOf } from "./exam_status.ts";
+import { decideExamStatus } from "./exam_status.ts";
 
 /** Tells the user that a passing exam hasn't tested how followers catch up, and how to test that. */
 
 /** null unless the exam passed without that test. */
 export function describeUntestedHeal(exam: Exam): string | null {
-  if (exam.untested_heal === undefined || statusOf(exam) !== "passed") return null;
+  if (exam.untested_heal === undefined || decideExamStatus(exam) !== "passed") return null;
   const { procedure, followers_seen } = exam.untested_heal;
   switch (followers_seen) {
     case "never":

@@ -1,5 +1,5 @@
 import { magicOf } from "../../dumps/layout/layout.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";
 
@@ -48,7 +48,7 @@ export function labPreviews(labs: Labs): LabPreview[] {
     scenarios: lab.scenarios.map((scenario) => ({
       id: scenario.id,
       title: scenario.title,
-      flags: scenarioOfSuite(lab, scenario).flags,
+      flags: instantiateScenario(lab, scenario).flags,
       sha256: scenario.sha256,
     })),
   }));

@@ -1,12 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeRunbook } from "../diagnosis/field_hint.ts";
-import { linesOf } from "../words/block.ts";
+import { renderBlocks } from "../words/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand } from "../words/local_commands.ts";
 import { visible } from "../words/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
-import { examFailures } from "./exam_status.ts";
+import { listExamFailures } from "./exam_status.ts";
 import { failedLine, failureLines } from "./exam_text.ts";
 import { adviceLines } from "./programs_exam.ts";
 import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
@@ -64,11 +64,11 @@ export function renderRandomText(
   const remarks =
     programs.length > 1
       ? adviceLines(programs)
-      : linesOf(programs.flatMap(({ exam }) => remarkBlocks(exam)));
+      : renderBlocks(programs.flatMap(({ exam }) => remarkBlocks(exam)));
   // One signal ends all programs. The totals name the other failures of an exam.
   const ended = programs
     .slice(0, 1)
-    .flatMap(({ exam }) => examFailures(exam).filter(({ kind }) => kind === "unfinished"));
+    .flatMap(({ exam }) => listExamFailures(exam).filter(({ kind }) => kind === "unfinished"));
   return paragraphs([...blocks, failureLines(ended, paint), remarks, next, totals]);
 }
 

@@ -1,17 +1,25 @@
-import { answerTexts } from "../answer/answer_text.ts";
+import { renderAnswers } from "../answer/answer_text.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import { renderText } from "../text.ts";
 import { causeDocument } from "../with_answer.ts";
 import type { Case, Exam } from "./exam.ts";
 import { isSingleReport } from "./exam_of.ts";
-import { statusOf } from "./exam_status.ts";
+import { decideExamStatus } from "./exam_status.ts";
 import { totalsLine } from "./summary.ts";
 
 /** Like `withAnswer`, for an exam. It has its own module, so that the Worker starts without the code for exams. */
 export function withExamAnswer(exam: Exam): Exam & { answer: string } {
   const { program, lab, suite, answer: _, status: __, ...rest } = exam;
   const cases = isSingleReport(exam) ? exam.cases.map(withCause) : exam.cases;
-  return { program, lab, suite, answer: answerOf(exam), status: statusOf(exam), ...rest, cases };
+  return {
+    program,
+    lab,
+    suite,
+    answer: answerOf(exam),
+    status: decideExamStatus(exam),
+    ...rest,
+    cases,
+  };
 }
 
 function withCause(testCase: Case): Case {
@@ -23,6 +31,6 @@ function withCause(testCase: Case): Case {
 function answerOf(exam: Exam): string {
   const report = isSingleReport(exam) && exam.cases[0]?.report;
   if (report) return renderText(report);
-  const lines = answerTexts([chooseAnswer(exam)]).flat();
+  const lines = renderAnswers([chooseAnswer(exam)]).flat();
   return lines.length > 0 ? lines.join("\n") : totalsLine(exam);
 }

@@ -18,7 +18,7 @@ import {
   leftOutDocument,
   SIMILAR_BUG_EVIDENCE,
 } from "../diagnosis/diagnosis_words.ts";
-import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
+import { EMPTY_STATE, fragmentOf, scenarioToSubject } from "../page_url.ts";
 import { stepSummaryDocument } from "../runs/trace_schema.ts";
 import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 
@@ -234,7 +234,7 @@ function pageOf(origin: string, { scenario, step }: FirstWrongStep): string {
   const fragment = fragmentOf({
     ...EMPTY_STATE,
     tab: "explore",
-    subject: subjectOf(scenario),
+    subject: scenarioToSubject(scenario),
     tick: step,
   });
   return `${origin}/${fragment}`;

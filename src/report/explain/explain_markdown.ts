@@ -1,6 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 import { fenced } from "../formats/markdown.ts";
-import { linesOf } from "../words/block.ts";
+import { renderBlocks } from "../words/block.ts";
 import { paragraphs } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { ExplainReport, ExplainResponse } from "./explain_schema.ts";
@@ -23,7 +23,7 @@ export function renderResponseMarkdown(
 
 /** Puts the body in a code fence, so that a program's output is never read as markup. */
 function markdown({ title, groups }: Screen, isDetailed: boolean): string {
-  const text = paragraphs(groups.map((blocks) => linesOf(blocks, { isDetailed }))).trimEnd();
+  const text = paragraphs(groups.map((blocks) => renderBlocks(blocks, { isDetailed }))).trimEnd();
   const heading = `## ${escaped(visible(title))}\n`;
   return text === "" ? heading : `${heading}\n${fenced(text, "")}\n`;
 }

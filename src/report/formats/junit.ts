@@ -1,8 +1,8 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { overviewLines } from "../answer/answer_text.ts";
+import { renderOverview } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
-import { failuresOfProgram } from "../answer/merged_answer.ts";
+import { listProgramFailures } from "../answer/merged_answer.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import { TOOL } from "../exam/summary.ts";
 
@@ -26,7 +26,7 @@ export function renderJunit(answers: readonly Answer[]): string {
   const tests = answers.map(({ rows, exam }, i) => [
     ...rows.map(testOfCase),
     ...(exam.not_run > 0 ? [testOfNotRun(exam.not_run)] : []),
-    ...failuresOfProgram(answers, i).map(testOfFailure),
+    ...listProgramFailures(answers, i).map(testOfFailure),
   ]);
   const lines = [
     `<?xml version="1.0" encoding="UTF-8"?>`,
@@ -75,7 +75,7 @@ function counts(tests: readonly Test[]): string {
 function suite(answer: Answer, tests: readonly Test[]): string[] {
   const { name, exam } = answer;
   const title = [name || exam.program, exam.lab, exam.suite].filter((part) => part !== "");
-  const concluding = overviewLines([answer]);
+  const concluding = renderOverview([answer]);
   // CI servers split the class name at dots to build a tree of packages.
   const parts = [...(name === "" ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
   const className = parts.join(".");

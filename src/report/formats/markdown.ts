@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { overviewLines } from "../answer/answer_text.ts";
+import { renderOverview } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
@@ -35,7 +35,7 @@ export function renderMarkdown(answers: readonly Answer[]): string {
     isAlone
       ? totals
       : answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
-    fencedLines(overviewLines(answers)),
+    fencedLines(renderOverview(answers)),
     isAlone ? casesTable(notableCases(exam, rows)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");

@@ -1,10 +1,10 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { overviewLines } from "../answer/answer_text.ts";
+import { renderOverview } from "../answer/answer_text.ts";
 import { rowHints } from "../answer/case_text.ts";
 import type { Exam } from "../exam/exam.ts";
-import { commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
+import { buildCaseCommand, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import { describeOutcome, shownDivergence, shownName, TOOL, totalsLine } from "../exam/summary.ts";
 import { examParts, statusLine } from "./html.ts";
 import { escapeHtml, escapeHtmlLines, htmlDocument, table } from "./html_document.ts";
@@ -31,7 +31,7 @@ export function renderProgramsHtml(programs: readonly Answer[]): string {
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
   const cases = sharedCases(programs.map(({ rows }) => rows));
   const passedCount = cases.filter(allPassed).length;
-  const overview = overviewLines(programs);
+  const overview = renderOverview(programs);
   const heads = ["case", ...programs.map(({ name }) => escapeHtml(name))];
   const filter =
     passedCount === 0 || passedCount === cases.length
@@ -77,7 +77,7 @@ function cell(testCase: CaseRow | null, exam: Exam): string {
   if (!testCase.isFailing) {
     return `<td${testCase.outcome === "passed" ? ' class="ok"' : ""}>${escapeHtml(describeOutcome(testCase))}</td>`;
   }
-  const command = testCase.report === null ? testCase.rerun : commandOfCase(exam, testCase);
+  const command = testCase.report === null ? testCase.rerun : buildCaseCommand(exam, testCase);
   const parts = [
     `<p>${escapeHtml(testCase.reason)}</p>`,
     ...rowHints(testCase).map((hint) => `<p>${escapeHtml(hint)}</p>`),

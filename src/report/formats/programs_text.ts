@@ -1,4 +1,4 @@
-import { answerTexts, remarkLines } from "../answer/answer_text.ts";
+import { renderAnswers, renderRemarks } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
@@ -26,7 +26,7 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
   const listed = isCut ? rows.slice(0, 1 + LISTED_ROWS) : rows;
   const more = listed.length < rows.length ? [`and ${rows.length - listed.length} more`] : [];
   return paragraphs([
-    ...answerTexts(answers, look),
+    ...renderAnswers(answers, look),
     [...columnLines(listed), ...more],
     ...(isDetailed ? answers.flatMap((answer) => otherCaseLines(answer, look)) : []),
     labelledExams(answers).flatMap((exam, i) =>
@@ -34,7 +34,7 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
     ),
     failureLines(mergeAnswers(answers).failures, paint),
     machineLines(answers.map(({ exam }) => exam)),
-    remarkLines(answers, look),
+    renderRemarks(answers, look),
     answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
   ]);
 }

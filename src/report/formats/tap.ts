@@ -1,5 +1,5 @@
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { overviewLines } from "../answer/answer_text.ts";
+import { renderOverview } from "../answer/answer_text.ts";
 import { rowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { shownDivergence, shownName } from "../exam/summary.ts";
@@ -33,7 +33,7 @@ export function renderTap(answers: readonly Answer[]): string {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
   }
-  lines.push(...[...overviewLines(answers), totals].map(comment));
+  lines.push(...[...renderOverview(answers), totals].map(comment));
   return `${lines.join("\n")}\n`;
 }
 

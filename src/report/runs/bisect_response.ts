@@ -8,7 +8,7 @@ import { courseMarkOfState } from "../../labs/parts/course.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
-import { queryOf } from "../build.ts";
+import { formatScenarioQuery } from "../build.ts";
 import { withWhoseRule } from "../course/whose_rule.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
@@ -25,7 +25,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { asDetails, block, textOf } from "../words/block.ts";
+import { asDetails, block, renderParagraphs } from "../words/block.ts";
 import { postCommand } from "../words/curl_command.ts";
 import { describeVersions } from "../words/versions_words.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
@@ -154,7 +154,7 @@ export function bisectResponse(
         divergence && of === "dump" && origin !== null
           ? postCommand(
               "dump.bin",
-              `${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: divergence.step })}`,
+              `${origin}/v1/labs/${scenario.lab.id}/verify?${formatScenarioQuery({ ...scenario, after: divergence.step })}`,
             )
           : null,
     },
@@ -229,6 +229,6 @@ export function renderBisectResponse(
       block("versions", first && describeVersions(versions)),
     ]),
   ];
-  const below = textOf(groups, { isDetailed, origin: reproduce.origin });
+  const below = renderParagraphs(groups, { isDetailed, origin: reproduce.origin });
   return `${status.toUpperCase()}  ${describeSubject(response)}: ${message}\n${below}`;
 }

@@ -1,7 +1,7 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/parts/events.ts";
 import type { TraceWindow } from "../../labs/trace/window.ts";
-import { queryOf } from "../build.ts";
+import { formatScenarioQuery } from "../build.ts";
 import { escapeHtml } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";
 import { eventAsRow } from "./event_words.ts";
@@ -82,7 +82,7 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   const frame = { window, from, until, left: LEFT, top, bottom, pitch, gap: LANE_GAP, short };
   const height = bottom + BELOW_LANES;
   const steps = `${lab.step_name}s ${from} to ${until - 1}`;
-  const query = visible(queryOf({ ...scenario, after: null }));
+  const query = visible(formatScenarioQuery({ ...scenario, after: null }));
   const shown = query.length > TITLE_CHARACTERS ? `${query.slice(0, TITLE_CHARACTERS)}…` : query;
   const title = `${lab.id} ${shown}, ${steps}`;
   const description =

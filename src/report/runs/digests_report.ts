@@ -8,7 +8,7 @@ import { courseMarkOfState } from "../../labs/parts/course.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
-import { queryOf } from "../build.ts";
+import { formatScenarioQuery } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { summarizeRunLog } from "../next_step.ts";
@@ -23,7 +23,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { asDetails, type Block, block, textOf } from "../words/block.ts";
+import { asDetails, type Block, block, renderParagraphs } from "../words/block.ts";
 import { postCommand } from "../words/curl_command.ts";
 import { describeVersions } from "../words/versions_words.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
@@ -130,7 +130,7 @@ export function digestsReport(
   const marks = divergence
     ? courseMarkOfState(scenario, endsWrong ? scenario.steps - 1 : divergence.step)
     : {};
-  const query = `${queryOf(scenario)}${partQuery(scenario, part)}`;
+  const query = `${formatScenarioQuery(scenario)}${partQuery(scenario, part)}`;
   const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}`;
   return {
     schema_version: SCHEMA_VERSION,
@@ -191,7 +191,7 @@ export function renderDigestsReport(
   const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${digestsVerdict(scenario.lab, report)}\n`;
   return (
     head +
-    textOf(digestsBlocks(scenario, report, summary), {
+    renderParagraphs(digestsBlocks(scenario, report, summary), {
       isDetailed,
       origin: report.reproduce.origin,
     })
@@ -230,7 +230,7 @@ export function recordedDigestsText(report: DigestsReport): string {
   const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
   const groups = [[block("rerun", reproduce.program, reproduce.curl)], placeBlocks(words, report)];
-  const below = verdict === "match" ? "" : textOf(groups, { isDetailed: true });
+  const below = verdict === "match" ? "" : renderParagraphs(groups, { isDetailed: true });
   return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${digestsVerdict(words, report)}\n${below}`;
 }
 

@@ -59,7 +59,7 @@ export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block
 }
 
 /** Blocks as lines of text. They may quote a user's program, so control characters are made visible. */
-export function linesOf(
+export function renderBlocks(
   blocks: readonly Block[],
   { paint = UNPAINTED, isDetailed, origin }: RenderOptions = {},
 ): string[] {
@@ -72,8 +72,13 @@ export function linesOf(
 }
 
 /** Groups of blocks as the indented paragraphs below a verdict. */
-export function textOf(groups: readonly (readonly Block[])[], look: RenderOptions = {}): string {
+export function renderParagraphs(
+  groups: readonly (readonly Block[])[],
+  look: RenderOptions = {},
+): string {
   const [first] = shownBlocks(groups.flat(), look.isDetailed);
-  const text = paragraphs(groups.map((blocks) => linesOf(blocks, look).map((line) => `  ${line}`)));
+  const text = paragraphs(
+    groups.map((blocks) => renderBlocks(blocks, look).map((line) => `  ${line}`)),
+  );
   return first?.standsApart ? `\n${text}` : text;
 }

@@ -1,7 +1,7 @@
 import { countDifferences } from "../../base/bytes.ts";
 import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
 import { expected as expectedDump } from "../../engine/expected.ts";
-import { type Expected, runOf } from "../../labs/expected.ts";
+import { type Expected, runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
@@ -133,7 +133,7 @@ export const HANDLERS = {
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: RunInput) {
     const { scenario, dump } = await expectedOf(subject);
-    const run = (options: RunOptions) => runOf(scenario, options).dump();
+    const run = (options: RunOptions) => runScenarioSync(scenario, options).dump();
     const { lab, example, bug } = DEFAULT_EXAMPLE;
     const isFirst = subject.lab === lab && subject.scenario === example;
     return isFirst ? run({ bugs: [{ bug, variant: 0 }] }) : wrongDumpOf(scenario.lab, dump, run);
@@ -199,7 +199,7 @@ export const HANDLERS = {
   /** The expected dump beside the dump of a program with a bug. `sides` is null if they are too large to show. */
   async dumps({ subject, bug }: BugRunInput) {
     const expected = await expectedOf(subject);
-    const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
+    const other = runScenarioSync(await scenarioOfRun({ subject, bug }, "scenario")).dump();
     const { verifyWithFindings } = await import("../../engine/verify.ts");
     const context = { registry: REGISTRY, until: "alignment" } as const;
     const { alignment } = (await verifyWithFindings(expected, other, context)).findings;

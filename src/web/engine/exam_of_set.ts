@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
-import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
@@ -33,7 +33,7 @@ export async function diagnoseDumpSet(
     .filter(({ id }) => hashes.has(id) && id !== currentScenario.listed?.id)
     .map((listed) => {
       const hash = hashes.get(listed.id) ?? listed.sha256;
-      return caseEvidence(scenarioOfSuite(lab, listed), hash, hash === listed.sha256);
+      return caseEvidence(instantiateScenario(lab, listed), hash, hash === listed.sha256);
     });
   if (others.length === 0 || currentScenario.after !== null) return null;
   const cases = [caseEvidence(currentScenario, sha256, false), ...others];

@@ -5,7 +5,7 @@ import { recognise } from "../../diagnose/recognition/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { defaultSubject, type Subject, subjectOf } from "../../report/page_url.ts";
+import { defaultSubject, type Subject, scenarioToSubject } from "../../report/page_url.ts";
 
 /** Another scenario or step for which the submission would be correct. */
 export interface OtherMatch {
@@ -60,7 +60,7 @@ function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): 
     }
     case "other-scenarios":
       return support.matches.map(({ what, scenario: other }) => ({
-        subject: subjectOf(other),
+        subject: scenarioToSubject(other),
         title: what,
         bug: nameOfScenario(other),
       }));
@@ -70,7 +70,7 @@ function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): 
       );
       if (step === undefined) return [];
       const title = `the state after ${scenario.lab.step_name} ${step}`;
-      return [{ subject: subjectOf({ ...scenario, after: step }), title, bug: null }];
+      return [{ subject: scenarioToSubject({ ...scenario, after: step }), title, bug: null }];
     }
     default:
       return [];

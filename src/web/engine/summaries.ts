@@ -1,6 +1,6 @@
-import { scenarioOfSuite } from "../../labs/define.ts";
+import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { unlistedScenarios } from "../../labs/named_scenarios.ts";
+import { loadUnlistedScenarios } from "../../labs/named_scenarios.ts";
 import { differenceOf } from "../../labs/parts/course.ts";
 import {
   failingScenariosOf,
@@ -33,10 +33,10 @@ export async function labSummary(lab: Lab) {
       scenariosOf(lab, suite, suiteScenarios),
     ),
     /** Links and pasted commands may name these too, but no menu offers them. */
-    unlisted: (await unlistedScenarios(lab)).map((scenario) => ({
+    unlisted: (await loadUnlistedScenarios(lab)).map((scenario) => ({
       id: scenario.id,
       parameters: scenario.parameters,
-      command: scenarioOfSuite(lab, scenario).command,
+      command: instantiateScenario(lab, scenario).command,
     })),
   };
 }
@@ -45,7 +45,7 @@ function scenariosOf(lab: Lab, { id: suite }: Suite, scenarios: readonly SuiteSc
   return scenarios.map((scenario) => ({
     ...scenario,
     suite,
-    command: scenarioOfSuite(lab, scenario).command,
+    command: instantiateScenario(lab, scenario).command,
   }));
 }
 

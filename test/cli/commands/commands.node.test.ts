@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { randomCases, suiteCases } from "../../../src/cli/exam/cases.ts";
-import { scenarioOfFlags, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -338,7 +338,7 @@ describe("assay diff", () => {
     // raft's layout is so similar to zab's that its dumps also parse as zab dumps.
     const raft = findLab("raft");
     const [x, y] = raft.scenarios.map((one) =>
-      write(folder, `raft-${one.id}.bin`, simulate(scenarioOfSuite(raft, one))),
+      write(folder, `raft-${one.id}.bin`, simulate(instantiateScenario(raft, one))),
     );
     expect((await runCli(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
     const apart = await runCli(words(`diff ${x} ${DUMP}`));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { explain } from "../../../src/diagnose/explain/explain.ts";
 import { findLab } from "../../../src/labs/index.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { explainReportSchema } from "../../../src/report/explain/explain_schema.ts";
 import { testRows } from "../../support/deep.ts";
@@ -278,7 +278,7 @@ describe("assay explain", () => {
     test("sends everything it saw, and prints the answer", async () => {
       const lab = findLab("kv");
       const found = await explain(lab, []);
-      const answer = explainResponse({ ...found, next: null }, await versionsOf(lab), null);
+      const answer = explainResponse({ ...found, next: null }, await computeVersions(lab), null);
       const { code, stdout } = await ask({ ...answer, more: "than this version knows" });
       expect(asked.at(-1)).toEqual(["POST", "/v1/labs/kv/explain", { observations: [] }]);
       expect({ code, stdout }).toMatchObject({ code: 1 });

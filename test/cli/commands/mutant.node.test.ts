@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../../src/base/sha256.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import type { BugVariant } from "../../../src/labs/parts/bug.ts";
 import { dumpWith } from "../../support/bugs.ts";
 import { testRows } from "../../support/deep.ts";
@@ -66,7 +66,10 @@ describe("assay mutant", () => {
       bug,
       variant: 0,
     })) as [BugVariant, BugVariant];
-    const dump = runOf(scenario, { bugs: [one, other] }).dump({ bug: "role-u32", variant: 0 });
+    const dump = runScenarioSync(scenario, { bugs: [one, other] }).dump({
+      bug: "role-u32",
+      variant: 0,
+    });
     const words = scenario.flags.split(" ");
     const id = `${one.bug}+${other.bug}+role-u32`;
     const { stdout } = await runCli(["mutant", "zab", id, ...words]);

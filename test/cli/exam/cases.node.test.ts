@@ -6,8 +6,8 @@ import {
   globMatcher,
   parseSuite,
   randomCases,
-  select,
   selectCases,
+  selectCasesByPattern,
   suiteCases,
 } from "../../../src/cli/exam/cases.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
@@ -166,7 +166,7 @@ describe("a suite in a file", () => {
 
   test("keeps the name that earlier versions gave a line with remarks, as an alias", () => {
     const cases = parseSuite(zab, `${OTHER}\tseven\tchecked`, "x");
-    expect(select(cases, { scenario: "zab/x-95e03cb7" })).toEqual(cases);
+    expect(selectCasesByPattern(cases, { scenario: "zab/x-95e03cb7" })).toEqual(cases);
   });
 
   test("may have quotes around a word", () => {
@@ -195,7 +195,8 @@ describe("a suite in a file", () => {
 
   test("lets --scenario select cases by line number", () => {
     const cases = parseSuite(zab, `# mine\n${FLAGS}\n${OTHER}\n${FLAGS}\n`, "x");
-    const selected = (scenario: string) => select(cases, { scenario }).map(({ name }) => name);
+    const selected = (scenario: string) =>
+      selectCasesByPattern(cases, { scenario }).map(({ name }) => name);
     expect(selected("zab/line-2")).toEqual(["zab/A"]);
     expect(selected("line-4")).toEqual(["zab/A"]);
     expect(selected("line-?")).toEqual(["zab/A", "zab/x-95e03cb7"]);
@@ -297,8 +298,8 @@ describe("the cases of an exam", () => {
   test("an error message lists at most a dozen cases", () => {
     const lines = Array.from({ length: 13 }, (_, i) => `${FLAGS}\tn${i}\n`);
     const cases = parseSuite(zab, lines.join(""), "x");
-    expect(() => select(cases, { scenario: "x" })).toThrow(/zab\/n11, …$/);
-    expect(() => select(cases.slice(0, 12), { scenario: "x" })).toThrow(/zab\/n11$/);
+    expect(() => selectCasesByPattern(cases, { scenario: "x" })).toThrow(/zab\/n11, …$/);
+    expect(() => selectCasesByPattern(cases.slice(0, 12), { scenario: "x" })).toThrow(/zab\/n11$/);
   });
 });
 

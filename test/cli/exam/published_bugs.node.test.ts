@@ -5,7 +5,7 @@ import { scenarioById } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { diagnosisBlocks } from "../../../src/report/blocks.ts";
 import { summarizeWithNextStep } from "../../../src/report/text.ts";
-import { linesOf } from "../../../src/report/words/block.ts";
+import { renderBlocks } from "../../../src/report/words/block.ts";
 import { HANDLERS } from "../../../src/web/engine/engine.ts";
 import { BRIEF } from "../efforts.ts";
 import {
@@ -80,7 +80,7 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
     const subject = { lab: bug.lab, scenario: bug.scenario, parameters: {}, after: null };
     const submission = { dump: await dumpOf(bug, program), sha256: null };
     const { report } = await HANDLERS.explain({ subject, submission, origin: null });
-    return linesOf(diagnosisBlocks(summarizeWithNextStep(report, true))).join("\n");
+    return renderBlocks(diagnosisBlocks(summarizeWithNextStep(report, true))).join("\n");
   },
 };
 

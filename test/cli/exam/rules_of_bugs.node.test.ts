@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { ruleOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
 import { eventDivergence } from "../../../src/report/exam/divergence_words.ts";
 import { eventsReport } from "../../../src/report/runs/events_report.ts";
@@ -16,13 +16,13 @@ const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
 
 /** The place of the rule that is quoted for a bug's first wrong event; null if no listed scenario shows one. */
 async function placeOf(lab: Lab, bug: string): Promise<string | null> {
-  const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
   for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps)) {
     const eventLog = eventLogOf(scenario, { bugs: [{ bug, variant: 0 }] });
     if (eventLog === eventLogOf(scenario)) continue;
     const bytes = new TextEncoder().encode(eventLog);
     const found = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
-    const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+    const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
     return first && (quoteOf(eventDivergence(lab, first).rule.paths[0])?.place ?? null);
   }
   return null;

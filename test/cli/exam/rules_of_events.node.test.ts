@@ -6,7 +6,7 @@ import { intervalBefore } from "../../../src/diagnose/events/node_actions.ts";
 import { ruleOfEvent } from "../../../src/diagnose/rules/event_rule.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
 import { eventDivergence } from "../../../src/report/exam/divergence_words.ts";
 import { eventsReport } from "../../../src/report/runs/events_report.ts";
@@ -18,7 +18,7 @@ async function quoteFor(id: string, edit: (eventLog: string) => string, areState
   const range = { from: 0, until: scenario.steps };
   const bytes = new TextEncoder().encode(edit([...streamEventLog(scenario, range)].join("")));
   const found = await checkEvents(scenario, range, async (push) => push(bytes));
-  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return quoteOf(eventDivergence(lab, first, areStatesRight).rule.paths[0])
     ?.lines.join(" ")
@@ -93,7 +93,7 @@ test.each([
   const found = await checkEvents(scenario, range, async (push) =>
     push(new TextEncoder().encode(eventLog)),
   );
-  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
   if (!first?.expected) throw new Error("the edit changes nothing");
   const interval = finished(intervalBefore(scenario, first.expected, "next_index"));
   const divergence = eventDivergence(lab, first, true, interval);

@@ -7,7 +7,7 @@ import { RemoteChecker } from "../../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../../src/cli/oracles/retry.ts";
 import { extractUserHeaders } from "../../../src/cli/oracles/user_headers.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
 import { explain } from "../../../src/diagnose/explain/explain.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
@@ -15,8 +15,8 @@ import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { registryOf } from "../../../src/labs/lab_entry.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
-import { reportOf } from "../../../src/report/build.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
+import { buildReport } from "../../../src/report/build.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import { BRIEF } from "../efforts.ts";
@@ -98,7 +98,9 @@ async function vacant(): Promise<string> {
 }
 
 test("an older oracle gets no hashes of events once it has refused them", async () => {
-  const text = JSON.stringify(explainResponse(await explain(zab, []), await versionsOf(zab), null));
+  const text = JSON.stringify(
+    explainResponse(await explain(zab, []), await computeVersions(zab), null),
+  );
   const bodies: string[] = [];
   const { url } = await serve((_, body, response) => {
     const isKnown = !String(body).includes("events_sha256");
@@ -468,9 +470,9 @@ describe("--endpoint", () => {
     const { url } = await serve(async (request, body, response) => {
       const origin = `http://${request.headers.host}`;
       const expected = await toExpected(A, simulate(A));
-      const submission = await submissionOf(expected, body);
+      const submission = await buildDumpSubmission(expected, body);
       const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
-      response.write(JSON.stringify(reportOf(findings, await versionsOf(zab), origin)));
+      response.write(JSON.stringify(buildReport(findings, await computeVersions(zab), origin)));
     });
     const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;

@@ -8,10 +8,10 @@ import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
-import { digestsOf } from "../../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../../src/labs/digests/digests.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { caseSummary } from "../../../src/report/exam/summary.ts";
 import { digestsReport } from "../../../src/report/runs/digests_report.ts";
@@ -24,7 +24,7 @@ const ZERO = "0".repeat(64);
 /** A scenario's expected digests, corrupted at the steps in `wrong`. */
 async function digestLines(scenario: Scenario, wrong: readonly number[] = []): Promise<string> {
   let text = "";
-  for await (const { step, sha256 } of digestsOf(scenario, wholeRun(scenario))) {
+  for await (const { step, sha256 } of computeDigests(scenario, wholeRun(scenario))) {
     text += `${step} ${wrong.includes(step) ? ZERO : sha256}\n`;
   }
   return text;
@@ -171,7 +171,7 @@ describe("a run with more steps than fit into one response", () => {
       asked.push([from as string | null, until as string | null]);
       const part = { from: Number(from ?? 0), until: Number(until ?? LONG.steps), stride: 1 };
       const findings = await checkDigests(LONG, part, (push) => push(body), { diagnoses: false });
-      response.end(JSON.stringify(digestsReport(findings, await versionsOf(zab), "http://x")));
+      response.end(JSON.stringify(digestsReport(findings, await computeVersions(zab), "http://x")));
     });
     onTestFinished(() => void server.close());
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 import { recogniseRunLog } from "../../../src/diagnose/check/recognise_run_log.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
-import { digestsOf } from "../../../src/labs/digests/digests.ts";
+import { computeDigests } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
@@ -25,7 +25,7 @@ test.each<[Lab, string]>([
     const scenario = published(lab, id);
     const range = { from: 0, until: scenario.steps, stride: 1 };
     const digests: string[] = [];
-    for await (const { step, sha256 } of digestsOf(scenario, range)) {
+    for await (const { step, sha256 } of computeDigests(scenario, range)) {
       digests.push(`${step} ${step > 180 ? "0".repeat(64) : sha256.toUpperCase()}\r\n`);
     }
     expect(await reported(digests.join(""), "digests")).toBe(`${lab.id} ${id}`);
@@ -70,7 +70,7 @@ test("digests without a correct line are assigned to the previous scenario if th
 
 async function digestsTo(scenario: Scenario, until: number): Promise<Uint8Array> {
   let text = "";
-  for await (const { step, sha256 } of digestsOf(scenario, { from: 0, until, stride: 1 })) {
+  for await (const { step, sha256 } of computeDigests(scenario, { from: 0, until, stride: 1 })) {
     text += `${step} ${sha256}\n`;
   }
   return utf8Bytes(text);

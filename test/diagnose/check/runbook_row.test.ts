@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
-import { reportOf, reportOfTwoDumps } from "../../../src/report/build.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
+import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
 import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
@@ -100,11 +100,11 @@ async function scenarioOf(id) {
 async function reportOn({ lab, expected }, dump) {
   const findings = await checkSubmission(
     expected,
-    await submissionOf(expected, dump),
+    await buildDumpSubmission(expected, dump),
     "place",
     REGISTRY,
   );
-  return reportOf(findings, await versionsOf(lab), null);
+  return buildReport(findings, await computeVersions(lab), null);
 }
 
 /** The dump with a change in the first field of this kind. */
@@ -135,7 +135,11 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
     const { lab, dump } = scenario;
     const wrong = changed(scenario, kind, by);
     const verified = await reportOn(scenario, wrong);
-    const compared = reportOfTwoDumps(await checkDumps(lab, [dump, wrong]), verified.versions, "");
+    const compared = buildDumpPairReport(
+      await checkDumps(lab, [dump, wrong]),
+      verified.versions,
+      "",
+    );
     for (const report of [verified, compared]) {
       expect(idsOf(report)).toEqual(ids);
       const { culprit, published_row } = report.first_divergence;

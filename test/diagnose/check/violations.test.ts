@@ -3,19 +3,19 @@ import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
-import { submissionOf } from "../../../src/diagnose/check/submission.ts";
-import { violationsOf } from "../../../src/diagnose/check/violations.ts";
+import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
+import { findDumpViolations } from "../../../src/diagnose/check/violations.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
-import { listedScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
-import { runOf, simulate, toExpected } from "../../../src/labs/expected.ts";
+import { instantiateScenario, listedScenarios, scenarioById } from "../../../src/labs/define.ts";
+import { runScenarioSync, simulate, toExpected } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { registryOf } from "../../../src/labs/lab_entry.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { reportOf } from "../../../src/report/build.ts";
+import { buildReport } from "../../../src/report/build.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { variants } from "../../support/bugs.ts";
@@ -435,7 +435,7 @@ const TABLE: readonly [
 
 describe("an invariant detects a dump that breaks it", () => {
   test.each(TABLE)("$id $2: $4", (lab, right, invariant, values, detail) => {
-    const found = violationsOf(lab, damaged(lab, right, values));
+    const found = findDumpViolations(lab, damaged(lab, right, values));
     expect(found.find((one) => one.invariant === invariant)?.details[0]).toBe(detail);
   });
 
@@ -450,8 +450,8 @@ describe("an invariant detects a dump that breaks it", () => {
 
 describe("a correct dump breaks no invariant", () => {
   test.each(ALL)("at the end of each listed scenario of $id", (lab) => {
-    for (const scenario of listedScenarios(lab).map((one) => scenarioOfSuite(lab, one))) {
-      expect([scenario.command, violationsOf(lab, simulate(scenario))]).toEqual([
+    for (const scenario of listedScenarios(lab).map((one) => instantiateScenario(lab, one))) {
+      expect([scenario.command, findDumpViolations(lab, simulate(scenario))]).toEqual([
         scenario.command,
         [],
       ]);
@@ -473,7 +473,7 @@ describe("a correct dump breaks no invariant", () => {
             const dump = run.dump();
             // Only check every fifth state, because a long run has thousands.
             if (dump !== last && states++ % 5 === 0) {
-              expect(violationsOf(scenario.lab, dump)).toEqual([]);
+              expect(findDumpViolations(scenario.lab, dump)).toEqual([]);
             }
             last = dump;
           });
@@ -487,13 +487,13 @@ describe("a correct dump breaks no invariant", () => {
 describe("checking invariants doesn't fail", () => {
   test.each(ALL)("on dumps with any known bug of $id", (lab) => {
     for (const listed of lab.suites[0].scenarios) {
-      const scenario = scenarioOfSuite(lab, listed);
-      const right = runOf(scenario);
+      const scenario = instantiateScenario(lab, listed);
+      const right = runScenarioSync(scenario);
       for (const bug of variants(lab)) {
         const kind = lab.bugs.find(({ id }) => id === bug.bug)?.kind;
         const dump =
-          kind === "encoding" ? right.dump(bug) : runOf(scenario, { bugs: [bug] }).dump();
-        for (const { details, total } of violationsOf(lab, dump)) {
+          kind === "encoding" ? right.dump(bug) : runScenarioSync(scenario, { bugs: [bug] }).dump();
+        for (const { details, total } of findDumpViolations(lab, dump)) {
           expect(details).toHaveLength(Math.min(total, LIMITS.listed_breaches));
         }
       }
@@ -517,7 +517,7 @@ describe("checking invariants doesn't fail", () => {
     );
     await fc.assert(
       fc.property(bytes, (dump) => {
-        for (const { details } of violationsOf(lab, dump)) {
+        for (const { details } of findDumpViolations(lab, dump)) {
           // Texts from the dump are quoted and shortened.
           for (const detail of details) expect(detail).toMatch(/^[\x20-\x7e]{1,300}$/);
         }
@@ -531,16 +531,16 @@ describe("checking invariants doesn't fail", () => {
     const dump = new Uint8Array(12 + 33 * nodes);
     dump.set(B.subarray(0, 12));
     new DataView(dump.buffer).setUint32(8, nodes, true);
-    expect(violationsOf(zab, dump)).toEqual([]);
+    expect(findDumpViolations(zab, dump)).toEqual([]);
     new DataView(dump.buffer).setUint32(8, nodes - 2, true);
-    const smaller = violationsOf(zab, dump.subarray(0, 12 + 33 * (nodes - 2)));
+    const smaller = findDumpViolations(zab, dump.subarray(0, 12 + 33 * (nodes - 2)));
     expect(smaller[0]).toMatchObject({ invariant: "ids-ascending", total: nodes - 3 });
   });
 });
 
 describe("a report", () => {
   const scenario = published(zab, "B");
-  const versions = versionsOf(zab);
+  const versions = computeVersions(zab);
 
   test("says which invariants a wrong dump breaks", async () => {
     const expected = await toExpected(scenario, B);
@@ -550,11 +550,11 @@ describe("a report", () => {
     });
     const findings = await checkSubmission(
       expected,
-      await submissionOf(expected, dump),
+      await buildDumpSubmission(expected, dump),
       "place",
       registryOf([zab]),
     );
-    const report = reportSchema.parse(reportOf(findings, await versions, null));
+    const report = reportSchema.parse(buildReport(findings, await versions, null));
     expect(report.violations[0]).toEqual({
       invariant: "committed-within-history",
       statement: "last_committed <= last_zxid.",
@@ -574,7 +574,7 @@ describe("a report", () => {
     const expected = await toExpected(scenario, B);
     const match = await checkSubmission(
       expected,
-      await submissionOf(expected, B),
+      await buildDumpSubmission(expected, B),
       "place",
       registryOf([zab]),
     );
@@ -586,12 +586,12 @@ describe("a report", () => {
       registryOf([zab]),
     );
     expect([match.violations, hash.violations]).toEqual([[], []]);
-    expect(renderText(reportOf(hash, await versions, null))).not.toContain(BROKEN_LABEL);
+    expect(renderText(buildReport(hash, await versions, null))).not.toContain(BROKEN_LABEL);
   });
 
   test("mentions no invariants and no next step for a dump of another lab", async () => {
     const expected = await toExpected(published(zab, "A"), simulate(published(zab, "A")));
-    const given = await submissionOf(expected, simulate(published(raft, "A")));
+    const given = await buildDumpSubmission(expected, simulate(published(raft, "A")));
     const registry = registryOf([zab, raft]);
     expect((await checkSubmission(expected, given, "place", registry)).violations).toEqual([]);
     const { violations, diagnosis } = await checkSubmission(expected, given, "diagnosis", registry);

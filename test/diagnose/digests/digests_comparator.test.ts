@@ -2,10 +2,10 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { DigestsComparator, wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
-import { digestsOf, type StepRange } from "../../../src/labs/digests/digests.ts";
+import { computeDigests, type StepRange } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { digestsReport, renderDigestsReport } from "../../../src/report/runs/digests_report.ts";
 import { published } from "../../support/scenarios.ts";
@@ -17,7 +17,7 @@ const NOBODY = "0".repeat(64);
 async function digests(scenario: Scenario): Promise<string[]> {
   const all: string[] = [];
   const range = { from: 0, until: scenario.steps, stride: 1 };
-  for await (const { sha256 } of digestsOf(scenario, range)) all.push(sha256);
+  for await (const { sha256 } of computeDigests(scenario, range)) all.push(sha256);
   return all;
 }
 const OF_A = await digests(A);
@@ -344,7 +344,7 @@ describe("the text report", () => {
   const rendered = async (scenario: Scenario, text: string): Promise<string> => {
     const bytes = new TextEncoder().encode(text);
     const findings = await checkDigests(scenario, wholeRun(scenario), (push) => push(bytes));
-    const report = digestsReport(findings, await versionsOf(scenario.lab), "http://x");
+    const report = digestsReport(findings, await computeVersions(scenario.lab), "http://x");
     return renderDigestsReport(scenario, report, true);
   };
 

@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { ChangedDumps } from "../../../src/diagnose/dump/changed_dumps.ts";
 import { hypothesesOf } from "../../../src/diagnose/hypotheses/hypotheses.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { expectedOf } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
 test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
   const scenario = published(lab, "A");
-  const right = runOf(scenario);
+  const right = runScenarioSync(scenario);
   const expected = await expectedOf(scenario);
   const dumps = new ChangedDumps(expected);
   const { changes } = await hypothesesOf(lab);

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { differencesByKind } from "../../../src/diagnose/check/runbook_row.ts";
-import { submissionOf } from "../../../src/diagnose/check/submission.ts";
-import { type DifferenceShape, shapeOf } from "../../../src/diagnose/dump/difference_shape.ts";
+import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
+import {
+  type DifferenceShape,
+  detectDifferenceShape,
+} from "../../../src/diagnose/dump/difference_shape.ts";
 import { Comparator } from "../../../src/dumps/compare/comparator.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
@@ -21,7 +24,7 @@ function shapeWith(offset: number, byte: number): DifferenceShape | null {
   wrong[offset] = byte;
   const comparator = new Comparator(zab.field_map, right);
   comparator.push(wrong);
-  return shapeOf(comparator.finish(), differencesByKind(zab, right, wrong));
+  return detectDifferenceShape(comparator.finish(), differencesByKind(zab, right, wrong));
 }
 
 test("a wrong letter in one of several texts is a damaged byte", () => {
@@ -67,7 +70,7 @@ test.each([
     const [expected, wrong] = await withSwap(lab, scenario, list.includes("."));
     const { shape } = await checkSubmission(
       expected,
-      await submissionOf(expected, wrong),
+      await buildDumpSubmission(expected, wrong),
       "alignment",
       REGISTRY,
     );
@@ -91,7 +94,7 @@ test("reordered keys are found alongside another bug, and moved entries aren't r
   const parts = partsOf(lab, expected.dump);
   const entries = parts.at(-1)?.elements ?? [];
   entries.push(...entries.splice(0, 7).slice(1));
-  const submission = await submissionOf(expected, dumpOf(parts));
+  const submission = await buildDumpSubmission(expected, dumpOf(parts));
   const { shape, alignment } = await checkSubmission(expected, submission, "alignment", REGISTRY);
   expect(shape).toMatchObject({ kind: "other-order", list: "entries", count: 24, isAll: false });
   const edits = alignment !== null && "edits" in alignment ? alignment.edits : [];

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
-import { type Submission, submissionOf } from "../../../src/diagnose/check/submission.ts";
+import { buildDumpSubmission, type Submission } from "../../../src/diagnose/check/submission.ts";
 import type { Diagnosis } from "../../../src/diagnose/findings.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
@@ -39,7 +39,7 @@ const inScenario = (scenario: Scenario) => {
       const dump = dumpWith(scenario, variant);
       if (areEqual(dump, expected.dump)) continue;
       shown++;
-      const submitted = [await submissionOf(expected, dump), await hashOf(dump)];
+      const submitted = [await buildDumpSubmission(expected, dump), await hashOf(dump)];
       const found = await Promise.all(
         submitted.map((one) => checkSubmission(expected, one, "bugs", REGISTRY)),
       );

@@ -9,7 +9,7 @@ import { expected } from "../../../src/engine/expected.ts";
 import { verify } from "../../../src/engine/verify.ts";
 import { verifyEvents } from "../../../src/engine/verify_events.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
@@ -81,7 +81,9 @@ test.each([0, 200])(
 );
 
 test("a report has the effects of its first cause, unless the oracle's budget is small", async () => {
-  const dump = runOf(raft("K03"), { bugs: [{ bug: "commit-any-term", variant: 0 }] }).dump();
+  const dump = runScenarioSync(raft("K03"), {
+    bugs: [{ bug: "commit-any-term", variant: 0 }],
+  }).dump();
   const right = await expected(raft("K03"));
   const report = await verify(right, dump, { registry: REGISTRY });
   const [first, ...others] = report.diagnosis?.findings ?? [];

@@ -6,7 +6,7 @@ import {
 } from "../../../src/diagnose/events/event_comparator.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { examineTimer } from "../../../src/diagnose/events/timer_cause.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { SpecificationRules } from "../../support/specification_rules.ts";
@@ -187,7 +187,7 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
   }, async () => {
     const rules = new SpecificationRules(lab.id);
     const scenarios = listedScenarios(lab)
-      .map((one) => scenarioOfSuite(lab, one))
+      .map((one) => instantiateScenario(lab, one))
       .toSorted((a, b) => a.steps - b.steps);
     const known = new Map<Scenario, string>();
     const rightOf = (scenario: Scenario): string => {

@@ -13,7 +13,7 @@ import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { Mutations } from "../../../src/labs/mutations/index.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import {
   eventsReport,
@@ -425,7 +425,7 @@ describe("the report", () => {
   async function reportOn(scenario: Scenario, lines: readonly string[]) {
     const bytes = new TextEncoder().encode(text(lines));
     const findings = await checkEvents(scenario, whole(scenario), (push) => push(bytes));
-    return eventsReport(findings, await versionsOf(scenario.lab), "http://x");
+    return eventsReport(findings, await computeVersions(scenario.lab), "http://x");
   }
 
   testRows(1, [...LABS, ring])(

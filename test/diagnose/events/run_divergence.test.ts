@@ -4,8 +4,8 @@ import { finished } from "../../../src/base/work.ts";
 import { changedScenarios } from "../../../src/diagnose/effects/changed_scenario.ts";
 import { nameOfScenario } from "../../../src/diagnose/effects/other_scenario.ts";
 import { findRunDivergence } from "../../../src/diagnose/events/run_divergence.ts";
-import { scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { instantiateScenario, scenarioById } from "../../../src/labs/define.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
@@ -14,7 +14,7 @@ import { testRows } from "../../support/deep.ts";
 /** A lab's two shortest published scenarios. */
 function shortest(lab: Lab): Scenario[] {
   return lab.suites[0].scenarios
-    .map((listed) => scenarioOfSuite(lab, listed))
+    .map((listed) => instantiateScenario(lab, listed))
     .toSorted((a, b) => a.steps - b.steps)
     .slice(0, 2);
 }
@@ -79,7 +79,9 @@ test("two bugs together, a misreading and another scenario can be run by name", 
   expect(finished(findRunDivergence(scenario, both.simulated))).toEqual(
     finished(findRunDivergence(scenario, alone.scenario)),
   );
-  expect(areEqual(runOf(both.scenario).dump(), runOf(alone.scenario).dump())).toBe(false);
+  expect(
+    areEqual(runScenarioSync(both.scenario).dump(), runScenarioSync(alone.scenario).dump()),
+  ).toBe(false);
 
   const more = await run("parameters:proposals:plus-one");
   expect(more.scenario.values).toEqual({ ...scenario.values, proposals: 4 });

@@ -5,7 +5,7 @@ import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { stateCauses } from "../../../src/diagnose/events/state_cause.ts";
 import { inferWrongTimer } from "../../../src/diagnose/events/state_timer.ts";
 import type { TimerCause } from "../../../src/diagnose/events/timer_cause.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
@@ -24,7 +24,7 @@ async function causeIn(scenario: Scenario, eventLog: string): Promise<TimerCause
 /** The first cause found for a bug in the lab's scenarios, beginning with the shortest. */
 async function causeOf(lab: Lab, bug: string): Promise<TimerCause | null> {
   const scenarios = listedScenarios(lab)
-    .map((one) => scenarioOfSuite(lab, one))
+    .map((one) => instantiateScenario(lab, one))
     .filter(({ steps }) => steps <= 1500)
     .toSorted((a, b) => a.steps - b.steps);
   for (const scenario of scenarios) {
@@ -66,7 +66,7 @@ describe("a timer that expires in the wrong tick", () => {
 });
 
 test.each(LABS.filter(({ timers }) => timers))("$id knows when its timers expire", (lab) => {
-  const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0] as never);
+  const scenario = instantiateScenario(lab, listedScenarios(lab)[0] as never);
   const election = lab.timers?.find(({ name }) => name === "election");
   const column = lab.scope.hidden?.findIndex(({ name }) => name === election?.deadline) ?? -1;
   const run = scenario.start();

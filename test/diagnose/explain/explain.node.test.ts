@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { finalHashOf, hashRun } from "../../../scripts/support/evidence.ts";
 import { explain, type ProgramExplanation } from "../../../src/diagnose/explain/explain.ts";
 import type { Observation } from "../../../src/diagnose/explain/observations.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
-import { versionsOf } from "../../../src/labs/version.ts";
+import { computeVersions } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { renderResponseMarkdown } from "../../../src/report/explain/explain_markdown.ts";
 import {
@@ -109,7 +109,7 @@ describe("the explanation of a program", () => {
 
   test("comes with the step from which its run differs, in JSON and in text", async () => {
     const found = last(await conversation(kv, having("gap-refused")));
-    const answer = explainResponse(found, await versionsOf(kv), null);
+    const answer = explainResponse(found, await computeVersions(kv), null);
     const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};
     expect({ scenario, step }).toEqual({
       scenario: answer.first_wrong?.scenario,
@@ -146,7 +146,7 @@ describe("the explanation of a program", () => {
   });
 
   test("is not proven if a scenario gave no answer", { tags: "deep" }, async () => {
-    const scenarios = listedScenarios(kv).map((one) => scenarioOfSuite(kv, one));
+    const scenarios = listedScenarios(kv).map((one) => instantiateScenario(kv, one));
     const seen: Observation[] = [];
     for (const [i, scenario] of scenarios.entries()) {
       const { all, ...one } = await observe(scenario, having("commit-late"), {
@@ -169,7 +169,7 @@ describe("an answer", () => {
   ])("fits its schema, and renders as text and Markdown: %s", async (_, options, rounds) => {
     const answers = await conversation(kv, options);
     const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
-    const answer = explainResponse(found, await versionsOf(kv), "https://oracle.test");
+    const answer = explainResponse(found, await computeVersions(kv), "https://oracle.test");
     expect(explainResponseSchema.parse(answer)).toEqual(answer);
     expect(renderResponseText(kv, answer)).toContain(answer.message);
     expect(renderResponseMarkdown(kv, answer)).toMatch(/^## \w/);
@@ -181,7 +181,7 @@ describe("an answer", () => {
 
 test("the report starts with the first mismatch, its rule and how often it was seen", async () => {
   const seen = (await conversation(kv, having("gap-refused"))).at(1) as ProgramExplanation;
-  const answer = explainResponse(seen, await versionsOf(kv), null);
+  const answer = explainResponse(seen, await computeVersions(kv), null);
   const divergence = {
     sentence: "In operation 3 this is missing: Put k0 = 1.",
     section: 'kv.md, "Operations"',

@@ -13,7 +13,7 @@ import {
   type ReproductionCache,
   reproduceEvidence,
 } from "../../../src/diagnose/program/reproduction.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { MutantAborted } from "../../../src/labs/mutations/run.ts";
@@ -58,7 +58,7 @@ test("a mutation reproduces a new scenario that needs more than the lowest fuel"
     zab.scenario(new Map(Object.entries({ seed: "1", nodes: "3", proposals: "5", rounds })));
   const [short, long] = [scenarioOf("1000"), scenarioOf("100000")];
   const start = () => mutation.start(long, unmeasuredLimits(long.steps)) ?? long.start();
-  expect(() => runOf({ ...long, start })).toThrow(MutantAborted);
+  expect(() => runScenarioSync({ ...long, start })).toThrow(MutantAborted);
 
   const cases: CaseEvidence[] = [];
   for (const one of [short, long])

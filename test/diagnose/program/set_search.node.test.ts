@@ -8,7 +8,7 @@ import {
   type SetSearchResult,
   searchChangeSets,
 } from "../../../src/diagnose/program/set_search.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
@@ -36,7 +36,7 @@ async function evidenceOf(
   const program = await programOf(lab, ids);
   const cases = [];
   for (const listed of scenarios) {
-    const scenario = scenarioOfSuite(lab, listed);
+    const scenario = instantiateScenario(lab, listed);
     const [right, own] = [await hashRun(scenario.start()), await hashRun(program(scenario))];
     const states = own.digests.map((sha256, step) => ({
       step,
@@ -152,7 +152,7 @@ test("final hashes are enough if one bug alone explains some scenario", {
 
 describe("several changes in one run", () => {
   const lab = findLab("kv");
-  const [first] = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+  const [first] = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
   const scenario = first as Scenario;
 
   test("have the same effect as alone if there is only one", async () => {

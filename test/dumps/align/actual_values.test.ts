@@ -4,7 +4,7 @@ import { withActualValues } from "../../../src/dumps/align/actual_values.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
-import { reportOfTwoDumps } from "../../../src/report/build.ts";
+import { buildDumpPairReport } from "../../../src/report/build.ts";
 
 const zab = findLab("zab");
 const expected = simulate(scenarioById(zab, "D"));
@@ -30,7 +30,7 @@ test.each([
     { "history[0].payload": null, "history[4].zxid.counter": 9 },
   ],
 ])("after %s, listed fields show the actual dump's values", async (_, actual, others) => {
-  const { differences } = reportOfTwoDumps(
+  const { differences } = buildDumpPairReport(
     await checkDumps(zab, [expected, actual], true),
     VERSIONS,
     "",

@@ -17,7 +17,7 @@ import {
   utf8,
 } from "../../../src/dumps/layout/layout.ts";
 import { readDump } from "../../../src/dumps/layout/read_dump.ts";
-import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { ring } from "../../support/ring/index.ts";
 
@@ -90,7 +90,7 @@ test("reads an empty repeat as an empty list", () => {
 test("reads a dump with every kind of field", () => {
   const [scenario] = listedScenarios(ring);
   if (scenario === undefined) throw new Error("no scenario");
-  const value = readDump(ring.layout, simulate(scenarioOfSuite(ring, scenario)));
+  const value = readDump(ring.layout, simulate(instantiateScenario(ring, scenario)));
   const { header, stations } = value as unknown as {
     readonly header: { readonly station_count: number };
     readonly stations: readonly { readonly name: string; readonly seal: string }[];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { decideSuite, suiteOutcome } from "../../../src/engine/verdict/decide_suite.ts";
 import { failedOutput } from "../../../src/engine/verdict/outputs.ts";
-import { statusOf } from "../../../src/report/exam/exam_status.ts";
+import { decideExamStatus } from "../../../src/report/exam/exam_status.ts";
 
 test("an empty or unfinished suite never passes", () => {
   for (const totals of [{ passed: 3 }, { known_failing: 1 }])
@@ -15,7 +15,7 @@ test.each([
   ["trouble", "trouble"],
 ])("beside passed cases, one in the total %s gives the outcome %s", (total, outcome) => {
   const totals = { passed: 3, [total]: 1 };
-  const status = statusOf({ totals, not_run: 0, stale_entries: [] });
+  const status = decideExamStatus({ totals, not_run: 0, stale_entries: [] });
   expect([suiteOutcome(totals), status]).toEqual([outcome, "failed"]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { errorSummary } from "../../../src/base/text/error_output.ts";
-import { failureOf } from "../../../src/engine/verdict/ending.ts";
+import { classifyRunFailure } from "../../../src/engine/verdict/ending.ts";
 
 test.each([
   ["", ""],
@@ -42,6 +42,6 @@ test.each([
   "exit code %i with %j and the rejection codes %j is %s",
   (code, stderr, rejectionCodes, kind) => {
     const one = { input: {}, isRejected: true, rejectionCodes };
-    expect(failureOf({ code, signal: null }, stderr, one)?.kind).toBe(kind);
+    expect(classifyRunFailure({ code, signal: null }, stderr, one)?.kind).toBe(kind);
   },
 );

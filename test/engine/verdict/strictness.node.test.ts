@@ -2,7 +2,11 @@ import { expect, test } from "vitest";
 import { asStart, expectedHashIn } from "../../../src/engine/suite/posted_starts.ts";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/answers.ts";
-import { decideSuite, EMPTY_TALLY, largeRunOf } from "../../../src/engine/verdict/decide_suite.ts";
+import {
+  classifyLargeRun,
+  decideSuite,
+  EMPTY_TALLY,
+} from "../../../src/engine/verdict/decide_suite.ts";
 import { postedStart } from "./played_job.ts";
 
 /** The shortcuts and excuses through which a wrong program could pass. */
@@ -80,5 +84,5 @@ test.each([
   ],
   [{ ...failing("refused"), cross: { failures: [], differences: [{}] } }, "compared"],
 ])("the large run with %j counts as %s", (result, expected) => {
-  expect(largeRunOf(result)).toBe(expected);
+  expect(classifyLargeRun(result)).toBe(expected);
 });

@@ -5,12 +5,12 @@ import { areEqual } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
 import {
+  instantiateScenario,
   listedScenarios,
   scenarioById,
   scenarioOfFlags,
-  scenarioOfSuite,
 } from "../../../src/labs/define.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
@@ -64,8 +64,8 @@ describe.each(LABS)("the mutations of $id", (lab) => {
   test("change nothing when all are off", async () => {
     const mutations = await ofLab(lab);
     for (const listed of lab.scenarios) {
-      const scenario = scenarioOfSuite(lab, listed);
-      expect(ended(() => mutations.start(scenario, 0))).toBe(hex(runOf(scenario).dump()));
+      const scenario = instantiateScenario(lab, listed);
+      expect(ended(() => mutations.start(scenario, 0))).toBe(hex(runScenarioSync(scenario).dump()));
     }
   });
 
@@ -73,7 +73,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const scenario = small(lab);
     const { fuel } = mutations.reach(scenario);
-    const right = hex(runOf(scenario).dump());
+    const right = hex(runScenarioSync(scenario).dump());
     let different = 0;
     for (let number = 1; number <= mutations.count; number += 20) {
       const options = { fuel: 20 * fuel, message_limit: 20_000 };
@@ -88,7 +88,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const reach = mutations.reach(scenario);
-    const right = hex(runOf(scenario).dump());
+    const right = hex(runScenarioSync(scenario).dump());
     const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
     const unreached = numbers.filter((number) => !reach.mutations.has(number));
     expect(unreached.length).toBeGreaterThan(0);
@@ -185,7 +185,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const table = readTable(lab.id);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const right = runOf(scenario).dump();
+    const right = runScenarioSync(scenario).dump();
     const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));
     for (let number = 1; number <= mutations.count; number++) {
       const id = mutations.idOf(number);

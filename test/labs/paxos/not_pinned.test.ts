@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runOf, simulate } from "../../../src/labs/expected.ts";
+import { runScenarioSync, simulate } from "../../../src/labs/expected.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -16,7 +16,9 @@ test.each([
 ])("the bug %s changes no published dump", (bug) => {
   for (const { id } of paxos.scenarios) {
     const scenario = published(paxos, id);
-    expect(runOf(scenario, { bugs: [{ bug, variant: 0 }] }).dump()).toEqual(simulate(scenario));
+    expect(runScenarioSync(scenario, { bugs: [{ bug, variant: 0 }] }).dump()).toEqual(
+      simulate(scenario),
+    );
   }
 });
 

@@ -11,11 +11,11 @@ import { NO_SETTINGS } from "../../../src/engine/verdict/offers.ts";
 import {
   afterStep,
   basicScenarios,
+  instantiateScenario,
   scenarioOfFlags,
-  scenarioOfSuite,
 } from "../../../src/labs/define.ts";
-import { digestsOf } from "../../../src/labs/digests/digests.ts";
-import { runOf } from "../../../src/labs/expected.ts";
+import { computeDigests } from "../../../src/labs/digests/digests.ts";
+import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { firstSuiteDetecting } from "../../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
@@ -32,7 +32,7 @@ export const RULES = {
 };
 
 const others = basicScenarios(zab)
-  .map((one) => scenarioOfSuite(zab, one))
+  .map((one) => instantiateScenario(zab, one))
   .filter(({ steps, parameters }) => steps > 3 && steps < 120 && Number(parameters.nodes) > 2)
   .slice(0, 6);
 const scenarios = [...zab.scenarios, ...others.map(({ listed }) => listed)];
@@ -117,7 +117,9 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     return { stdout: Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))) };
   }
   const dumpAfter = (step, isChanged) => {
-    const dump = Buffer.from(runOf(afterStep(scenario, `${step}`), options).dump(encoding));
+    const dump = Buffer.from(
+      runScenarioSync(afterStep(scenario, `${step}`), options).dump(encoding),
+    );
     return isChanged ? change(dump) : dump;
   };
   if (output === "dump-after")
@@ -125,14 +127,14 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
   if (output === "digests") {
     const key = `${bugs.map(({ bug }) => bug)} ${layout} ${variant} ${flags}`;
     if (!digests.has(key)) {
-      const all = await Array.fromAsync(digestsOf(scenario, whole, { options, encoding }));
+      const all = await Array.fromAsync(computeDigests(scenario, whole, { options, encoding }));
       digests.set(key, all.map(({ step, sha256 }) => `${step} ${sha256}\n`).join(""));
     }
     const lines = digests.get(key).split("\n");
     if (isHit && tick) lines[tick] = `${tick} ${hash("sha256", dumpAfter(tick, true))}`;
     return { stdout: lines.join("\n") };
   }
-  const dump = Buffer.from(runOf(scenario, options).dump(encoding));
+  const dump = Buffer.from(runScenarioSync(scenario, options).dump(encoding));
   if (isHit && !tick && (output === "dump" || !changesOnlyDump)) change(dump);
   return { stdout: output === "dump" ? dump : hash("sha256", dump) };
 }

@@ -7,7 +7,11 @@ import {
   formatRun,
   pathOfRun,
 } from "../../../dumps/compare/block_parts.ts";
-import { contextRows, type Divergence, END_OF_DUMP } from "../../../dumps/compare/comparator.ts";
+import {
+  buildContextRows,
+  type Divergence,
+  END_OF_DUMP,
+} from "../../../dumps/compare/comparator.ts";
 import { unnamedPath } from "../../../dumps/layout/unnamed_bytes.ts";
 import type { Leaf } from "../../../dumps/layout/walk.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
@@ -50,7 +54,7 @@ export function describeWrongField(
     offset: actual_offset,
     node: null,
     context: isInPlace
-      ? contextRows(
+      ? buildContextRows(
           expectedFields.dump,
           (from, until) => actualFields.dump.subarray(from, until),
           actual_offset,

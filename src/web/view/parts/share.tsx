@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import {
   describePlaceholder,
-  isOfBuiltInLab,
+  isFromBuiltInLab,
   rerunWithPlaceholder,
 } from "../../../report/dump/unknown_program.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -82,7 +82,9 @@ export function ResultDetails({
   children?: ComponentChildren;
 }) {
   const { program, curl, assay, expected_dump } = report.reproduce;
-  const rerun = isOfBuiltInLab(report) ? [rerunWithPlaceholder(report)] : [program, curl ?? assay];
+  const rerun = isFromBuiltInLab(report)
+    ? [rerunWithPlaceholder(report)]
+    : [program, curl ?? assay];
   const commands = [...rerun, expected_dump];
   const placeholder = describePlaceholder(report.reproduce.arguments?.course_command);
   return (

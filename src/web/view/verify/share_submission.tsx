@@ -17,7 +17,7 @@ import {
   submissionBlocks,
   summarizeWithNextStep,
 } from "../../../report/text.ts";
-import { type Block, block, textOf } from "../../../report/words/block.ts";
+import { type Block, block, renderParagraphs } from "../../../report/words/block.ts";
 import type {
   ExplainResult,
   RunLogFile,
@@ -95,7 +95,7 @@ export function ShareDump({
   };
   const text = async () => {
     const { sharedReport, answer, beside } = await complete();
-    const below = textOf([beside, ...submissionBlocks(sharedReport, answer)]);
+    const below = renderParagraphs([beside, ...submissionBlocks(sharedReport, answer)]);
     return renderVerdict({ ...sharedReport, scenario: named }) + below;
   };
   const html = async () => {
@@ -152,7 +152,7 @@ export function ShareRunLog({
 }: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
-  const beside = textOf([[guessBlock(state)]]);
+  const beside = renderParagraphs([[guessBlock(state)]]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
   const { files } = state;
