@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { renderCodeBlock } from "../src/build/manual_code.ts";
-import { escapeHtml } from "../src/build/markup.ts";
+import { escapeMarkup } from "../src/build/markup.ts";
 
 const findCopiedParts = (markup: string) => markup.match(/(?<=<span data-copy>)[^<]*/g) ?? [];
 
@@ -18,8 +18,8 @@ test.each([
 ])("copies the whole command from a transcript, without prompt or output: %j", (command) => {
   const transcript = `$ ${command}\nit's <output> \\\n$ true`;
   const markup = renderCodeBlock(transcript, "console");
-  expect(findCopiedParts(markup)).toEqual([escapeHtml(command), "true"]);
-  expect(markup.replace(/<[^>]*>/g, "")).toBe(`${escapeHtml(transcript)}\n`);
+  expect(findCopiedParts(markup)).toEqual([escapeMarkup(command), "true"]);
+  expect(markup.replace(/<[^>]*>/g, "")).toBe(`${escapeMarkup(transcript)}\n`);
 });
 
 test("copies all of a script, and nothing from a block of output", () => {

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { PORTS, programOf } from "../exam/ports.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
@@ -21,7 +21,7 @@ export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void>
     console.log("assay exam: left out, because its CPU time is read from /proc");
     return;
   }
-  execFileSync(process.execPath, ["scripts/support/build_commands.js"], { cwd: ROOT });
+  execFileSync(process.execPath, ["scripts/support/build_commands.js"], { cwd: PROJECT_ROOT });
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   try {
     benchInputFiles(folder);
@@ -51,7 +51,7 @@ function benchRecording(folder: string): void {
     const lab = mkdtempSync(join(folder, "recorded-"));
     writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\n");
     for (let i = 0; i < cases; i++) writeFileSync(join(lab, `case${i}.in`), `{"n":${i}}\n`);
-    const assay = [process.execPath, join(ROOT, "build/commands/start.js")];
+    const assay = [process.execPath, join(PROJECT_ROOT, "build/commands/start.js")];
     return cpuSeconds(lab, `"$@" record --lab . --program cat --update '*'`, assay);
   };
   const [few, many] = [secondsFor(CASES), secondsFor(10 * CASES)];

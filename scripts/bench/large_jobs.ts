@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { runJob } from "../exam/curl_job.ts";
 import { deployedSettings } from "../support/deployment.ts";
@@ -92,6 +92,6 @@ function recordHashLab(parent: string): string {
     join(lab, "cases.tsv"),
     Array.from({ length: HASHES }, (_, n) => `${n}\tc${n}\n`).join(""),
   );
-  execFileSync(join(ROOT, "bin/assay"), ["record", "--lab", lab, "--program", HASHER]);
+  execFileSync(join(PROJECT_ROOT, "bin/assay"), ["record", "--lab", lab, "--program", HASHER]);
   return lab;
 }

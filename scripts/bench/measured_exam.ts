@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 /** What exam_probe.js saves. */
 interface Probe {
@@ -23,7 +23,7 @@ export interface MeasuredExam extends Probe {
 /** Runs `assay exam` from the bundle, in a scratch folder. Throws unless it exits with `code`. */
 export function measureExam(folder: string, options: readonly string[], code = 0): MeasuredExam {
   const node = [process.execPath, "--import", join(import.meta.dirname, "exam_probe.js")];
-  const words = [...node, join(ROOT, "build/commands/start.js"), "exam", ...options];
+  const words = [...node, join(PROJECT_ROOT, "build/commands/start.js"), "exam", ...options];
   const saved = join(folder, "probe.json");
   rmSync(saved, { force: true });
   const own = cpuSeconds(folder, '"$@" >output.txt 2>&1 || true', words);

@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { fullOrShort } from "./bench_size.ts";
 
 const LAB = "conformance/examples/depot";
 /** Built by scripts/integration.sh. */
-const PROGRAM = join(ROOT, "build/depot/reference");
+const PROGRAM = join(PROJECT_ROOT, "build/depot/reference");
 const RUNS = fullOrShort(1_000, 10);
 
 /**
@@ -39,7 +39,7 @@ export function benchRandom(): void {
 
 function seconds(command: string, words: readonly string[]): number {
   const start = performance.now();
-  const { status, stderr } = spawnSync(command, words, { cwd: ROOT, encoding: "utf8" });
+  const { status, stderr } = spawnSync(command, words, { cwd: PROJECT_ROOT, encoding: "utf8" });
   if (status !== 0) throw new Error(`${command} ended with ${status}: ${stderr}`);
   return (performance.now() - start) / 1000;
 }

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { compatibility, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
+import { compatibility, PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
 import { fullOrShort } from "./bench_size.ts";
 import { median } from "./median.ts";
 
@@ -52,7 +52,7 @@ export interface MeteredWorker {
   stop(): Promise<void>;
 }
 
-async function startMetered(start: () => Promise<Oracle>): Promise<MeteredWorker> {
+async function startMetered(start: () => Promise<MiniflareOracle>): Promise<MeteredWorker> {
   const before = new Set(workerdPids());
   const { url, stop } = await start();
   const [pid] = workerdPids().filter((one) => !before.has(one));
@@ -76,7 +76,7 @@ export function startMeteredOracle(
 
 /** Starts a Worker that does nothing. */
 function startEmpty(): Promise<MeteredWorker> {
-  const folder = join(ROOT, "build/empty_worker");
+  const folder = join(PROJECT_ROOT, "build/empty_worker");
   mkdirSync(folder, { recursive: true });
   const scriptPath = join(folder, "worker.js");
   writeFileSync(scriptPath, "export default { fetch: () => new Response(null) };\n");

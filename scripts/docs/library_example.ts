@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 /** The page with an example for the library, followed by the example's output. */
 export const LIBRARY_PAGE = "docs/reference/library.md";
@@ -22,7 +22,7 @@ export function exampleOf(page: string): { readonly code: string; readonly print
 /** Updates the output, running the example with the library's source instead of the package. */
 export function updateExampleOutput(page: string): string {
   const { code } = exampleOf(page);
-  const library = pathToFileURL(join(ROOT, "src/library.ts")).href;
+  const library = pathToFileURL(join(PROJECT_ROOT, "src/library.ts")).href;
   const folder = mkdtempSync(join(tmpdir(), "assay-library-"));
   try {
     const file = join(folder, "example.mts");

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeWhole } from "../../src/build/write_whole.ts";
-import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { documentPaths, withExamples } from "../exam/examples.ts";
 import { generatedDocuments, withGenerated } from "./generated.ts";
 import { LIBRARY_PAGE, updateExampleOutput } from "./library_example.ts";
@@ -19,21 +19,21 @@ if (unknown !== undefined) {
 }
 
 // Some examples start `assay` hundreds of times, and the bundle starts much faster than the sources.
-execFileSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
+execFileSync(process.execPath, [join(PROJECT_ROOT, "scripts/support/build_commands.js")]);
 // On its first run, bin/assay prints what it installs. That must not appear in an example.
-execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
+execFileSync(join(PROJECT_ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
 const whole = generatedDocuments();
-for (const [path, text] of Object.entries(whole)) writeWhole(join(ROOT, path), text);
+for (const [path, text] of Object.entries(whole)) writeWhole(join(PROJECT_ROOT, path), text);
 
-const library = join(ROOT, LIBRARY_PAGE);
+const library = join(PROJECT_ROOT, LIBRARY_PAGE);
 writeWhole(library, updateExampleOutput(readFileSync(library, "utf8")));
 
 const oracle = await startOracle();
 try {
   for (const path of named.length > 0 ? named : documentPaths()) {
     if (path in whole) continue;
-    const file = join(ROOT, path);
+    const file = join(PROJECT_ROOT, path);
     const document = readFileSync(file, "utf8");
     const renewed = withGenerated(await withExamples(document, oracle.url));
     writeWhole(file, renewed);

@@ -1,4 +1,4 @@
-import type { Content } from "../../src/api/routes/declarations.ts";
+import type { MediaContent } from "../../src/api/routes/declarations.ts";
 import type { Endpoint } from "../../src/api/routes/endpoint.ts";
 import {
   describeAfter,
@@ -76,7 +76,7 @@ export function formatRow(endpoints: readonly Endpoint[]): Row {
 }
 
 /** The name, type and meaning of each field in a JSON body or form, as table cells. */
-export function buildFieldCells(contents: readonly Content[]): string[][] {
+export function buildFieldCells(contents: readonly MediaContent[]): string[][] {
   const schemas = contents.flatMap((content) =>
     "schema" in content && typeof content.schema !== "function" ? [content.schema] : [],
   );

@@ -7,11 +7,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { dropFile, dropFiles, openPage, startBrowser } from "../support/browser.ts";
 
-const SCREENSHOTS_FOLDER = join(ROOT, "build/screenshots");
-const IMAGES = join(ROOT, "docs/images");
+const SCREENSHOTS_FOLDER = join(PROJECT_ROOT, "build/screenshots");
+const IMAGES = join(PROJECT_ROOT, "docs/images");
 
 /** Sizes of the window, in CSS pixels. */
 const WINDOWS = [

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { areEqual } from "../../src/base/bytes.ts";
 import { inParallel } from "../../src/cli/in_parallel.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
@@ -132,11 +132,11 @@ async function bisect(
     text,
   ]);
   const words = ["bisect", "--lab", lab.id, "--program", program, "--format", "json"];
-  const bin = join(ROOT, "src/cli/start.js");
+  const bin = join(PROJECT_ROOT, "src/cli/start.js");
   const { status, stdout, stderr } = await run(
     process.execPath,
     [bin, ...words, ...parameters],
-    ROOT,
+    PROJECT_ROOT,
   );
   if (status !== 1) throw new Error(`assay bisect ended with ${status}: ${stderr}`);
   const report = (JSON.parse(stdout) as Exam).cases[0]?.report ?? null;

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
@@ -24,8 +24,8 @@ import { TEST_PROJECTS } from "./test_projects.ts";
 import { withServer } from "./with_server.ts";
 
 const ZAB = findLab("zab");
-const MANUAL = readFileSync(join(ROOT, "docs/own_labs.md"), "utf8");
-const ENVIRONMENT = `export PATH=${shellWord(join(ROOT, "bin"))}:"$PATH" TMPDIR="$PWD/tmp" CTEST_OUTPUT_ON_FAILURE=1`;
+const MANUAL = readFileSync(join(PROJECT_ROOT, "docs/own_labs.md"), "utf8");
+const ENVIRONMENT = `export PATH=${shellWord(join(PROJECT_ROOT, "bin"))}:"$PATH" TMPDIR="$PWD/tmp" CTEST_OUTPUT_ON_FAILURE=1`;
 
 /** The groups of a pattern's first match in the manual. */
 function inManual(pattern: string): string[] {
@@ -176,7 +176,10 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
     install(port, await buildChanged(port, change.edits[port.name] as Edit));
   const forgotten = PORTS.find(({ name }) => name === "cpp") as Port;
   for (const name of ["bin", "tmp"]) mkdirSync(join(folder, name));
-  copyFileSync(join(ROOT, "conformance/examples/post_dumps.sh"), join(folder, "post_dumps.sh"));
+  copyFileSync(
+    join(PROJECT_ROOT, "conformance/examples/post_dumps.sh"),
+    join(folder, "post_dumps.sh"),
+  );
   install(forgotten, programOf(forgotten, ZAB.program));
   await Promise.all(PORTS.filter((port) => port !== forgotten).map(update));
 

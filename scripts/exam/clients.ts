@@ -2,7 +2,7 @@ import { exec } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { BUILD_ENVIRONMENT } from "../support/build_environment.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { missingTool, PORTS, type Tool } from "./ports.ts";
@@ -70,7 +70,9 @@ export async function examineClients(
   for (const language of languages) {
     const folder = mkdtempSync(join(tmpdir(), "assay-client-"));
     try {
-      cpSync(join(ROOT, "conformance/examples/clients", language), folder, { recursive: true });
+      cpSync(join(PROJECT_ROOT, "conformance/examples/clients", language), folder, {
+        recursive: true,
+      });
       await examineClient(run, language, folder);
     } finally {
       rmSync(folder, { recursive: true });

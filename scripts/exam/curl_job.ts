@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { selectCases } from "../../src/cli/exam/cases.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildBroken, type Edit } from "./broken_ports.ts";
@@ -12,7 +12,7 @@ import { asKind } from "./program_kinds.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
-const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
+const JOB = join(PROJECT_ROOT, "conformance/examples/post_dumps.sh");
 const SUITE = "thorough";
 const TIMEOUT_MILLISECONDS = 180_000;
 

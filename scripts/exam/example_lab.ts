@@ -1,14 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type Case, programsExamSchema } from "../../src/report/exam/exam.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
 
 const LAB = "conformance/examples/life";
-const BUILD = join(ROOT, "build/life");
+const BUILD = join(PROJECT_ROOT, "build/life");
 /** Without this copy of the board, the port would count neighbours that have already changed. */
 const CORRECT_LINE = "const Board before = board;";
 const BUGGY_LINE = "const Board& before = board;";
@@ -19,7 +19,7 @@ const BUGGY_LINE = "const Board& before = board;";
  */
 export function examineExampleLab({ tally }: DeepRun): void {
   try {
-    const source = readFileSync(join(ROOT, LAB, "life.cpp"), "utf8");
+    const source = readFileSync(join(PROJECT_ROOT, LAB, "life.cpp"), "utf8");
     if (!source.includes(CORRECT_LINE)) throw new Error("life.cpp has no line for the planted bug");
     const { json, log } = runAssay(
       "exam",

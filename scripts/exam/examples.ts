@@ -2,7 +2,7 @@ import { exec } from "node:child_process";
 import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { installFromClone, PATH_WITH_NODE } from "./installation.ts";
 import { formatScore, printRow } from "./table.ts";
@@ -31,7 +31,7 @@ const BLOCKS = /^```console\n(.*?)^```$/gms;
 
 /** The documents that may have examples, relative to the repository's root. */
 export function documentPaths(): string[] {
-  const docs = globSync("docs/**/*.md", { cwd: ROOT });
+  const docs = globSync("docs/**/*.md", { cwd: PROJECT_ROOT });
   return ["README.md", "CONTRIBUTING.md", "conformance/README.md", ...docs.toSorted()];
 }
 
@@ -88,7 +88,7 @@ async function inTemporaryFolder<T>(
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "assay-examples-"));
   const isInClone = OWN_ORACLE.test(document);
-  if (isInClone) symlinkSync(join(ROOT, "bin"), join(folder, "bin"));
+  if (isInClone) symlinkSync(join(PROJECT_ROOT, "bin"), join(folder, "bin"));
   for (const [name, text] of filesOf(document)) writeFileSync(join(folder, name), text);
   try {
     return await work({ folder, searchPath: isInClone ? PATH_WITH_NODE : installedPath });
@@ -102,7 +102,7 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
   const installedPath = installFromClone();
   let all = 0;
   for (const path of documentPaths()) {
-    const document = readFileSync(join(ROOT, path), "utf8");
+    const document = readFileSync(join(PROJECT_ROOT, path), "utf8");
     const examples = [...document.matchAll(BLOCKS)].flatMap(([, block]) => examplesOf(block ?? ""));
     if (examples.length === 0) continue;
     all += examples.length;
@@ -119,7 +119,7 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
     const [, serve] = OWN_ORACLE.exec(document) ?? [];
     const passed = await (serve === undefined
       ? countPasses(origin)
-      : withServer(`exec ${serve} -- --port 0`, ROOT, countPasses));
+      : withServer(`exec ${serve} -- --port 0`, PROJECT_ROOT, countPasses));
     printRow(path, [formatScore(passed, examples.length)]);
   }
   tally.check(all > 5, `only ${all} examples were found in the documents`);

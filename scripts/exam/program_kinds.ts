@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /** What users' programs have: only the hash and the published flags; --dump and the suites' flags too; or everything, like our ports. */
@@ -22,7 +22,7 @@ export function asKind(
     )
     .map(({ flag }) => flag)
     .concat(kind === "dump" ? ["--dump"] : [], more);
-  const folder = join(ROOT, "build/kinds");
+  const folder = join(PROJECT_ROOT, "build/kinds");
   const file = join(folder, `${id}_${kind}${more.join("")}.sh`);
   const check = `case $word in ${flags.join("|")}) ;; --*) echo "unknown flag $word" >&2; exit 2 ;; esac`;
   mkdirSync(folder, { recursive: true });

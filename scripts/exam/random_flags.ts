@@ -1,14 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
 
 const LAB = "conformance/examples/depot";
-const BUILD = join(ROOT, "build/depot");
+const BUILD = join(PROJECT_ROOT, "build/depot");
 /** The fields in which the mistakes of depot.cpp show. */
 const WRONG_FIELDS = ["len_label", "balance", "average", "owners", "lightest_first"];
 /** The flags of random.txt that aren't optional. Only the mistake in len_label needs --label too. */
@@ -22,7 +22,7 @@ export function findByRandomFlags({ tally }: DeepRun): void {
   try {
     mkdirSync(BUILD, { recursive: true });
     const [rust, cpp] = ["reference", "port"].map((name) => join(BUILD, name)) as [string, string];
-    execFileSync("rustc", ["-O", "-o", rust, join(ROOT, LAB, "depot.rs")]);
+    execFileSync("rustc", ["-O", "-o", rust, join(PROJECT_ROOT, LAB, "depot.rs")]);
     execFileSync("g++", [
       "-O1",
       "-Wall",
@@ -30,7 +30,7 @@ export function findByRandomFlags({ tally }: DeepRun): void {
       "-Werror",
       "-o",
       cpp,
-      join(ROOT, LAB, "depot.cpp"),
+      join(PROJECT_ROOT, LAB, "depot.cpp"),
     ]);
     for (const program of [rust, cpp]) {
       const { totals, log } = runExam("exam", `--program=${program}`);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { instantiateScenario, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type SuiteScenario, suiteById } from "../../src/labs/parts/suite.ts";
@@ -34,7 +34,7 @@ export function recordedGroups(lab: Lab): RunGroup[] {
     suiteGroup(lab, "catalogue"),
     ...fixtures.map((name) => ({
       name: `${lab.id} ${name}`,
-      runs: readVectors(lab, join(ROOT, "fixtures", lab.id, `${name}.tsv`)),
+      runs: readVectors(lab, join(PROJECT_ROOT, "fixtures", lab.id, `${name}.tsv`)),
     })),
   ];
 }

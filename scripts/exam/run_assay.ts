@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 /** Runs a command of Assay without showing its output. Returns its JSON report, and the log to show if a check of that fails. */
 export function runAssay(...args: readonly string[]): { json: unknown; log: string } {
@@ -10,7 +10,10 @@ export function runAssay(...args: readonly string[]): { json: unknown; log: stri
   const file = join(folder, "report.json");
   const words = ["src/cli/start.js", ...args, "--format=json", `--output=${file}`, "--format=text"];
   try {
-    const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: ROOT, encoding: "utf8" });
+    const { stdout, stderr } = spawnSync(process.execPath, words, {
+      cwd: PROJECT_ROOT,
+      encoding: "utf8",
+    });
     const log = stdout + stderr;
     if (!existsSync(file)) throw new Error(`assay ${args.join(" ")} wrote no report:\n${log}`);
     return { json: JSON.parse(readFileSync(file, "utf8")), log };

@@ -3,7 +3,7 @@
 import { globSync } from "node:fs";
 import { joinList } from "../../src/base/text/lists.ts";
 import { plural } from "../../src/base/text/plural.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 export const ACCEPT = "accept-new-hashes";
 const NAMED_SCENARIOS = 5;
@@ -23,7 +23,7 @@ A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].jo
 /** Lists the files that a maintainer must supply for a lab with new hashes. */
 export function describeRemainingWork(lab: string): string {
   // The scenarios of rare.tsv have no hashes.
-  const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: ROOT }).filter(
+  const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: PROJECT_ROOT }).filter(
     (file) => !file.endsWith("/rare.tsv"),
   );
   const fixtures = [...tables.sort(), `fixtures/${lab}/*/dump.hex`];

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { DATA } from "../../src/build/build_cause_index.ts";
-import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file.ts";
-import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
+import { indexPath, readIndexHeader } from "../../src/diagnose/cause_index/index_file.ts";
+import { computeIndexFingerprint } from "../../src/diagnose/cause_index/numbering.ts";
 import {
   basicScenarios,
   instantiateScenario,
@@ -59,8 +59,9 @@ export async function describeStaleness(lab: Lab): Promise<string | null> {
 async function hasCurrentIndex(lab: Lab): Promise<boolean> {
   for (const listed of offeredScenarios(lab)) {
     const file = join(DATA, indexPath(lab.id, listed.id));
-    const fingerprint = await fingerprintOf(instantiateScenario(lab, listed));
-    if (!existsSync(file) || !readHeader(readFileSync(file, "utf8"), fingerprint)) return false;
+    const fingerprint = await computeIndexFingerprint(instantiateScenario(lab, listed));
+    if (!existsSync(file) || !readIndexHeader(readFileSync(file, "utf8"), fingerprint))
+      return false;
   }
   return true;
 }

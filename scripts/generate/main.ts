@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { LabEntry } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_words.ts";
@@ -70,7 +70,7 @@ async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<S
 /** Runs a generator in a new process, which loads the files that the last one wrote. Exits if it fails. */
 async function run({ title, command }: Step): Promise<void> {
   progress(`${title} ...`);
-  const child = spawn(process.execPath, command, { cwd: ROOT, stdio: "inherit" });
+  const child = spawn(process.execPath, command, { cwd: PROJECT_ROOT, stdio: "inherit" });
   const stop = () => child.kill();
   process.on("SIGTERM", stop);
   const [code, signal] = await once(child, "exit");
@@ -82,7 +82,7 @@ async function run({ title, command }: Step): Promise<void> {
 
 /** Runs a step, unless it has run on these sources before. `product` is one of its files. */
 async function runIfStale(step: Step, product: string, sources: readonly string[]): Promise<void> {
-  const stamp = new BuildStamp(join(ROOT, product), [...SOURCES, ...sources]);
+  const stamp = new BuildStamp(join(PROJECT_ROOT, product), [...SOURCES, ...sources]);
   if (stamp.isCurrent && !isForced) return progress(`${step.title}: current`);
   await run(step);
   stamp.write();

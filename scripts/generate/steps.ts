@@ -2,8 +2,8 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readTable } from "../../src/build/build_mutants.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { readMutationTable } from "../../src/build/build_mutants.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 /** A lab whose data must be generated again. */
 export interface StaleLab {
@@ -40,10 +40,10 @@ function suitesStep(id: string, task: string, what: string): Step {
 }
 
 function mutationsStep({ id, hasNewHashes }: StaleLab): Step | null {
-  if (!existsSync(join(ROOT, "src/labs", id, "simulation.ts"))) return null;
+  if (!existsSync(join(PROJECT_ROOT, "src/labs", id, "simulation.ts"))) return null;
   const script = "scripts/mutants/main.ts";
   // Under other rules, the old mutations have other outcomes too.
-  return hasNewHashes || readTable(id) === null
+  return hasNewHashes || readMutationTable(id) === null
     ? { title: `${id}: all mutations`, command: [script, "classify", id, RANDOM_SCENARIOS] }
     : { title: `${id}: new mutations`, command: [script, "update", id] };
 }

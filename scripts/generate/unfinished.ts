@@ -8,7 +8,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DATA } from "../../src/build/build_cause_index.ts";
 import { writeWhole } from "../../src/build/write_whole.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { StaleLab } from "./steps.ts";
 
 interface UnfinishedWork {
@@ -35,7 +35,7 @@ export function markFinished({ id }: StaleLab): void {
 }
 
 function fileOf(id: string): string {
-  return join(ROOT, "build/generate", `${id}.json`);
+  return join(PROJECT_ROOT, "build/generate", `${id}.json`);
 }
 
 function suitesHash(id: string): string {

@@ -4,12 +4,12 @@
  * adds them to the suite `thorough` and to the tables. The same seed gives the same scenarios.
  */
 
-import { buildMutants, readTable } from "../../src/build/build_mutants.ts";
+import { buildMutants, readMutationTable } from "../../src/build/build_mutants.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
-import { isWrongDumpLetter, keyOf } from "../../src/labs/parts/mutation_table.ts";
+import { isWrongDumpLetter, mutationKey } from "../../src/labs/parts/mutation_table.ts";
 import { MutationGroups } from "../mutants/mutation_groups.ts";
 import { MutationRunner, protocolVariants } from "../mutants/mutation_runner.ts";
 import { rareScenarios } from "../suites/rare_scenarios.ts";
@@ -18,13 +18,13 @@ const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);
 await buildMutants();
 const mutations = await mutationsOf(lab);
-const table = readTable(id);
+const table = readMutationTable(id);
 if (!mutations || !table) throw new Error(`${id} has no table of changes`);
 const isInSuite = (outcomes: string): boolean =>
   [...outcomes].some((letter) => letter === "l" || isWrongDumpLetter(letter));
 const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
-const changes = (await mutations.describe()).filter((one) => keys.has(keyOf(one.id)));
+const changes = (await mutations.describe()).filter((one) => keys.has(mutationKey(one.id)));
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolVariants(lab).filter(({ bug }) => hidden.has(bug));
 

@@ -4,9 +4,9 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import {
   isWrongDumpLetter,
-  keyOf,
   type MutationClassRow,
   type MutationTable,
+  mutationKey,
 } from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
 import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
@@ -203,7 +203,7 @@ function addDumpLetters(
   mutations: Mutations,
 ): MutationClassRow[] {
   const ids = Array.from({ length: mutations.count }, (_, index) => mutations.idOf(index + 1));
-  const numbers = new Map(ids.map((id, index) => [keyOf(id), index + 1]));
+  const numbers = new Map(ids.map((id, index) => [mutationKey(id), index + 1]));
   const rows = classes.map(({ outcomes }) => [...outcomes]);
   for (const [column, scenario] of scenarios.entries()) {
     const runner = new MutationRunner(scenario, mutations);
@@ -221,16 +221,18 @@ function keysOf(numbers: readonly number[], mutations: Mutations): string[] {
   return numbers
     .map((number) => mutations.idOf(number))
     .sort()
-    .map(keyOf);
+    .map(mutationKey);
 }
 
 /** Throws an Error if two mutations have the same key, in which case KEY_LENGTH must be raised. */
 function checkKeys(mutations: Mutations): void {
   const ids = Array.from({ length: mutations.count }, (_, index) => mutations.idOf(index + 1));
-  const byKey = new Map(ids.map((id) => [keyOf(id), id]));
-  const other = ids.find((id) => byKey.get(keyOf(id)) !== id);
+  const byKey = new Map(ids.map((id) => [mutationKey(id), id]));
+  const other = ids.find((id) => byKey.get(mutationKey(id)) !== id);
   if (other !== undefined) {
-    throw new Error(`${other} and ${byKey.get(keyOf(other))} have the same key: raise KEY_LENGTH`);
+    throw new Error(
+      `${other} and ${byKey.get(mutationKey(other))} have the same key: raise KEY_LENGTH`,
+    );
   }
 }
 

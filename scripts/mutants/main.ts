@@ -14,8 +14,13 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { minifySync } from "vite";
-import { buildMutants, GENERATED, publishNames, readTable } from "../../src/build/build_mutants.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import {
+  buildMutants,
+  GENERATED_FOLDER,
+  publishNames,
+  readMutationTable,
+} from "../../src/build/build_mutants.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -100,11 +105,11 @@ async function measure(lab: Lab): Promise<void> {
       ].join("; "),
     );
   }
-  const files = globSync("**/*.js", { cwd: join(GENERATED, lab.id) });
+  const files = globSync("**/*.js", { cwd: join(GENERATED_FOLDER, lab.id) });
   for (const isText of [false, true]) {
     const source = files
       .filter((file) => (file === "texts.js") === isText)
-      .map((file) => readFileSync(join(GENERATED, lab.id, file), "utf8"));
+      .map((file) => readFileSync(join(GENERATED_FOLDER, lab.id, file), "utf8"));
     const minified = source.map((code) => minifySync("m.js", code).code).join("\n");
     const sizes = [source.join("\n"), minified].map(
       (code) => `${kilobytes(code.length)} (gzip ${kilobytes(gzipSync(code).length)})`,
@@ -165,7 +170,7 @@ function rewriteScores(): void {
 }
 
 function tableOf(lab: Lab): MutationTable {
-  const table = readTable(lab.id);
+  const table = readMutationTable(lab.id);
   if (table === null)
     throw new Error(`${lab.id} has no table yet: node scripts/mutants/main.ts classify`);
   return table;
@@ -176,7 +181,7 @@ async function writeAllScores(): Promise<void> {
     const mutations = await loadMutations(lab);
     const table = tableOf(lab);
     console.log(`${lab.id}: ${describeCoverage(mutations.count, table)}`);
-    const file = suiteFileOf(join(ROOT, "src/labs", lab.id));
+    const file = suiteFileOf(join(PROJECT_ROOT, "src/labs", lab.id));
     writeScores(file, scoresOf(lab, mutations.count, table));
   }
 }

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { writeWhole } from "../../src/build/write_whole.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { MutationData, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 
 /** Writes data/<lab>/changes.json. */
 export function writeTable({ id }: Lab, table: MutationTable): void {
-  const file = join(ROOT, "data", id, "changes.json");
+  const file = join(PROJECT_ROOT, "data", id, "changes.json");
   writeWhole(file, `${JSON.stringify(serializeMutationTable(table), null, 2)}\n`);
 }
 

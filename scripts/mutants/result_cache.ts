@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /**
@@ -21,7 +21,7 @@ export class ResultCache<T extends object> {
 
   /** `inputs` has everything that the results depend on besides the lab's simulation. */
   constructor(lab: Lab, name: string, inputs: unknown) {
-    this.file = join(ROOT, "build/suites", `${lab.id}.${name}.jsonl`);
+    this.file = join(PROJECT_ROOT, "build/suites", `${lab.id}.${name}.jsonl`);
     mkdirSync(dirname(this.file), { recursive: true });
     const key = keyOf(lab, inputs);
     const text = existsSync(this.file) ? readFileSync(this.file, "utf8") : "";
@@ -57,8 +57,8 @@ function keyOf({ id }: Lab, inputs: unknown): string {
       "src/labs/{.,parts,cluster}/*.ts",
       `src/labs/${id}/*.ts`,
     ],
-    { cwd: ROOT },
+    { cwd: PROJECT_ROOT },
   );
-  for (const file of files.sort()) hash.update(readFileSync(join(ROOT, file)));
+  for (const file of files.sort()) hash.update(readFileSync(join(PROJECT_ROOT, file)));
   return hash.digest("hex");
 }

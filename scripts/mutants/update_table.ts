@@ -4,9 +4,9 @@ import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
 import {
   isWrongDumpLetter,
-  keyOf,
   type MutationClassRow,
   type MutationTable,
+  mutationKey,
 } from "../../src/labs/parts/mutation_table.ts";
 import {
   type ClassifyOptions,
@@ -47,8 +47,8 @@ export function updateTable(
   const numbers = new Map<string, number>();
   for (let number = 1; number <= mutations.count; number++) {
     const id = mutations.idOf(number);
-    ids.set(keyOf(id), id);
-    numbers.set(keyOf(id), number);
+    ids.set(mutationKey(id), id);
+    numbers.set(mutationKey(id), number);
   }
   const present = (keys: readonly string[]): string[] => keys.filter((key) => ids.has(key));
   const remaining = {
@@ -92,7 +92,7 @@ export function updateTable(
   }
 
   const keysOf = (list: readonly NewMutation[]): string[] =>
-    list.map(({ number }) => keyOf(mutations.idOf(number)));
+    list.map(({ number }) => mutationKey(mutations.idOf(number)));
   const byId = (a: string, b: string): number =>
     (ids.get(a) as string) < (ids.get(b) as string) ? -1 : 1;
   const unseen = fresh.filter(isUnseen);
@@ -112,7 +112,7 @@ export function updateTable(
   // Keyed by the class itself: its first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
   for (const { number, results, outcomes } of seen) {
-    const key = keyOf(mutations.idOf(number));
+    const key = mutationKey(mutations.idOf(number));
     const signature = signatureOf(results);
     // Outcomes in random scenarios alone don't show which mutations are equivalent.
     const isDetected = results.some(({ outcome }) => outcome !== "same");

@@ -18,17 +18,17 @@ import {
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
-import { PAGE as BUILT_PAGE, buildPage } from "../../src/build/build_page.ts";
+import { buildPage, WEB_UI_FOLDER } from "../../src/build/build_page.ts";
 import { LICENSES_FILE, licensePlugins } from "../../src/build/licenses.ts";
 import { PROTO_PARSER_ONLY } from "../../src/build/proto_parser_only.ts";
-import { bundle, compatibility, ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { bundle, compatibility, PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { COMMAND_CHUNKS } from "../support/command_chunks.js";
 import { declarationsOf } from "./schema_types.ts";
 
-const DIST = join(ROOT, "dist");
-const SRC = join(ROOT, "src");
+const DIST = join(PROJECT_ROOT, "dist");
+const SRC = join(PROJECT_ROOT, "src");
 
 /** Modules that the package replaces by others, by path in src/. */
 const REPLACED_MODULES: Readonly<Record<string, string>> = {
@@ -50,7 +50,7 @@ const replaceModules: Plugin = {
 await buildPage();
 rmSync(DIST, { recursive: true, force: true });
 await buildCommands();
-cpSync(BUILT_PAGE, join(DIST, PAGE), { recursive: true });
+cpSync(WEB_UI_FOLDER, join(DIST, PAGE), { recursive: true });
 await buildWorker();
 shareTables();
 writeDeclarations();
@@ -58,7 +58,7 @@ writeMiniflareDeclarations();
 
 async function buildCommands(): Promise<void> {
   await build({
-    root: ROOT,
+    root: PROJECT_ROOT,
     configFile: false,
     logLevel: "warn",
     publicDir: false,
@@ -119,7 +119,7 @@ function shareTables(): void {
 
 /** Writes the library's declarations: the compiler's own, and those of the report from its schema. */
 function writeDeclarations(): void {
-  const emitted = join(ROOT, "build/types");
+  const emitted = join(PROJECT_ROOT, "build/types");
   tsc("-b");
   const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
   const library = read("library.d.ts")
@@ -143,8 +143,8 @@ function writeMiniflareDeclarations(): void {
 }
 
 function tsc(...args: readonly string[]): void {
-  execFileSync(join(ROOT, "node_modules/.bin/tsc"), args, {
-    cwd: ROOT,
+  execFileSync(join(PROJECT_ROOT, "node_modules/.bin/tsc"), args, {
+    cwd: PROJECT_ROOT,
     stdio: ["ignore", "inherit", "inherit"],
   });
 }

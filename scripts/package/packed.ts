@@ -10,7 +10,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
 const QUIET = ["--silent", "--no-audit", "--no-fund"];
 
@@ -22,20 +22,20 @@ function environment(node: string): NodeJS.ProcessEnv {
 /** The files of this checkout that git doesn't ignore, including uncommitted ones. */
 export function checkoutFiles(): string[] {
   const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate"];
-  const paths = execFileSync("git", list, { cwd: ROOT, encoding: "utf8" }).split("\0");
-  return paths.filter((path) => path !== "" && existsSync(join(ROOT, path)));
+  const paths = execFileSync("git", list, { cwd: PROJECT_ROOT, encoding: "utf8" }).split("\0");
+  return paths.filter((path) => path !== "" && existsSync(join(PROJECT_ROOT, path)));
 }
 
 /** Packs the package for publishing, unless no file has changed since the last time. Returns the tarball's path. */
 export function pack(): string {
-  const folder = join(ROOT, "build/tarball");
+  const folder = join(PROJECT_ROOT, "build/tarball");
   const tarball = join(folder, "assay.tgz");
   const stamp = new BuildStamp(tarball, checkoutFiles());
   if (stamp.isCurrent) return tarball;
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
   execFileSync("npm", ["pack", "--silent", "--pack-destination", folder], {
-    cwd: ROOT,
+    cwd: PROJECT_ROOT,
     env: environment(process.execPath),
     stdio: ["ignore", "ignore", "inherit"],
   });

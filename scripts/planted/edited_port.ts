@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildPlanted } from "./planted_builds.ts";
 
@@ -11,7 +11,10 @@ export async function buildEdited(
   file: string,
   edits: Readonly<Record<string, string>>,
 ): Promise<string> {
-  const before = readFileSync(join(ROOT, "conformance/ports", port, file), "utf8").trimEnd();
+  const before = readFileSync(
+    join(PROJECT_ROOT, "conformance/ports", port, file),
+    "utf8",
+  ).trimEnd();
   let after = before;
   for (const [text, replacement] of Object.entries(edits)) {
     if (!after.includes(text)) throw new Error(`${port}/${file} doesn't contain ${text}`);

@@ -12,13 +12,13 @@ import {
 } from "node:fs";
 import { dirname, join, posix, relative } from "node:path";
 import { promisify } from "node:util";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { BUILD_ENVIRONMENT } from "../support/build_environment.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
 /** Caches builds and results, keyed by a hash of their sources. It may be deleted at any time. */
-export const CACHE_FOLDER = join(ROOT, "build/planted");
+export const CACHE_FOLDER = join(PROJECT_ROOT, "build/planted");
 
 /** How to build one program in a copy of a port as quickly as possible, and where to find it. */
 interface BuildRecipe {
@@ -122,7 +122,7 @@ export async function buildPlanted(
   lab: Lab,
 ): Promise<BuiltProgram> {
   const build = BUILDS[plant.port] as BuildRecipe;
-  const origin = join(ROOT, "conformance/ports", plant.port);
+  const origin = join(PROJECT_ROOT, "conformance/ports", plant.port);
   const sources = sourcesIn(origin, build.sources);
   const key = cacheKey([lab.program, plant.diff, ...[...sources].flat()]);
   const program = join(CACHE_FOLDER, "programs", key, lab.program);
@@ -130,8 +130,8 @@ export async function buildPlanted(
 
   const work = join(CACHE_FOLDER, "work", plant.port);
   restore(work, sources);
-  const applied = ["apply", `--directory=${relative(ROOT, work)}`, "-"];
-  execFileSync("git", applied, { cwd: ROOT, input: plant.diff });
+  const applied = ["apply", `--directory=${relative(PROJECT_ROOT, work)}`, "-"];
+  execFileSync("git", applied, { cwd: PROJECT_ROOT, input: plant.diff });
   const patched = sourcesIn(work, build.sources);
   await run("sh", ["-c", build.command(lab.program, patched)], {
     cwd: work,
@@ -173,5 +173,7 @@ export function cacheKey(parts: readonly string[]): string {
 
 /** A cache key for the contents of all files in these folders of the repository. */
 export function keyOfFolders(folders: readonly string[]): string {
-  return cacheKey(folders.flatMap((folder) => [...sourcesIn(join(ROOT, folder), /./)].flat()));
+  return cacheKey(
+    folders.flatMap((folder) => [...sourcesIn(join(PROJECT_ROOT, folder), /./)].flat()),
+  );
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { ExplainedChange, ExplainReport } from "../../src/report/explain/explain_schema.ts";
 import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
 import type { PlantedBug } from "./planted_patches.ts";
@@ -10,7 +10,7 @@ export function runExplain(lab: string, program: string, seconds: number): Expla
   const words = ["explain", "--lab", lab, "--program", program, "--budget", String(seconds)];
   const ended = spawnSync(
     process.execPath,
-    [join(ROOT, "src/cli/start.js"), ...words, "--format", "json"],
+    [join(PROJECT_ROOT, "src/cli/start.js"), ...words, "--format", "json"],
     { encoding: "utf8", maxBuffer: 1 << 28 },
   );
   if (ended.stdout === "") throw new Error(`assay explain: ${ended.stderr}`);

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { inParallel } from "../../src/cli/in_parallel.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { columnLines } from "../../src/report/words/labelled.ts";
 import { runJob } from "../exam/curl_job.ts";
@@ -44,7 +44,7 @@ export function runPlantedJobs(
     const { code, log } = await runJob(
       origin,
       lab,
-      ROOT,
+      PROJECT_ROOT,
       asKind(lab, program, kind),
       suite,
       TIMEOUT_MILLISECONDS,
@@ -76,7 +76,7 @@ function classifyLog(
 
 /** Saves each log with its result in the first line, so that two versions can be compared bug by bug. */
 export function savePlantedLogs(outcomes: readonly JobOutcome[], name: string): void {
-  const folder = join(ROOT, "build/planted/logs", name);
+  const folder = join(PROJECT_ROOT, "build/planted/logs", name);
   mkdirSync(folder, { recursive: true });
   for (const { plant, kind, result, log } of outcomes)
     writeFileSync(

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /** The folder of the planted bugs: `<lab>/<port>/<name>.patch`. */
-export const PLANTED = join(ROOT, "conformance/planted");
+export const PLANTED = join(PROJECT_ROOT, "conformance/planted");
 
 /**
  * A model-written patch of a port that imitates a programmer's mistake, to measure how well Assay explains it. The headers `Title`,

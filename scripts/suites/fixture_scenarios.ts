@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 
@@ -10,7 +10,7 @@ const MAX_FLAGS_LENGTH = 3000;
 
 /** The scenarios in a column of a table in fixtures/<lab>; none if the table doesn't exist. */
 function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
-  const file = join(ROOT, "fixtures", lab.id, table);
+  const file = join(PROJECT_ROOT, "fixtures", lab.id, table);
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, "utf8").trimEnd().split("\n");
   return lines.map((line) => scenarioOfFlags(lab, line.split("\t")[column] as string));

@@ -18,7 +18,7 @@ import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { instantiateScenario } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
@@ -156,7 +156,8 @@ async function writeAuto(lab: Lab, folder: string): Promise<void> {
   writeData(join(dirname(suiteFileOf(folder)), "auto.json"), auto);
 }
 
-const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
+const folders =
+  given.length > 0 ? given : REGISTRY.map(({ id }) => join(PROJECT_ROOT, "src/labs", id));
 for (const folder of folders) createIfMissing(suiteFileOf(folder));
 await buildMutants();
 for (const folder of folders) {

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { writeWhole } from "../../src/build/write_whole.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { instantiateScenario } from "../../src/labs/define.ts";
 import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -42,8 +42,8 @@ export interface FoundSuites {
 
 /** The file with a lab's suites: in data/ for labs in src/labs, otherwise in the lab's own folder. */
 export function suiteFileOf(folder: string): string {
-  const isRegistered = dirname(folder) === join(ROOT, "src/labs");
-  return join(isRegistered ? join(ROOT, "data", basename(folder)) : folder, "suites.json");
+  const isRegistered = dirname(folder) === join(PROJECT_ROOT, "src/labs");
+  return join(isRegistered ? join(PROJECT_ROOT, "data", basename(folder)) : folder, "suites.json");
 }
 
 /** A new lab imports its suites before it has any. */

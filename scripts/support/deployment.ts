@@ -1,12 +1,15 @@
 import { join } from "node:path";
 import type { V4WorkerOptions } from "miniflare";
 import { unstable_getMiniflareWorkerOptions } from "wrangler";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { OracleSettings } from "../../src/cli/oracles/miniflare_oracle.ts";
 
 /** The settings of `npm run deploy` as wrangler reads them, without the log. */
 export function deployedSettings(): OracleSettings {
-  const { workerOptions } = unstable_getMiniflareWorkerOptions(join(ROOT, "wrangler.toml"), "");
+  const { workerOptions } = unstable_getMiniflareWorkerOptions(
+    join(PROJECT_ROOT, "wrangler.toml"),
+    "",
+  );
   const { bindings, durableObjects = {}, ratelimits = {} } = workerOptions as V4WorkerOptions;
   return {
     bindings: { ...bindings, REQUEST_LOG: false },

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../src/base/limits.ts";
-import { explain } from "../../src/diagnose/explain/explain.ts";
+import { explainRunOutputs } from "../../src/diagnose/explain/explain.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { findHypothesis, hashRun, programWith } from "../support/evidence.ts";
@@ -15,7 +15,9 @@ export async function lastExplainRequest(lab: Lab, id: string): Promise<string> 
   const program = programWith(await findHypothesis(lab, id));
   const seen = new Map<string, Observation>();
   for (let i = 0; i < MAX_REQUESTS; i++) {
-    const { next } = await explain(lab, [...seen.values()], { fresh_work: LIMITS.fresh_work });
+    const { next } = await explainRunOutputs(lab, [...seen.values()], {
+      fresh_work: LIMITS.fresh_work,
+    });
     for (const scenario of next?.scenarios ?? []) {
       const { dump_sha256, digests_sha256, digests } = await hashRun(program(scenario));
       seen.set(scenario.flags, {

@@ -1,11 +1,11 @@
 /** Maximum input size for building a string with `+=`, which retains an object per part until the string is read. */
-export const CHUNK_BYTES = 1024;
+export const HEX_CHUNK_BYTES = 1024;
 
 const DECODER = new TextDecoder();
 
 /** Looks up each byte in a table of ASCII strings, and joins the results. */
 export function encodeWithTable(bytes: Uint8Array, table: readonly string[]): string {
-  if (bytes.length <= CHUNK_BYTES) {
+  if (bytes.length <= HEX_CHUNK_BYTES) {
     let text = "";
     for (const byte of bytes) text += table[byte];
     return text;

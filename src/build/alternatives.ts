@@ -1,4 +1,4 @@
-import { type Node, nameOf, ownField, unwrap } from "./ast.ts";
+import { type AstNode, nameOf, ownField, unwrap } from "./ast.ts";
 import { asPublished } from "./published_names.ts";
 import { isShort, type Phrase, phrase, shareWord } from "./wording.ts";
 
@@ -18,7 +18,7 @@ export interface Alternative {
 export interface MutationSite {
   readonly source: string;
   /** The surrounding nodes, outermost first. */
-  readonly ancestors: readonly Node[];
+  readonly ancestors: readonly AstNode[];
   /** Parameter types by the name of a function, method or class. Several functions may share a name. */
   readonly signatures: ReadonlyMap<string, readonly (readonly (string | null)[])[]>;
   /** The types of the class's fields and of the function's parameters. */
@@ -61,7 +61,7 @@ const ASSIGNMENTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The replacements for an expression, by its node type. */
-export function alternatives(node: Node, site: MutationSite): Alternative[] {
+export function alternatives(node: AstNode, site: MutationSite): Alternative[] {
   switch (node.type) {
     case "BinaryExpression":
       return mutateBinary(node, site);
@@ -88,7 +88,7 @@ export function alternatives(node: Node, site: MutationSite): Alternative[] {
 }
 
 /** Alternatives for the condition of an `if`, a `?:` or a loop: always true, always false, or negated. */
-export function mutateCondition(node: Node, site: MutationSite, isLoop: boolean): Alternative[] {
+export function mutateCondition(node: AstNode, site: MutationSite, isLoop: boolean): Alternative[] {
   if (isRule(node, site) || unwrap(node).type === "Literal") return [];
   const test = code(node, site);
   const candidates: Alternative[] = [
@@ -115,11 +115,11 @@ export function mutateCondition(node: Node, site: MutationSite, isLoop: boolean)
   return candidates;
 }
 
-function code({ start, end }: Node, { source }: MutationSite): string {
+function code({ start, end }: AstNode, { source }: MutationSite): string {
   return source.slice(start, end);
 }
 
-function isRule(node: Node, { rules }: MutationSite): boolean {
+function isRule(node: AstNode, { rules }: MutationSite): boolean {
   const expression = unwrap(node);
   if (expression.type === "UnaryExpression" && expression["operator"] === "!") {
     return isRuleName(expression["argument"], rules);
@@ -127,7 +127,7 @@ function isRule(node: Node, { rules }: MutationSite): boolean {
   return isRuleName(expression, rules);
 }
 
-function isRuleName(node: Node, rules: ReadonlySet<string>): boolean {
+function isRuleName(node: AstNode, rules: ReadonlySet<string>): boolean {
   const name = nameOf(node);
   return name !== null && rules.has(asPublished(name));
 }
@@ -136,7 +136,7 @@ function isRuleName(node: Node, rules: ReadonlySet<string>): boolean {
 const DECLARING = /^(VariableDeclarator|PropertyDefinition|Property|AssignmentPattern)$/;
 
 /** "`b` instead of `a`", with the surrounding expression if it is short. */
-function describeReplacement(node: Node, text: string, site: MutationSite): Phrase {
+function describeReplacement(node: AstNode, text: string, site: MutationSite): Phrase {
   const parent = site.ancestors.at(-1);
   const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
   if (parent !== undefined && DECLARING.test(parent.type) && named !== null) {
@@ -152,31 +152,36 @@ function describeReplacement(node: Node, text: string, site: MutationSite): Phra
   return phrase`${text} instead of ${code(node, site)}`;
 }
 
-function replacement(mutator: string, node: Node, text: string, site: MutationSite): Alternative {
+function replacement(
+  mutator: string,
+  node: AstNode,
+  text: string,
+  site: MutationSite,
+): Alternative {
   const what = phrase`${text} instead of ${code(node, site)}`;
   return { mutator, text, what };
 }
 
 function withoutOperand(
-  remaining: Node,
-  dropped: Node,
-  node: Node,
+  remaining: AstNode,
+  dropped: AstNode,
+  node: AstNode,
   site: MutationSite,
 ): Alternative {
   const what = phrase`${code(dropped, site)} is left out of ${code(node, site)}`;
   return { mutator: "operand-left-out", text: code(remaining, site), what };
 }
 
-function withOperator(node: Node, operator: string, site: MutationSite): string {
+function withOperator(node: AstNode, operator: string, site: MutationSite): string {
   return `${code(node["left"], site)} ${operator} ${code(node["right"], site)}`;
 }
 
 /** Whether it is `x | 0` or `x >>> 0`, the usual conversions to a 32-bit integer in JavaScript. */
-function isCoercion({ operator, right }: Node): boolean {
+function isCoercion({ operator, right }: AstNode): boolean {
   return ["|", ">>>"].includes(operator) && right.type === "Literal" && right.value === 0;
 }
 
-function mutateBinary(node: Node, site: MutationSite): Alternative[] {
+function mutateBinary(node: AstNode, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const relations = RELATIONS[operator];
   if (relations !== undefined) {
@@ -208,7 +213,7 @@ function mutateBinary(node: Node, site: MutationSite): Alternative[] {
   return candidates;
 }
 
-function mutateLogical(node: Node, site: MutationSite): Alternative[] {
+function mutateLogical(node: AstNode, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const candidates: Alternative[] = [];
   const hasRule = [left, right].some((side) => isRule(side, site));
@@ -224,12 +229,12 @@ function mutateLogical(node: Node, site: MutationSite): Alternative[] {
   return candidates;
 }
 
-function mutateUnary(node: Node, site: MutationSite): Alternative[] {
+function mutateUnary(node: AstNode, site: MutationSite): Alternative[] {
   if (!["-", "!", "~"].includes(node["operator"]) || isRule(node, site)) return [];
   return [replacement("sign-left-out", node, code(node["argument"], site), site)];
 }
 
-function mutateUpdate(node: Node, site: MutationSite): Alternative[] {
+function mutateUpdate(node: AstNode, site: MutationSite): Alternative[] {
   const argument = code(node["argument"], site);
   const other = node["operator"] === "++" ? "--" : "++";
   const same = node["prefix"] ? `${other}${argument}` : `${argument}${other}`;
@@ -243,7 +248,7 @@ function mutateUpdate(node: Node, site: MutationSite): Alternative[] {
   return candidates;
 }
 
-function mutateAssignment(node: Node, site: MutationSite): Alternative[] {
+function mutateAssignment(node: AstNode, site: MutationSite): Alternative[] {
   return (ASSIGNMENTS[node["operator"]] ?? []).map((other) =>
     replacement("assignment", node, withOperator(node, other, site), site),
   );
@@ -258,8 +263,8 @@ const OPPOSITE_FUNCTIONS: Readonly<Record<string, string>> = {
 /** Methods that change the order of a list. */
 const ORDERING = ["sort", "toSorted", "reverse", "toReversed"];
 
-function mutateCall(node: Node, site: MutationSite): Alternative[] {
-  const { callee, arguments: args } = node as unknown as { callee: Node; arguments: Node[] };
+function mutateCall(node: AstNode, site: MutationSite): Alternative[] {
+  const { callee, arguments: args } = node as unknown as { callee: AstNode; arguments: AstNode[] };
   const name = code(callee, site);
   const list = args.map((argument) => code(argument, site));
   const candidates: Alternative[] = [];
@@ -280,7 +285,7 @@ function mutateCall(node: Node, site: MutationSite): Alternative[] {
   }
   if (name.startsWith("Math.") && name !== "Math.imul") return candidates;
   for (let i = 0; i + 1 < args.length; i++) {
-    const [a, b] = [args[i] as Node, args[i + 1] as Node];
+    const [a, b] = [args[i] as AstNode, args[i + 1] as AstNode];
     if (!isSameType(callee, i, site) || list[i] === list[i + 1]) continue;
     if ([a, b].some((argument) => isNamedConstant(argument) || unwrap(argument).type === "Literal"))
       continue;
@@ -294,17 +299,17 @@ function mutateCall(node: Node, site: MutationSite): Alternative[] {
 }
 
 /** Whether arguments `i` and `i + 1` have the same type in every function of this name. */
-function isSameType(callee: Node, i: number, { signatures }: MutationSite): boolean {
+function isSameType(callee: AstNode, i: number, { signatures }: MutationSite): boolean {
   const known = signatures.get(nameOf(callee) ?? "")?.filter(({ length }) => length > i + 1) ?? [];
   return known.length > 0 && known.every((types) => types[i] !== null && types[i] === types[i + 1]);
 }
 
 /** Whether it is a named constant, such as `message.ACK` or `HI`. Swapping such arguments isn't a plausible mistake. */
-function isNamedConstant(node: Node): boolean {
+function isNamedConstant(node: AstNode): boolean {
   return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
 
-function mutateLiteral(node: Node, site: MutationSite): Alternative[] {
+function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {
   const { value, raw } = node;
   const parent = site.ancestors.at(-1);
   const isInitial = /^Property/.test(parent?.type ?? "") || isConstant(site);
@@ -333,7 +338,7 @@ function isConstant({ ancestors: [first, ...others] }: MutationSite): boolean {
 }
 
 /** Whether the value is read here, not called, assigned or declared. */
-function isRead(node: Node, { ancestors }: MutationSite): boolean {
+function isRead(node: AstNode, { ancestors }: MutationSite): boolean {
   const parent = ancestors.at(-1);
   switch (parent?.type) {
     case "BinaryExpression":
@@ -356,7 +361,7 @@ function isRead(node: Node, { ancestors }: MutationSite): boolean {
   }
 }
 
-function mutateField(node: Node, site: MutationSite): Alternative[] {
+function mutateField(node: AstNode, site: MutationSite): Alternative[] {
   const name = ownField(node);
   if (name === null) return [];
   return similarNames(name, site.fields).map((other) => ({
@@ -366,7 +371,7 @@ function mutateField(node: Node, site: MutationSite): Alternative[] {
   }));
 }
 
-function mutateParameter(node: Node, site: MutationSite): Alternative[] {
+function mutateParameter(node: AstNode, site: MutationSite): Alternative[] {
   return similarNames(node["name"], site.parameters).map((other) => ({
     mutator: "other-parameter",
     text: other,

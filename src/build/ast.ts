@@ -1,7 +1,7 @@
 import { parseSync } from "rolldown/utils";
 
 /** A node of a parsed source (ESTree with TypeScript's types). The offsets are positions in the text. */
-export interface Node {
+export interface AstNode {
   readonly type: string;
   readonly start: number;
   readonly end: number;
@@ -11,8 +11,8 @@ export interface Node {
 
 export interface Source {
   readonly text: string;
-  readonly program: Node;
-  readonly comments: readonly Node[];
+  readonly program: AstNode;
+  readonly comments: readonly AstNode[];
 }
 
 /** Throws an Error that names the file if it can't be parsed. */
@@ -21,12 +21,12 @@ export function parse(path: string, text: string): Source {
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]?.message}`);
   return {
     text,
-    program: program as unknown as Node,
-    comments: comments as unknown as readonly Node[],
+    program: program as unknown as AstNode,
+    comments: comments as unknown as readonly AstNode[],
   };
 }
 
-function isNode(value: unknown): value is Node {
+function isNode(value: unknown): value is AstNode {
   return typeof value === "object" && value !== null && "type" in value && "start" in value;
 }
 
@@ -34,36 +34,36 @@ function isNode(value: unknown): value is Node {
 const TYPE_WRAPPERS = ["TSAsExpression", "TSNonNullExpression", "TSSatisfiesExpression"];
 
 /** The child nodes that contain code to run, in the order of the text. */
-export function children(node: Node): Node[] {
+export function children(node: AstNode): AstNode[] {
   const parts = Object.values(node)
     .flatMap((value) => (Array.isArray(value) ? value : [value]))
     .filter(isNode)
     .filter(({ type }) => !type.startsWith("TS") || TYPE_WRAPPERS.includes(type));
   parts.sort((a, b) => a.start - b.start);
   // In `{ a }`, key and value are at the same place.
-  return parts.filter((part, i) => i === 0 || part.start >= (parts[i - 1] as Node).end);
+  return parts.filter((part, i) => i === 0 || part.start >= (parts[i - 1] as AstNode).end);
 }
 
 /** Whether `is` holds for the node or one inside it. `shallow` skips inner functions. */
-export function some(node: Node, is: (node: Node) => boolean, shallow = false): boolean {
+export function some(node: AstNode, is: (node: AstNode) => boolean, shallow = false): boolean {
   if (is(node)) return true;
   return children(node).some(
     (child) => !(shallow && isFunction(child)) && some(child, is, shallow),
   );
 }
 
-export function isFunction({ type }: Node): boolean {
+export function isFunction({ type }: AstNode): boolean {
   return /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(type);
 }
 
 /** The expression without surrounding parentheses and type assertions. */
-export function unwrap(node: Node): Node {
+export function unwrap(node: AstNode): AstNode {
   const isWrapper = node.type === "ParenthesizedExpression" || TYPE_WRAPPERS.includes(node.type);
   return isWrapper ? unwrap(node["expression"]) : node;
 }
 
 /** `a` for `a`, `this.a` and `b.c.a`; null for other expressions. */
-export function nameOf(node: Node): string | null {
+export function nameOf(node: AstNode): string | null {
   const expression = unwrap(node);
   if (expression.type === "Identifier") return expression["name"];
   if (expression.type === "MemberExpression" && !expression["computed"]) {
@@ -73,25 +73,25 @@ export function nameOf(node: Node): string | null {
 }
 
 /** `a` for `this.a`; null for other expressions. */
-export function ownField(node: Node): string | null {
+export function ownField(node: AstNode): string | null {
   const isOwn = node.type === "MemberExpression" && node["object"].type === "ThisExpression";
   return isOwn ? nameOf(node) : null;
 }
 
 /** Whether a return, break, continue or throw may end the statement early. */
-export function mayExitEarly(statement: Node): boolean {
+export function mayExitEarly(statement: AstNode): boolean {
   const leaves = /^(Return|Break|Continue|Throw)Statement$/;
   return some(statement, ({ type }) => leaves.test(type), true);
 }
 
 /** The paths of a module's imports as written, without those that import only types. */
-export function importsOf({ program }: Source): string[] {
-  return (program["body"] as Node[]).flatMap((statement) => {
+export function listModuleImports({ program }: Source): string[] {
+  return (program["body"] as AstNode[]).flatMap((statement) => {
     if (!statement.type.startsWith("Import") && !statement.type.startsWith("Export")) return [];
-    const from: Node | null = statement["source"] ?? null;
+    const from: AstNode | null = statement["source"] ?? null;
     const kind = statement["importKind"] ?? statement["exportKind"];
-    const specifiers = (statement["specifiers"] ?? []) as Node[];
-    const isTyped = ({ importKind }: Node): boolean => importKind === "type";
+    const specifiers = (statement["specifiers"] ?? []) as AstNode[];
+    const isTyped = ({ importKind }: AstNode): boolean => importKind === "type";
     const isTypeOnly = kind === "type" || (specifiers.length > 0 && specifiers.every(isTyped));
     return from === null || isTypeOnly ? [] : [from["value"]];
   });

@@ -2,12 +2,12 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
 import { findLayoutBugs } from "../labs/mutations/layout_mutations.ts";
-import { differencesOf } from "../labs/mutations/mutation_columns.ts";
+import { deltaEncode } from "../labs/mutations/mutation_columns.ts";
 import { type MutationTable, parseMutationTable } from "../labs/parts/mutation_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import { REGISTRY } from "../labs/registry.ts";
-import { importsOf, parse, type Source } from "./ast.ts";
+import { listModuleImports, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import {
   type InstrumentationState,
@@ -36,7 +36,7 @@ const PUBLISHED_NAMES = "data/published_names.json";
 const PUBLISHED_IDS = "data/published_ids.json";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
-export const GENERATED = join(SRC, "labs/mutations/generated");
+export const GENERATED_FOLDER = join(SRC, "labs/mutations/generated");
 
 /** Modules that are copied unchanged, so that they import the instrumented ones: the lab's parameters and its run. */
 const ENTRIES = ["parameters.ts", "run.ts"];
@@ -50,7 +50,7 @@ export interface InstrumentedSources {
 
 /** Generates the instrumented simulations of all labs and the table of their rules, unless they are up to date. */
 export async function buildMutants(): Promise<void> {
-  const index = join(GENERATED, "index.js");
+  const index = join(GENERATED_FOLDER, "index.js");
   const tables = filesIn("data").filter((path) => /\/(changes|suites)\.json$/.test(path));
   const folders = [
     "src/base",
@@ -70,7 +70,7 @@ export async function buildMutants(): Promise<void> {
     const { mutations, modules: labModules } = await instrumentLab(lab);
     sites.set(lab, mutations);
     for (const [path, text] of labModules) modules.set(`${lab}/${path}`, text);
-    modules.set(`${lab}/classes.js`, classesModule(mutations, readTable(lab)));
+    modules.set(`${lab}/classes.js`, classesModule(mutations, readMutationTable(lab)));
   }
   const columns = [
     ...columnModules("ids", sites, idRow),
@@ -80,10 +80,10 @@ export async function buildMutants(): Promise<void> {
   for (const [path, text] of columns) modules.set(path, text);
   modules.set("rules.js", await rulesModule(labs));
   modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
-  for (const [path, text] of modules) writeWhole(join(GENERATED, path), text);
+  for (const [path, text] of modules) writeWhole(join(GENERATED_FOLDER, path), text);
   for (const path of filesIn("src/labs/mutations/generated")) {
     const file = join(ROOT, path);
-    if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
+    if (path.endsWith(".js") && !modules.has(relative(GENERATED_FOLDER, file))) rmSync(file);
   }
   stamp.write();
 }
@@ -100,7 +100,7 @@ layoutBugs: ${JSON.stringify(lab === undefined ? null : findLayoutBugs(lab))},
 }
 
 /** Reads the lab's mutation table, written by `node scripts/mutants/main.ts classify`; null if it doesn't exist. */
-export function readTable(lab: string): MutationTable | null {
+export function readMutationTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
@@ -214,7 +214,7 @@ export function modulesOf(
     visited.add(path);
     const source = parse(path, read(path));
     // The order numbers the mutations, and so breaks ties in reports. It must not depend on how imports are sorted.
-    const imported = importsOf(source)
+    const imported = listModuleImports(source)
       .map((to) => join(dirname(path), to))
       .sort((a, b) => (basename(a) < basename(b) ? -1 : 1));
     const importsFrom = (folder: string) => imported.filter((other) => dirname(other) === folder);
@@ -254,14 +254,14 @@ function redirectImports(
   path: string,
   copied: ReadonlySet<string>,
 ): string {
-  const here = dirname(join(GENERATED, lab, path));
+  const here = dirname(join(GENERATED_FOLDER, lab, path));
   return code.replace(/(from|import) "(SWITCH|\.[^"]+)"/g, (_, word: string, to: string) => {
     const wanted = join(dirname(path), to);
     const target =
       to === "SWITCH"
-        ? join(GENERATED, lab, "switch.js")
+        ? join(GENERATED_FOLDER, lab, "switch.js")
         : copied.has(wanted)
-          ? join(GENERATED, lab, outputOf(wanted))
+          ? join(GENERATED_FOLDER, lab, outputOf(wanted))
           : join(SRC, wanted);
     const specifier = relative(here, target);
     return `${word} "${specifier.startsWith(".") ? specifier : `./${specifier}`}"`;
@@ -270,7 +270,7 @@ function redirectImports(
 
 /** Generates code for an array indexed by mutation number. It is delta-encoded, because the values mostly increase. */
 function deltaEncoded(numbers: readonly number[]): string {
-  return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
+  return `sumsOf(${JSON.stringify(deltaEncode([0, ...numbers]))})`;
 }
 
 function numbersOf(
@@ -278,7 +278,7 @@ function numbersOf(
   flag: keyof InstrumentedMutation,
 ): string {
   const numbers = mutations.filter((mutation) => mutation[flag]).map(({ number }) => number);
-  return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
+  return `sumsOf(${JSON.stringify(deltaEncode(numbers))})`;
 }
 
 function switchModule({ mutations, regions, bodies }: InstrumentationState): string {

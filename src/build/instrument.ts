@@ -9,10 +9,10 @@ import {
   plausibilityRank,
 } from "./alternatives.ts";
 import {
+  type AstNode,
   children,
   isFunction,
   mayExitEarly,
-  type Node,
   nameOf,
   type Source,
   some,
@@ -111,7 +111,7 @@ const NO_TYPES: ReadonlyMap<string, string> = new Map();
 /** The types of parameters by function name; for a constructor, by class name. */
 export function signaturesOf({ program, text }: Source): [string, (string | null)[]][] {
   const signatures: [string, (string | null)[]][] = [];
-  const visit = (node: Node, className: string): void => {
+  const visit = (node: AstNode, className: string): void => {
     const name =
       node.type === "FunctionDeclaration"
         ? node["id"].name
@@ -119,8 +119,8 @@ export function signaturesOf({ program, text }: Source): [string, (string | null
           ? nameOf(node["key"])
           : null;
     if (name !== null) {
-      const made: Node = node.type === "MethodDefinition" ? node["value"] : node;
-      const types = (made["params"] as Node[]).map((parameter) => typeOf(parameter, text));
+      const made: AstNode = node.type === "MethodDefinition" ? node["value"] : node;
+      const types = (made["params"] as AstNode[]).map((parameter) => typeOf(parameter, text));
       signatures.push([name === "constructor" ? className : name, types]);
     }
     const inner = node.type === "ClassDeclaration" ? node["id"].name : className;
@@ -136,7 +136,7 @@ export function rulesOf({ program }: Source, name: string): string[] {
   some(program, (node) => {
     if (node.type !== "VariableDeclarator" || asPublished(node["id"].name ?? "") !== name)
       return false;
-    for (const property of unwrap(node["init"])["properties"] as Node[]) {
+    for (const property of unwrap(node["init"])["properties"] as AstNode[]) {
       if (typeof property["value"]?.value === "boolean")
         ruleNames.push(asPublished(property["key"].name));
     }
@@ -146,10 +146,10 @@ export function rulesOf({ program }: Source, name: string): string[] {
 }
 
 /** The type of a field or parameter, as declared or as its initial value shows; null if neither does. */
-function typeOf(node: Node, text: string): string | null {
+function typeOf(node: AstNode, text: string): string | null {
   const declared = node["typeAnnotation"] ?? node["left"]?.typeAnnotation ?? null;
   if (declared !== null) return text.slice(declared.start, declared.end).replace(/^:\s*/, "");
-  const first: Node | undefined = node["value"] ?? node["right"];
+  const first: AstNode | undefined = node["value"] ?? node["right"];
   const value = first && unwrap(first)["value"];
   if (typeof value === "number" || typeof value === "boolean") return typeof value;
   return first !== undefined && /^-?[A-Z_]+$/.test(asPublished(text.slice(first.start, first.end)))
@@ -162,9 +162,9 @@ export class Instrumenter {
   private readonly file: SimulationFile;
   private readonly source: Source;
   private readonly state: InstrumentationState;
-  private readonly ancestors: Node[] = [];
+  private readonly ancestors: AstNode[] = [];
   /** Additional alternatives that depend on an expression's position, such as being a condition. */
-  private readonly extra = new Map<Node, (place: MutationSite) => Alternative[]>();
+  private readonly extra = new Map<AstNode, (place: MutationSite) => Alternative[]>();
   private names: readonly string[] = [];
   private scope: Scope;
   private region: Region = EVERYWHERE;
@@ -182,7 +182,7 @@ export class Instrumenter {
 
   /** Returns the instrumented source. The caller must add an import of `$`. */
   run(): string {
-    const parts = (this.source.program["body"] as Node[]).map((statement) =>
+    const parts = (this.source.program["body"] as AstNode[]).map((statement) =>
       this.topLevel(statement),
     );
     return parts.join("\n");
@@ -190,9 +190,9 @@ export class Instrumenter {
 
   // Declarations
 
-  private topLevel(statement: Node): string {
+  private topLevel(statement: AstNode): string {
     const isExported = statement.type === "ExportNamedDeclaration";
-    const declared: Node = (isExported ? statement["declaration"] : null) ?? statement;
+    const declared: AstNode = (isExported ? statement["declaration"] : null) ?? statement;
     if (declared.type === "VariableDeclaration") {
       return (isExported ? "export " : "") + this.constants(declared);
     }
@@ -201,10 +201,10 @@ export class Instrumenter {
   }
 
   /** Wraps constants that have mutations in a function, which recomputes them when a mutation is switched. */
-  private constants(declaration: Node): string {
+  private constants(declaration: AstNode): string {
     const before = this.state.mutations.length;
     this.inConstant = true;
-    const made = (declaration["declarations"] as Node[]).map((declarator) =>
+    const made = (declaration["declarations"] as AstNode[]).map((declarator) =>
       this.inScope(declarator["id"].name, declaration, () => ({
         name: declarator["id"].name as string,
         value: this.within(declarator, () => this.emit(declarator["init"])),
@@ -220,7 +220,7 @@ export class Instrumenter {
   /** Writes code inside a function, class or constant with the name `declaredName`. */
   private inScope<T>(
     declaredName: string,
-    node: Node,
+    node: AstNode,
     write: () => T,
     change: Partial<Scope> = {},
   ): T {
@@ -239,10 +239,10 @@ export class Instrumenter {
     return written;
   }
 
-  private sectionOf(name: string, node: Node): string | null {
+  private sectionOf(name: string, node: AstNode): string | null {
     const { program } = this.source;
     // Comments above the first declaration apply to the whole module.
-    const first = (program["body"] as Node[]).find(({ type }) => type !== "ImportDeclaration");
+    const first = (program["body"] as AstNode[]).find(({ type }) => type !== "ImportDeclaration");
     const head = this.source.comments.filter(
       ({ end }) => this.names.length === 1 && end <= (first?.start ?? 0),
     );
@@ -263,14 +263,14 @@ export class Instrumenter {
 
   // Nodes
 
-  private within<T>(node: Node, write: () => T): T {
+  private within<T>(node: AstNode, write: () => T): T {
     this.ancestors.push(node);
     const written = write();
     this.ancestors.pop();
     return written;
   }
 
-  private slice({ start, end }: Pick<Node, "start" | "end">): string {
+  private slice({ start, end }: Pick<AstNode, "start" | "end">): string {
     return this.source.text.slice(start, end);
   }
 
@@ -285,7 +285,7 @@ export class Instrumenter {
     };
   }
 
-  private emit(node: Node): string {
+  private emit(node: AstNode): string {
     if (/^(Import|TS\w*Declaration)/.test(node.type)) return this.slice(node);
     const offers = this.canMutate()
       ? [...(this.extra.get(node)?.(this.place()) ?? []), ...alternatives(node, this.place())]
@@ -294,7 +294,7 @@ export class Instrumenter {
     return this.site(node, text, offers);
   }
 
-  private emitByType(node: Node): string {
+  private emitByType(node: AstNode): string {
     switch (node.type) {
       case "ClassDeclaration":
         return this.inScope(node["id"].name, node, () => this.emitChildren(node), {
@@ -344,13 +344,17 @@ export class Instrumenter {
   }
 
   /** The text of a node, with its children rewritten. */
-  private emitChildren(node: Node): string {
+  private emitChildren(node: AstNode): string {
     return this.rewriteParts(node, children(node), (child) =>
       isStatement(child) ? this.statement(child) : this.emit(child),
     );
   }
 
-  private rewriteParts(node: Node, parts: readonly Node[], write: (part: Node) => string): string {
+  private rewriteParts(
+    node: AstNode,
+    parts: readonly AstNode[],
+    write: (part: AstNode) => string,
+  ): string {
     let text = "";
     let at = node.start;
     for (const part of parts) {
@@ -370,7 +374,7 @@ export class Instrumenter {
 
   // Functions
 
-  private method(node: Node): string {
+  private method(node: AstNode): string {
     const key = nameOf(node["key"]) ?? "";
     const name = key === "constructor" ? (this.names.at(-1) as string) : key;
     return this.withMutatedCopy(() =>
@@ -389,9 +393,9 @@ export class Instrumenter {
     return text;
   }
 
-  private typesOfFields({ body }: Node): ReadonlyMap<string, string> {
+  private typesOfFields({ body }: AstNode): ReadonlyMap<string, string> {
     const types = new Map<string, string>();
-    for (const member of body.body as Node[]) {
+    for (const member of body.body as AstNode[]) {
       const name = member.type === "PropertyDefinition" ? nameOf(member["key"]) : null;
       const type = typeOf(member, this.source.text);
       if (name === null || type === null || this.state.beside.has(asPublished(name))) continue;
@@ -400,9 +404,9 @@ export class Instrumenter {
     return types;
   }
 
-  private parametersOf({ params }: Node): ReadonlyMap<string, string> {
+  private parametersOf({ params }: AstNode): ReadonlyMap<string, string> {
     const types = new Map<string, string>();
-    for (const parameter of params as Node[]) {
+    for (const parameter of params as AstNode[]) {
       const type = typeOf(parameter, this.source.text);
       const name: string | undefined = parameter["name"] ?? parameter["left"]?.name;
       if (name !== undefined && type !== null) types.set(name, type);
@@ -410,7 +414,7 @@ export class Instrumenter {
     return types;
   }
 
-  private arrow(node: Node): string {
+  private arrow(node: AstNode): string {
     const { body } = node;
     if (body.type === "BlockStatement") return this.emitChildren(node);
     return this.rewriteParts(node, children(node), (child) =>
@@ -419,9 +423,9 @@ export class Instrumenter {
   }
 
   /** Emits the statements of a block. A function body may also get a mutation that skips all of them. */
-  private body(node: Node): string {
+  private body(node: AstNode): string {
     const [around, owner] = [this.ancestors.at(-2), this.ancestors.at(-3)];
-    const statements = node["body"] as Node[];
+    const statements = node["body"] as AstNode[];
     if (around === undefined || !isFunction(around)) return this.statements(statements);
     const isConstructor = owner?.["kind"] === "constructor";
     const isEmptied = !isConstructor && this.mayBeEmptied(around, statements);
@@ -433,15 +437,15 @@ export class Instrumenter {
   }
 
   /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
-  private mutatedCopyOf(around: Node, owner: Node | undefined): MutatedCopy | null {
-    const names = (around["params"] as Node[]).map(
+  private mutatedCopyOf(around: AstNode, owner: AstNode | undefined): MutatedCopy | null {
+    const names = (around["params"] as AstNode[]).map(
       (parameter): string | undefined => parameter["name"] ?? parameter["left"]?.name,
     );
     if (around["generator"] || names.some((name) => name === undefined)) return null;
     const isMethod = owner?.type === "MethodDefinition";
     const name = `${nameOf(isMethod ? owner["key"] : around["id"])}$changed`;
     const kind = isMethod ? (owner["static"] ? "static " : "") : "function ";
-    const parameters = (around["params"] as Node[])
+    const parameters = (around["params"] as AstNode[])
       .map((parameter) => this.slice(parameter))
       .join();
     return {
@@ -456,7 +460,7 @@ export class Instrumenter {
    * mutated version becomes a separate function, because engines only inline short functions.
    */
   private emitBothVersions(
-    statements: readonly Node[],
+    statements: readonly AstNode[],
     write: () => string,
     copy: MutatedCopy | null,
   ): string {
@@ -475,8 +479,8 @@ export class Instrumenter {
     return `${unchanged}return ${copy.call};`;
   }
 
-  private mayBeEmptied(around: Node, statements: readonly Node[]): boolean {
-    const returnsValue = ({ type, argument }: Node): boolean =>
+  private mayBeEmptied(around: AstNode, statements: readonly AstNode[]): boolean {
+    const returnsValue = ({ type, argument }: AstNode): boolean =>
       type === "ReturnStatement" && argument !== null;
     if (around.type === "ArrowFunctionExpression" || statements.length === 0) return false;
     return !statements.some((statement) => some(statement, returnsValue, true));
@@ -485,7 +489,7 @@ export class Instrumenter {
   // Statements
 
   /** Writes statements in sequence. A statement that may leave early begins a new region after it. */
-  private statements(list: readonly Node[], emptied: Node | null = null): string {
+  private statements(list: readonly AstNode[], emptied: AstNode | null = null): string {
     const outer = this.region;
     const lines: string[] = [];
     let mark = 0;
@@ -503,7 +507,7 @@ export class Instrumenter {
       const next = list[i + 1];
       const exchanged = next === undefined ? null : this.exchange(statement, next);
       if (exchanged !== null)
-        lines.push(`if ($.s[${exchanged}] !== 0) { ${this.slice(next as Node)} }`);
+        lines.push(`if ($.s[${exchanged}] !== 0) { ${this.slice(next as AstNode)} }`);
       const text = this.statement(statement);
       lines.push(guard === null ? text : `if ($.s[${guard}] === 0) { ${text} }`);
       guard = exchanged;
@@ -517,7 +521,7 @@ export class Instrumenter {
     return lines.join("\n");
   }
 
-  private emptied(around: Node): string {
+  private emptied(around: AstNode): string {
     const number = this.register(around, {
       mutator: "function-emptied",
       text: "{}",
@@ -527,8 +531,8 @@ export class Instrumenter {
   }
 
   /** Adds a mutation that swaps two statements, if their order can matter. */
-  private exchange(first: Node, second: Node): number | null {
-    const movable = (statement: Node): boolean =>
+  private exchange(first: AstNode, second: AstNode): number | null {
+    const movable = (statement: AstNode): boolean =>
       /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
       !this.isBookkeeping(statement) &&
       !mayExitEarly(statement) &&
@@ -541,7 +545,7 @@ export class Instrumenter {
       string,
       string,
     ];
-    const loop = ({ type }: Node): string => (type === "ForOfStatement" ? "the loop over " : "");
+    const loop = ({ type }: AstNode): string => (type === "ForOfStatement" ? "the loop over " : "");
     const what = phrase([loop(second), ` comes before ${loop(first)}`, ""], b, a);
     if (loop(first) === loop(second) && what.code[0] === what.code[1]) return null;
     return this.register(second, {
@@ -552,21 +556,24 @@ export class Instrumenter {
   }
 
   /** Whether a statement has nothing to do with the rules of the simulation. */
-  private isBookkeeping(statement: Node): boolean {
+  private isBookkeeping(statement: AstNode): boolean {
     const { beside } = this.state;
-    const mentions = (node: Node): boolean =>
+    const mentions = (node: AstNode): boolean =>
       some(node, ({ type, name }) => type === "Identifier" && beside.has(asPublished(name)));
     switch (statement.type) {
       case "ThrowStatement":
         return true;
       case "BlockStatement":
-        return (statement["body"] as Node[]).every((child) => this.isBookkeeping(child));
+        return (statement["body"] as AstNode[]).every((child) => this.isBookkeeping(child));
       case "IfStatement": {
-        const { test, consequent, alternate } = statement as unknown as Record<string, Node | null>;
-        if (mentions(test as Node)) return true;
+        const { test, consequent, alternate } = statement as unknown as Record<
+          string,
+          AstNode | null
+        >;
+        if (mentions(test as AstNode)) return true;
         return (
-          this.isBookkeeping(consequent as Node) &&
-          (alternate === null || this.isBookkeeping(alternate as Node))
+          this.isBookkeeping(consequent as AstNode) &&
+          (alternate === null || this.isBookkeeping(alternate as AstNode))
         );
       }
       case "ForStatement":
@@ -578,7 +585,7 @@ export class Instrumenter {
     }
   }
 
-  private statement(node: Node): string {
+  private statement(node: AstNode): string {
     if (this.isBookkeeping(node)) return this.withoutMutations(() => this.emit(node));
     const canOmit =
       node.type === "ExpressionStatement" ||
@@ -595,38 +602,38 @@ export class Instrumenter {
   }
 
   /** Whether the statement has siblings. Omitting the only `return` in an `if` would duplicate a mutation of the condition. */
-  private hasSiblings(node: Node): boolean {
+  private hasSiblings(node: AstNode): boolean {
     const around = this.ancestors.at(-1);
-    const list: Node[] | undefined = around?.["body"] ?? around?.["consequent"];
+    const list: AstNode[] | undefined = around?.["body"] ?? around?.["consequent"];
     return Array.isArray(list) && list.length > 1 && list.includes(node);
   }
 
-  private ifStatement(node: Node): string {
+  private ifStatement(node: AstNode): string {
     const { test, consequent, alternate } = node;
     this.condition(test, false);
     const head = `if (${this.emit(test)}) {${this.branch(consequent)}}`;
     return alternate === null ? head : `${head} else {${this.branch(alternate)}}`;
   }
 
-  private branch(node: Node): string {
+  private branch(node: AstNode): string {
     if (node.type !== "BlockStatement") return this.statements([node]);
     return this.within(node, () => this.statements(node["body"]));
   }
 
-  private switchCase(node: Node): string {
+  private switchCase(node: AstNode): string {
     const head = node["test"] === null ? "default:" : `case ${this.emit(node["test"])}:`;
     return `${head} ${this.statements(node["consequent"])}`;
   }
 
-  private loop(node: Node): string {
+  private loop(node: AstNode): string {
     const { body } = node;
-    const test: Node | null = node["test"] ?? null;
+    const test: AstNode | null = node["test"] ?? null;
     if (test !== null) this.condition(test, true);
     const reversed = this.reversed(node);
     const fuel = "if (--$.f < 0) $.out();\n";
     const parts = [node["init"], node["right"], test, node["update"], body].filter(
       Boolean,
-    ) as Node[];
+    ) as AstNode[];
     parts.sort((a, b) => a.start - b.start);
     return this.rewriteParts(node, parts, (part) => {
       if (part === body) return `{${fuel}${this.branch(body)}}`;
@@ -641,9 +648,9 @@ export class Instrumenter {
 
   /** Adds a mutation that runs the loop backwards. Returns its number and a rewrite for each part of the loop header. */
   private reversed(
-    node: Node,
-  ): { number: number; parts: Map<Node, (text: string) => string> } | null {
-    const { init, test, update, right } = node as unknown as Record<string, Node | undefined>;
+    node: AstNode,
+  ): { number: number; parts: Map<AstNode, (text: string) => string> } | null {
+    const { init, test, update, right } = node as unknown as Record<string, AstNode | undefined>;
     const change = {
       mutator: "loop-backwards",
       text: "backwards",
@@ -654,7 +661,7 @@ export class Instrumenter {
       if (number === null) return null;
       return { number, parts: new Map([[right, () => `[...${this.slice(right)}].reverse()`]]) };
     }
-    const [declarator] = (init?.["declarations"] ?? []) as Node[];
+    const [declarator] = (init?.["declarations"] ?? []) as AstNode[];
     const isCount =
       init?.type === "VariableDeclaration" &&
       init["declarations"].length === 1 &&
@@ -672,7 +679,7 @@ export class Instrumenter {
       number,
       parts: new Map([
         [
-          init as Node,
+          init as AstNode,
           (text: string) => text.replace("=", () => `= $.s[${number}] !== 0 ? (${end}) - 1 :`),
         ],
         [test, () => `${name} >= (${first})`],
@@ -683,12 +690,12 @@ export class Instrumenter {
 
   // Expressions
 
-  private condition(test: Node, isLoop: boolean): void {
+  private condition(test: AstNode, isLoop: boolean): void {
     this.extra.set(unwrap(test), (place) => mutateCondition(unwrap(test), place, isLoop));
   }
 
   /** Writes an expression that isn't always evaluated. If something in it is changed, it gets a region of its own. */
-  private arm(node: Node): string {
+  private arm(node: AstNode): string {
     const outer = this.region;
     const armRegion: Region = { id: null };
     this.region = armRegion;
@@ -697,14 +704,14 @@ export class Instrumenter {
     return armRegion.id === null ? text : `($.c[${armRegion.id}] = 1, ${text})`;
   }
 
-  private construction(node: Node): string {
+  private construction(node: AstNode): string {
     const name = nameOf(node["callee"]) ?? "";
-    const args = node["arguments"] as Node[];
+    const args = node["arguments"] as AstNode[];
     if (!name.endsWith("Array") || args.length !== 1) return this.emitChildren(node);
-    return `$.array(${name}, ${this.emit(args[0] as Node)})`;
+    return `$.array(${name}, ${this.emit(args[0] as AstNode)})`;
   }
 
-  private site(node: Node, text: string, offers: readonly Alternative[]): string {
+  private site(node: AstNode, text: string, offers: readonly Alternative[]): string {
     const original = clean(this.slice(node));
     const seen = new Set([original]);
     const chosen: [number, string][] = [];
@@ -728,7 +735,7 @@ export class Instrumenter {
 
   /** Records a mutation and returns its number; null if mutations are disabled here. */
   private register(
-    node: Node,
+    node: AstNode,
     { mutator, text, what, values, negatesEquality = false }: Alternative,
   ): number | null {
     if (!this.canMutate()) return null;
@@ -768,7 +775,7 @@ export class Instrumenter {
   }
 
   /** Whether an expression or the one around it uses one of the names. */
-  private mentions(node: Node, names: readonly string[]): boolean {
+  private mentions(node: AstNode, names: readonly string[]): boolean {
     const around = this.ancestors.at(-1);
     const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
     return shown.some((subtree) =>
@@ -778,7 +785,7 @@ export class Instrumenter {
 
   /** Describes a mutation in terms of the specification's rules. */
   private ruleOf(
-    node: Node,
+    node: AstNode,
     where: string,
     words: Phrase,
     values: Alternative["values"],
@@ -816,7 +823,7 @@ export class Instrumenter {
   }
 
   /** The id is made from the function's name and the texts of the statement, the expression and its replacement. */
-  private idOf(node: Node, mutator: string, text: string): string {
+  private idOf(node: AstNode, mutator: string, text: string): string {
     const module = this.file.path.replace(/^.*\//, "").replace(/\.ts$/, "");
     const around = this.ancestors.findLast(isStatement) ?? node;
     const context = [headOf(around, this.source.text), this.slice(node), text]
@@ -830,17 +837,17 @@ export class Instrumenter {
   }
 }
 
-function isCallStatement({ type, expression }: Node): boolean {
+function isCallStatement({ type, expression }: AstNode): boolean {
   return type === "ExpressionStatement" && expression.type === "CallExpression";
 }
 
-function isStatement({ type }: Node): boolean {
+function isStatement({ type }: AstNode): boolean {
   return type.endsWith("Statement") || type === "VariableDeclaration";
 }
 
 /** The beginning of a statement, up to the statements inside it. */
-function headOf(node: Node, source: string): string {
-  const inner: Node | undefined =
+function headOf(node: AstNode, source: string): string {
+  const inner: AstNode | undefined =
     node["consequent"] ?? (isStatement(node) ? node["body"] : undefined);
   const head = source.slice(node.start, inner?.start ?? node.end);
   const text = inner === undefined ? head : head.replace(/^for \((const|let) (.*)\)\s*$/s, "$2");

@@ -1,6 +1,6 @@
 /** Renders the manual's code blocks, and marks the parts that a copy button copies. */
 
-import { escapeHtml } from "./markup.ts";
+import { escapeMarkup } from "./markup.ts";
 
 /** Blocks in these languages are commands or files with no output mixed in, so they are copied whole. */
 const INPUT_LANGUAGES = new Set(["sh", "bash", "yaml", "toml", "js", "ts", "go"]);
@@ -16,20 +16,20 @@ export function renderCodeBlock(text: string, language = ""): string {
   }
   return INPUT_LANGUAGES.has(language)
     ? `<div class="snippet"><pre><code>${markInput(text)}</code></pre></div>\n`
-    : `<pre><code>${escapeHtml(text)}</code></pre>\n`;
+    : `<pre><code>${escapeMarkup(text)}</code></pre>\n`;
 }
 
 function markInput(text: string): string {
-  return `<span data-copy>${escapeHtml(text)}</span>`;
+  return `<span data-copy>${escapeMarkup(text)}</span>`;
 }
 
 function renderTranscript(text: string): string {
   const prompt = text.search(/^\$ /m);
-  if (prompt < 0) return escapeHtml(text);
+  if (prompt < 0) return escapeMarkup(text);
   const start = prompt + "$ ".length;
   const end = start + measureCommand(text.slice(start));
   return (
-    escapeHtml(text.slice(0, start)) +
+    escapeMarkup(text.slice(0, start)) +
     markInput(text.slice(start, end)) +
     renderTranscript(text.slice(end))
   );

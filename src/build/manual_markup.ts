@@ -7,7 +7,7 @@ import type { RuleId } from "../labs/parts/rule_id.ts";
 import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
 import { renderCodeBlock } from "./manual_code.ts";
 import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
-import { escapeHtml } from "./markup.ts";
+import { escapeMarkup } from "./markup.ts";
 import { writtenRules } from "./specification_steps.ts";
 
 /** The oracle in the manual's commands, as the repository has them. */
@@ -79,7 +79,7 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
       codespan({ text }) {
         const isLong = text.split(" ").some((word) => word.length > MAX_UNBROKEN_LENGTH);
         // Browsers break a line after each hyphen of a flag.
-        const markup = escapeHtml(text).replace(/--[a-z]+/g, "<span>$&</span>");
+        const markup = escapeMarkup(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
       },
       link({ href, tokens }) {
@@ -88,7 +88,7 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
       image({ href, text }) {
         const address = targets.addresses.get(join(folder, href));
         if (address === undefined) throw new Error(`${file}: the picture ${href} isn't served`);
-        return `<img src="${address}" alt="${escapeHtml(text)}">`;
+        return `<img src="${address}" alt="${escapeMarkup(text)}">`;
       },
       html: ({ text }) => (text.startsWith("<!--") ? "" : text),
     },
@@ -146,7 +146,7 @@ function isTableOfContents(token: Token): boolean {
 /** Renders a link. `folder` contains the linking document, and is the base for relative paths. */
 function linkOf(href: string, markup: string, folder: string, targets: LinkTargets): string {
   const [path = "", anchor] = href.split("#");
-  if (/^https?:/.test(path)) return `<a href="${escapeHtml(href)}">${markup}</a>`;
+  if (/^https?:/.test(path)) return `<a href="${escapeMarkup(href)}">${markup}</a>`;
   const file = join(folder, path);
   const address = path === "" ? "" : targets.addresses.get(file);
   // Folders of programs aren't served, but they are in the package.
@@ -157,6 +157,7 @@ function linkOf(href: string, markup: string, folder: string, targets: LinkTarge
   const bug = targets.labs
     .flatMap((lab) => lab.bugs.map((bug) => ({ ...bug, anchor: `${lab.id}-${bug.id}` })))
     .find((candidate) => candidate.anchor === anchor);
-  const mark = bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeHtml(bug.title)}"`;
+  const mark =
+    bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeMarkup(bug.title)}"`;
   return `<a href="${address}${anchor === undefined ? "" : `#${anchor}`}"${mark}>${markup}</a>`;
 }

@@ -9,7 +9,7 @@ const NON_ATTRIBUTE_PROPS = new Set(["children", "key", "ref"]);
 export function markupOf(node: ComponentChildren): string {
   if (node === null || node === undefined || typeof node === "boolean") return "";
   if (Array.isArray(node)) return node.map(markupOf).join("");
-  if (typeof node !== "object") return escapeHtml(String(node));
+  if (typeof node !== "object") return escapeMarkup(String(node));
   const { type, props } = node as VNode<Readonly<Record<string, unknown>>>;
   const children = props["children"] as ComponentChildren;
   if (typeof type === "function") {
@@ -22,7 +22,7 @@ export function markupOf(node: ComponentChildren): string {
 
 /** HTML marks the selected option itself, not the `select` element. */
 function selectOf({ value, ...props }: Readonly<Record<string, unknown>>, options: string): string {
-  const chosen = `<option value="${escapeHtml(String(value))}"`;
+  const chosen = `<option value="${escapeMarkup(String(value))}"`;
   return `<select${attributesOf(props)}>${options.replace(chosen, `${chosen} selected`)}</select>`;
 }
 
@@ -31,12 +31,12 @@ function attributesOf(props: Readonly<Record<string, unknown>>): string {
     .map(([name, value]) => {
       if (NON_ATTRIBUTE_PROPS.has(name) || typeof value === "function") return "";
       if (value === false || value === null || value === undefined) return "";
-      return value === true ? ` ${name}` : ` ${name}="${escapeHtml(String(value))}"`;
+      return value === true ? ` ${name}` : ` ${name}="${escapeMarkup(String(value))}"`;
     })
     .join("");
 }
 
-export function escapeHtml(text: string): string {
+export function escapeMarkup(text: string): string {
   return text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")

@@ -1,4 +1,4 @@
-import { children, isFunction, type Node, nameOf, parse } from "./ast.ts";
+import { type AstNode, children, isFunction, nameOf, parse } from "./ast.ts";
 
 /**
  * Keeps mutation ids and descriptions stable. Both quote code and users store them, so they omit comments and use the names that the
@@ -21,7 +21,7 @@ const COMMENT = String.raw`\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*`;
 const STRING = String.raw`"[^"\n]*"`;
 
 /** The names that a module declares, as they were published. */
-export function namesOf(program: Node): ModuleNames {
+export function namesOf(program: AstNode): ModuleNames {
   const locals = functionsIn(program).map(([name, node]) => [name, localNames(node)] as const);
   const lists = [[SHARED, sharedNames(program)] as const, ...locals];
   return Object.fromEntries(
@@ -32,11 +32,11 @@ export function namesOf(program: Node): ModuleNames {
 }
 
 /** The constants, functions, types and members of a module. Other modules may use them. */
-export function sharedNames(node: Node): string[] {
+export function sharedNames(node: AstNode): string[] {
   const declaredName: string | undefined = DECLARING.test(node.type)
     ? (node["id"] ?? node["key"])?.name
     : undefined;
-  const inner: Node[] =
+  const inner: AstNode[] =
     node["declaration"]?.type === "TSInterfaceDeclaration"
       ? node["declaration"].body.body
       : children(node);
@@ -47,23 +47,23 @@ export function sharedNames(node: Node): string[] {
 }
 
 /** The outermost functions, by names such as `Node.propose`. */
-export function functionsIn(node: Node, path: readonly string[] = []): [string, Node][] {
-  const named: Node | null | undefined = node["id"] ?? node["key"];
+export function functionsIn(node: AstNode, path: readonly string[] = []): [string, AstNode][] {
+  const named: AstNode | null | undefined = node["id"] ?? node["key"];
   const names = named ? [...path, asPublished(nameOf(named) ?? "")] : path;
   if (isFunction(node)) return [[names.join("."), node]];
   return children(node).flatMap((child) => functionsIn(child, names));
 }
 
 /** The parameters and variables of a function, and of those inside it. */
-export function localNames(node: Node): string[] {
-  const patterns: Node[] =
+export function localNames(node: AstNode): string[] {
+  const patterns: AstNode[] =
     node.type === "VariableDeclarator" ? [node["id"]] : (node["params"] ?? []);
   return [...patterns.flatMap(boundNames), ...children(node).flatMap(localNames)];
 }
 
-function boundNames(pattern: Node): string[] {
+function boundNames(pattern: AstNode): string[] {
   if (pattern.type === "Identifier") return [pattern["name"]];
-  const part: Node | undefined = pattern["left"] ?? pattern["value"];
+  const part: AstNode | undefined = pattern["left"] ?? pattern["value"];
   return (part ? [part] : children(pattern)).flatMap(boundNames);
 }
 
@@ -85,7 +85,7 @@ export function renamingsOf(listed: readonly string[], declared: readonly string
 }
 
 /** The renames that apply to all modules of a simulation. Skips a new name that another module has published, as it is ambiguous. */
-export function sharedRenamings(modules: readonly (readonly [Node, ModuleNames])[]): Renamings {
+export function sharedRenamings(modules: readonly (readonly [AstNode, ModuleNames])[]): Renamings {
   const taken = new Set(modules.flatMap(([, listed]) => wordsOf(listed[SHARED])));
   const all = modules.flatMap(([program, listed]) => [
     ...renamingsOf(wordsOf(listed[SHARED]), sharedNames(program)),
@@ -117,10 +117,14 @@ export function withBothNames(
 export function withLocals(
   path: string,
   text: string,
-  renamer: (name: string, node: Node) => (variable: string) => string,
+  renamer: (name: string, node: AstNode) => (variable: string) => string,
 ): string {
   let [written, at] = ["", 0];
-  const visit = (node: Node, rename: (variable: string) => string, isShorthand = false): void => {
+  const visit = (
+    node: AstNode,
+    rename: (variable: string) => string,
+    isShorthand = false,
+  ): void => {
     if (node.type === "Identifier") {
       const [name, other] = [node["name"] as string, rename(node["name"])];
       if (other === name) return;

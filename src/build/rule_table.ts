@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Marked } from "marked";
-import type { Rule, RuleSteps, Step } from "../labs/parts/rule_steps.ts";
+import type { Rule, RuleStep, RuleSteps } from "../labs/parts/rule_steps.ts";
 import { type WrittenRule, type WrittenStep, writtenRules } from "./specification_steps.ts";
 
 const FOLDER = join(import.meta.dirname, "../../docs/specification");
@@ -81,7 +81,7 @@ function stepOf(
   { id, text: markdown, parent, isCode }: WrittenStep,
   procedures: readonly WrittenRule[],
   fields: readonly string[],
-): Step {
+): RuleStep {
   const text = markdown
     .replace(BUG_LINK, "")
     .replace(/\[([^\]]+)\]\([^)]*\)/g, "$1")

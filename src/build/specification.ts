@@ -1,4 +1,4 @@
-import type { Node, Source } from "./ast.ts";
+import type { AstNode, Source } from "./ast.ts";
 import { snake } from "./wording.ts";
 
 interface Page {
@@ -100,7 +100,7 @@ function headingBefore({ name, text }: Page, offset: number): string {
 }
 
 /** The comments directly before a node, or before its `export`. */
-export function commentsBefore(source: Source, { start }: Pick<Node, "start">): string[] {
+export function commentsBefore(source: Source, { start }: Pick<AstNode, "start">): string[] {
   const { comments, text } = source;
   const last = comments.findLast(({ end }) => end <= start);
   if (last === undefined || !/^\s*(export\s+)?$/.test(text.slice(last.end, start))) return [];

@@ -1,6 +1,6 @@
 import type { Token, Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
-import { escapeHtml } from "./markup.ts";
+import { escapeMarkup } from "./markup.ts";
 
 /** A step of a rule, as written in the specification. */
 export interface WrittenStep {
@@ -78,7 +78,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
       const id = add(labelOf(block.text), block.text, prependTo(block.tokens));
       if (INTRODUCES_BLOCK.test(block.text.trimEnd())) parent = id;
     } else if (block.type === "code") {
-      let markup = `<pre><code>${escapeHtml(block.text)}\n</code></pre>\n`;
+      let markup = `<pre><code>${escapeMarkup(block.text)}\n</code></pre>\n`;
       add(undefined, block.text.replace(/^(?=.)/gm, "    "), (text) => {
         markup = text + markup;
         Object.assign(block, { type: "html", text: markup });

@@ -1,6 +1,6 @@
 import type { ClassColumns, IdColumn, TextColumn } from "../labs/mutations/generated/index.js";
-import { differencesOf, joinSentence, splitSentence } from "../labs/mutations/mutation_columns.ts";
-import { keyOf, type MutationTable } from "../labs/parts/mutation_table.ts";
+import { deltaEncode, joinSentence, splitSentence } from "../labs/mutations/mutation_columns.ts";
+import { type MutationTable, mutationKey } from "../labs/parts/mutation_table.ts";
 import type { InstrumentedMutation } from "./instrument.ts";
 
 /** Generates the modules with each mutation's metadata, in the format of src/labs/mutations/mutation_columns.ts. */
@@ -69,7 +69,7 @@ export function classesModule(
   mutations: readonly InstrumentedMutation[],
   table: MutationTable | null,
 ): string {
-  const numbers = new Map(mutations.map(({ id, number }) => [keyOf(id), number]));
+  const numbers = new Map(mutations.map(({ id, number }) => [mutationKey(id), number]));
   const { scenarios = [], classes = [], unseen = [], broken = [] } = table ?? {};
   const known = classes
     .map((mutationClass) => ({
@@ -87,7 +87,7 @@ export function classesModule(
   const columns: ClassColumns = {
     scenarios,
     sizes: members.map(({ length }) => length),
-    members: differencesOf(members.flat()),
+    members: deltaEncode(members.flat()),
     outcomes: known.map(({ outcomes }) => outcomes).join(""),
     bugs: Object.fromEntries(known.flatMap(({ bugs }, i) => (bugs.length > 0 ? [[i, bugs]] : []))),
   };

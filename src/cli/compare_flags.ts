@@ -5,7 +5,7 @@ import {
   type OptionFile,
   optionsFrom,
 } from "../engine/files/compare_options.ts";
-import { readText } from "./files.ts";
+import { readTextFile } from "./files.ts";
 import type { CommandLine } from "./options.ts";
 import { protectInput } from "./output_files/check_files.ts";
 
@@ -28,9 +28,12 @@ function optionFile(line: CommandLine, option: string, name: string, expected: s
       .find((candidate) => existsSync(candidate));
     if (importPath === undefined) return null;
     protectInput(line, importPath, `imported by ${from}`);
-    return { name: importPath, text: readText("the import", importPath, `expected ${expected}`) };
+    return {
+      name: importPath,
+      text: readTextFile("the import", importPath, `expected ${expected}`),
+    };
   };
-  return { name, text: readText(`--${option}`, name, `expected ${expected}`), open };
+  return { name, text: readTextFile(`--${option}`, name, `expected ${expected}`), open };
 }
 
 /** The folder of a file, and those above it. An import such as `/common/date` begins at the root of a collection. */

@@ -9,7 +9,7 @@ import { describeAlikeNames } from "../report/files/disambiguate.ts";
 import { labOfFiles } from "../report/files/files_report.ts";
 import {
   describeAgreeing,
-  describeLeftOut,
+  describeExcludedFiles,
   describeMatchingFolders,
   describePartlyEqual,
   findingOf,
@@ -43,7 +43,7 @@ export async function diffFolders(
     protectInput(line, join(a, names[0]), "one of the compared files");
     protectInput(line, join(b, names[1]), "one of the compared files");
   }
-  const notes = [...paired.notes, ...describeLeftOut(leftOut)];
+  const notes = [...paired.notes, ...describeExcludedFiles(leftOut)];
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
   const partly: PartlyEqual[] = [];

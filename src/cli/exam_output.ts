@@ -1,11 +1,11 @@
 import type { Exam, ProgramsExam } from "../report/exam/exam.ts";
-import { FORMATS } from "../report/formats/formats.ts";
+import { REPORT_FORMATS } from "../report/formats/formats.ts";
 import { HTML } from "../report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../report/formats/programs_formats.ts";
 import type { CommandLine } from "./options.ts";
 import { type TextRenderer, writeRendered } from "./output.ts";
 
-const EXAM_FORMATS = { ...FORMATS, html: HTML };
+const EXAM_FORMATS = { ...REPORT_FORMATS, html: HTML };
 
 /**
  * Writes an exam in every requested format. `text` renders the text format. `beginning` is the part of that text that

@@ -34,7 +34,9 @@ export function brokenRuleOf(
   return cause?.bug === null && isSame ? shown : broken;
 }
 
-export function firstEventOf(divergences: readonly RunDivergence[]): ExplainReport["first_event"] {
+export function findFirstWrongEvent(
+  divergences: readonly RunDivergence[],
+): ExplainReport["first_event"] {
   const divergence = divergences.find(({ section }) => section !== null);
   if (divergence === undefined) return null;
   const { sentence, section, lines, around } = divergence;

@@ -4,7 +4,7 @@ import type { Lab } from "../labs/lab.ts";
 import { readAutoLine } from "../labs/named_scenarios.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
-import { columnsOf } from "../labs/parts/suite_data.ts";
+import { sliceKills } from "../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
 import { catchUpFlagsOf, ownFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
@@ -35,7 +35,10 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   if (data === undefined) return known ?? null;
   const basic = data.basic.split(" ");
   const healRuns = (data.heal ?? []).map(readAutoLine);
-  const heal = { scenarios: healRuns, kills: columnsOf(data.heal_kills ?? {}, 0, healRuns.length) };
+  const heal = {
+    scenarios: healRuns,
+    kills: sliceKills(data.heal_kills ?? {}, 0, healRuns.length),
+  };
   const parts: [AutoPart, readonly SuiteScenario[]][] = [
     ["published", lab.scenarios],
     ["probes", data.probes.map(readAutoLine)],

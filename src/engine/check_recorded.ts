@@ -8,7 +8,12 @@ import { compareFiles } from "../files/diff/compare_files.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../files/diff/files_findings.ts";
 import { NothingCompared } from "../files/diff/format_diff.ts";
 import type { LayoutFile } from "../files/formats/kaitai/layout/read_layout.ts";
-import { type ExpectedDump, type ExpectedHash, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
+import {
+  type ExpectedHash,
+  expectedDumpSize,
+  ONLY_HASHES,
+  type ReferenceDump,
+} from "../labs/any_lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
@@ -37,7 +42,7 @@ export interface DumpSource {
 export async function checkRecorded(
   lab: RecordedLab,
   testCase: RecordedCase,
-  expected: ExpectedDump & { readonly name?: string },
+  expected: ReferenceDump & { readonly name?: string },
   dump: Uint8Array,
   source: DumpSource,
   reproduce: Report["reproduce"],
@@ -142,7 +147,7 @@ export function checkRecordedHash(
     parameters: {},
     after: expected.after ?? null,
     provenance: expected.provenance,
-    expected: { sha256: expected.sha256, size_bytes: sizeOf(expected) },
+    expected: { sha256: expected.sha256, size_bytes: expectedDumpSize(expected) },
     actual: { sha256, size_bytes: null },
     first_divergence: null,
     differences: null,

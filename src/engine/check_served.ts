@@ -1,6 +1,6 @@
 import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
-import type { ExpectedDump } from "../labs/any_lab.ts";
+import type { ReferenceDump } from "../labs/any_lab.ts";
 import { saveStateCommand, withDumpPath } from "../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
@@ -17,7 +17,7 @@ export interface ServedCase {
   readonly testCase: RecordedCase;
 }
 
-export function commandOf(testCase: RecordedCase): string {
+export function formatServedCommand(testCase: RecordedCase): string {
   const { input } = testCase;
   return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(testCase)}`.trimEnd();
 }
@@ -30,7 +30,7 @@ export function caseUrl({ origin, lab, testCase }: ServedCase, endpoint: string)
 /** Checks a dump or a hash, for the API and the web UI alike. Throws a LabFileError if the lab's options are invalid. */
 export async function checkServed(
   served: ServedCase,
-  expected: ExpectedDump,
+  expected: ReferenceDump,
   submission: Uint8Array | string,
   runContext?: RunContext,
 ): Promise<Report> {
@@ -57,7 +57,7 @@ export async function checkServed(
 
 function commandsFor(served: ServedCase): Report["reproduce"] {
   const { origin, lab, testCase } = served;
-  const command = commandOf(testCase);
+  const command = formatServedCommand(testCase);
   return {
     program: testCase.input
       ? `curl -fsS -o ${copyName(testCase.input)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > dump.bin`

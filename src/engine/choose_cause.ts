@@ -48,7 +48,7 @@ export type Divergences = Pick<
   "divergences" | "timer_fits" | "shorterRuns" | "hasEvents"
 >;
 
-export interface Cause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
+export interface ExamCause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
   /** Undefined if no diagnosis was attempted. */
   readonly diagnosis?: Diagnosis | null | undefined;
   readonly divergence?: RunDivergence | undefined;
@@ -66,7 +66,7 @@ export interface ScenarioOutcome {
 export function buildCauseFields(
   lab: Lab,
   cases: readonly Case[],
-  { diagnosis, divergence, isPublishedExam, ...otherFields }: Cause,
+  { diagnosis, divergence, isPublishedExam, ...otherFields }: ExamCause,
   isHealTested = false,
 ): Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">> {
   if (diagnosis === undefined) return otherFields;
@@ -86,7 +86,7 @@ export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],
   inquiry: Inquiry,
-): Promise<Cause> {
+): Promise<ExamCause> {
   const differing_runs = await inquiry.findDifferingRuns();
   if (differing_runs) return { differing_runs };
   if (inquiry.isOver()) return {};
@@ -114,7 +114,7 @@ async function searchCause(
   results: readonly ScenarioOutcome[],
   mayHaveOtherRules: boolean,
   inquiry: Inquiry,
-): Promise<Cause & { readonly hasEvents?: boolean }> {
+): Promise<ExamCause & { readonly hasEvents?: boolean }> {
   const { runContext, isUnexplained = false } = inquiry;
   const unbegun = await findUnbegunRun(inquiry.program, evidence.cases);
   if (unbegun !== null) return { diagnosis: null, divergence: unbegun };

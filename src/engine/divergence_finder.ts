@@ -34,7 +34,7 @@ import {
 } from "./program_probe.ts";
 import { endedInStep } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
-import { type FlagSettings, lacks, type Offers, withAnswer } from "./verdict/offers.ts";
+import { type FlagSettings, lacks, type Offers, withFlagResult } from "./verdict/offers.ts";
 import { searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 /** A run with its first wrong event, and the first step with a wrong digest. */
@@ -296,7 +296,7 @@ export class DivergenceFinder {
     const step = await run.firstWrongStep();
     if (firstEvent === "empty") return { ...run, event: null, step };
     if (firstEvent !== "none" || !this.probe.isPending?.())
-      this.offers = withAnswer(this.offers, "events", firstEvent === "none");
+      this.offers = withFlagResult(this.offers, "events", firstEvent === "none");
     if (firstEvent !== "none") return { ...run, event: firstEvent, step };
     return this.offers["events"] === "offered" ? null : { ...run, event: null, step };
   }

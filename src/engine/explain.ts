@@ -1,4 +1,4 @@
-import { type ExplainOptions, explain as findCauses } from "../diagnose/explain/explain.ts";
+import { type ExplainOptions, explainRunOutputs } from "../diagnose/explain/explain.ts";
 import type { Observation } from "../diagnose/explain/observations.ts";
 import type { Lab } from "../labs/lab.ts";
 import { computeVersions } from "../labs/version.ts";
@@ -13,7 +13,7 @@ export async function explain(
   origin: string | null = null,
 ): Promise<ExplainResponse> {
   return explainResponse(
-    await findCauses(lab, observations, options),
+    await explainRunOutputs(lab, observations, options),
     await computeVersions(lab),
     origin,
   );

@@ -1,5 +1,5 @@
 import type { RunContext } from "../base/run_context.ts";
-import type { Stage } from "../diagnose/check/check_submission.ts";
+import type { CheckStage } from "../diagnose/check/check_submission.ts";
 import { annotate } from "../dumps/layout/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
@@ -38,7 +38,7 @@ export class LocalChecker {
   async onHash(
     scenario: Scenario,
     sha256: string,
-    until: Stage,
+    until: CheckStage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
     return this.report(scenario, sha256, until, onPlace);
@@ -47,7 +47,7 @@ export class LocalChecker {
   async onDump(
     scenario: Scenario,
     dump: Uint8Array,
-    until: Stage,
+    until: CheckStage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
     return this.report(scenario, dump, until, onPlace);
@@ -78,7 +78,7 @@ export class LocalChecker {
   private async report(
     scenario: Scenario,
     actual: Uint8Array | string,
-    until: Stage,
+    until: CheckStage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
     const { assay, runContext, oracle } = this;

@@ -25,7 +25,7 @@ export interface ProgramProbe extends HashProbe {
 /** The first wrong event; null if there is none. `none`: the program has no event log. `empty`: a run without events can't tell. */
 export type FirstEvent = EventDifferenceDocument | "none" | "empty" | null;
 
-export function firstEventOf({ listing, first_difference }: EventsReport): FirstEvent {
+export function toFirstEvent({ listing, first_difference }: EventsReport): FirstEvent {
   if (listing.lines > 0) return first_difference;
   return first_difference === null ? "empty" : "none";
 }

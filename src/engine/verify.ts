@@ -1,10 +1,10 @@
 import type { RunContext } from "../base/run_context.ts";
 import {
+  type CheckStage,
   checkByIndex,
   checkSubmission,
   type Findings,
   runRemainingStages,
-  type Stage,
 } from "../diagnose/check/check_submission.ts";
 import {
   buildDumpSubmission,
@@ -25,7 +25,7 @@ export interface VerifyContext {
   /** Used to recognise a dump that was submitted to the wrong lab. */
   readonly registry: Registry;
   /** The last stage to run. By default, the full diagnosis. */
-  readonly until?: Stage;
+  readonly until?: CheckStage;
   /**
    * Detects a hash that was sent instead of the dump; returns null otherwise. Never set this when
    * checking a program's --dump output.

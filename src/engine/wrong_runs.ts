@@ -10,7 +10,7 @@ import type { Scenario } from "../labs/lab.ts";
 import type { Case, DigestsCheck } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
 import { showsWrongDump } from "./shared_property.ts";
-import { sizeOf } from "./shorter_runs/choose_runs.ts";
+import { scenarioSize } from "./shorter_runs/choose_runs.ts";
 import { verifyDigests } from "./verify_digests.ts";
 
 /** The failing runs in which to look for a first divergence. */
@@ -67,7 +67,7 @@ export function wrongRunOfCase(scenario: Scenario, result: Case): WrongRun {
   };
 }
 
-/** Limits the failing runs that an exam searches: their count, and their total {@link sizeOf} without the first. */
+/** Limits the failing runs that an exam searches: their count, and their total {@link scenarioSize} without the first. */
 const SEARCHED_RUNS = { count: 12, size: 20_000 };
 /** The same for the runs that follow if those leave a wrong timer unexplained. */
 export const TIMER_RUNS = { count: 12, size: 60_000 };
@@ -86,11 +86,11 @@ export function searchedRuns<Run extends WrongRun>(
       (a, b) =>
         Number(!a.hasWrongDigests) - Number(!b.hasWrongDigests) ||
         a.scenario.steps - b.scenario.steps ||
-        sizeOf(a.scenario) - sizeOf(b.scenario),
+        scenarioSize(a.scenario) - scenarioSize(b.scenario),
     )
     .slice(0, count)
     .filter(({ scenario }, i) => {
-      size += i === 0 ? 0 : sizeOf(scenario);
+      size += i === 0 ? 0 : scenarioSize(scenario);
       return size <= max.size;
     });
 }

@@ -10,7 +10,7 @@ import type { Provenance } from "./expected.ts";
  */
 export interface AnyLab<Case> {
   /** The expected dump of a case: the final dump, or the dump after step `after`. */
-  dumpOf(testCase: Case, after?: number | null): Promise<ExpectedDump>;
+  dumpOf(testCase: Case, after?: number | null): Promise<ReferenceDump>;
   /** The expected digest of each step; null if the lab has no digests for the case. */
   digestsOf(testCase: Case): Promise<DigestList | null>;
   /** Lists the fields of a dump with their values; null without a layout. */
@@ -20,7 +20,7 @@ export interface AnyLab<Case> {
 }
 
 /** An expected dump and its origin. */
-export interface ExpectedDump {
+export interface ReferenceDump {
   readonly dump: Uint8Array;
   readonly sha256: string;
   /** `recorded`: it is stored in the lab's folder. `reference`: the reference program has just written it. */
@@ -33,10 +33,10 @@ export interface ExpectedDump {
 
 /** An expected dump, or what a manifest says about one that hasn't been read. */
 export type ExpectedHash =
-  ExpectedDump | (Omit<ExpectedDump, "dump"> & { readonly size_bytes: number });
+  ReferenceDump | (Omit<ReferenceDump, "dump"> & { readonly size_bytes: number });
 
 /** null if only the hash is known. */
-export function sizeOf(expected: ExpectedHash): number | null {
+export function expectedDumpSize(expected: ExpectedHash): number | null {
   if (expected.isHash) return null;
   return "dump" in expected ? expected.dump.length : expected.size_bytes;
 }

@@ -28,7 +28,7 @@ export interface LabNames {
 }
 
 /** Spells a parameter's name in an error as the user typed it, for example as a flag. */
-export type FormatName = (name: string) => string;
+export type NameFormatter = (name: string) => string;
 
 /**
  * The parameters that `scenario=name` and `parameters` stand for together. Their values aren't validated yet. Throws a Problem if
@@ -38,7 +38,7 @@ export function expandScenario(
   lab: LabNames,
   name: string,
   parameters: ReadonlyMap<string, string>,
-  formatName: FormatName = (parameter) => parameter,
+  formatName: NameFormatter = (parameter) => parameter,
 ): Map<string, string> {
   const id = idInLab(lab, name);
   const scenario = lab.scenarios.find((candidate) => candidate.id === id);
@@ -61,7 +61,7 @@ export function expandScenario(
   return new Map([...Object.entries(scenario.parameters), ...parameters]);
 }
 
-function conflictProblem(names: readonly string[], formatName: FormatName): Problem {
+function conflictProblem(names: readonly string[], formatName: NameFormatter): Problem {
   const items = names.map((parameter) => ({
     parameter,
     detail: `${formatName(parameter)} can't be combined with ${formatName("scenario")}; expected one or the other`,

@@ -2,10 +2,10 @@ import { afterStep, offeredScenarios } from "./define.ts";
 import {
   describeNames,
   expandScenario,
-  type FormatName,
   LARGE,
   type LabNames,
   type NamedScenario,
+  type NameFormatter,
   SCENARIO_FLAG,
 } from "./expand_scenario.ts";
 import type { Lab, Scenario } from "./lab.ts";
@@ -77,7 +77,7 @@ export interface ScenarioInput {
 export async function resolveScenario(
   lab: Lab,
   input: ScenarioInput,
-  formatName?: FormatName,
+  formatName?: NameFormatter,
 ): Promise<Scenario> {
   const parameters = new Map(input.parameters);
   const name = input.scenario ?? parameters.get("scenario");

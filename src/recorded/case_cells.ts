@@ -1,5 +1,5 @@
 import type { FlagRow } from "../base/text/flag_table.ts";
-import type { Heading } from "../base/text/table_columns.ts";
+import type { TableHeading } from "../base/text/table_columns.ts";
 
 /** Says what the cells beside a case's flags mean. */
 
@@ -16,7 +16,7 @@ export interface CaseCells {
 const LIKE_A_HASH = /^[0-9a-f]{60,68}$/i;
 
 /** A cell's column says what it is. In a column without a title, its form does. */
-export function caseCellsOf({ written }: FlagRow, heading: Heading | null): CaseCells {
+export function caseCellsOf({ written }: FlagRow, heading: TableHeading | null): CaseCells {
   const cells = written.map(unquoted);
   const { titles = [], flags = 0, ...titled } = heading ?? { name: -1, hash: -1, size: -1 };
   const free = new Set([...cells.keys()].filter((at) => at !== flags && cells[at] !== ""));

@@ -106,7 +106,7 @@ export async function compareDigests(
  * Whether two programs seem to make digests in the same way, because some step agrees. If none does, either the states differ
  * from the first step on, or the digests can't be compared.
  */
-export function areComparable(
+export function areDigestsComparable(
   expected: DigestList,
   actual: DigestList,
   { first_step, agrees_again }: DigestComparison,

@@ -9,9 +9,9 @@ import {
 import { LayoutError, refuse } from "../files/formats/kaitai/layout/layout_error.ts";
 import {
   flagOf,
-  membersOf,
   readYaml,
-  textOf,
+  readYamlMap,
+  readYamlString,
   type YamlNode,
 } from "../files/formats/kaitai/layout/yaml_node.ts";
 import type { OutputTraits } from "./case_output.ts";
@@ -83,14 +83,14 @@ function readEntries(text: string): Entries {
     );
   }
   const root = readYaml(CONFIG_FILE, text);
-  const entries = membersOf(root, "the file");
+  const entries = readYamlMap(root, "the file");
   const version =
     entries.get("assay") ??
     refuse(root, `the version is missing; expected the line "assay: ${FORMAT}"`);
-  if (textOf(version, "assay") !== FORMAT) {
+  if (readYamlString(version, "assay") !== FORMAT) {
     refuse(
       version,
-      `assay is ${JSON.stringify(textOf(version, "assay"))}; expected ${FORMAT}. A newer Assay may read it`,
+      `assay is ${JSON.stringify(readYamlString(version, "assay"))}; expected ${FORMAT}. A newer Assay may read it`,
     );
   }
   for (const [key, node] of entries) {
@@ -154,7 +154,7 @@ function readPatternList(entries: Entries, key: string): FilePattern[] {
 function readOutput(entries: Entries): OutputTraits | undefined {
   const node = entries.get("output");
   if (node === undefined) return undefined;
-  const output = textOf(node, "output");
+  const output = readYamlString(node, "output");
   if (output === "dump") return {};
   if (output === "stdout") return { printsDump: true };
   if (output === "either") return { mayPrintHash: true, mayNeedDump: true };
@@ -187,7 +187,7 @@ function readRejectionCodes(entries: Entries): number[] | undefined {
 
 function readList(node: YamlNode, key: string): string[] {
   const items = node.kind === "list" ? node.items : [node];
-  return items.flatMap((item) => listItems(textOf(item, key))).map((item) => item.trim());
+  return items.flatMap((item) => listItems(readYamlString(item, key))).map((item) => item.trim());
 }
 
 function readOptions(entries: Entries): LabConfig["options"] {
@@ -202,13 +202,13 @@ function readOptions(entries: Entries): LabConfig["options"] {
     }
     if (kind === "flag") return flagOf(node, name, false);
     if (kind === "file") return readPath(node, name);
-    if (kind === "text") return textOf(node, name);
+    if (kind === "text") return readYamlString(node, name);
     return readList(node, name);
   }) as LabConfig["options"];
 }
 
 function readPath(node: YamlNode, key: string): string {
-  const path = textOf(node, key);
+  const path = readYamlString(node, key);
   if (/^([\\/]|~\/|[A-Za-z]:[\\/])/.test(path) || path.split(/[\\/]/).includes("..")) {
     refuse(
       node,

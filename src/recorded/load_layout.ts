@@ -12,7 +12,7 @@ import {
   readLayout,
   readLayoutInSlices,
 } from "../files/formats/kaitai/layout/read_layout.ts";
-import { readYaml, textOf } from "../files/formats/kaitai/layout/yaml_node.ts";
+import { readYaml, readYamlString } from "../files/formats/kaitai/layout/yaml_node.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** A lab's layout, and the texts of all its files. */
@@ -55,7 +55,7 @@ export async function loadLayout(files: LabFiles, named?: string): Promise<Loade
 function importsOf(file: string, text: string): string[] {
   if (text.length > LIMITS.layout_characters) return [];
   const imports = importsIn(readYaml(file, text));
-  return imports.map((importNode) => importedFile(textOf(importNode, "an import"), file));
+  return imports.map((importNode) => importedFile(readYamlString(importNode, "an import"), file));
 }
 
 /** `../common/unit` in `parts/a.ksy` is `common/unit.ksy`. A leading slash means the lab's folder. */

@@ -1,5 +1,5 @@
 import type { OptionFile } from "../files/diff/compare_options.ts";
-import { importsOf, ProtoError } from "../files/formats/binary/protobuf/proto_files.ts";
+import { listProtoImports, ProtoError } from "../files/formats/binary/protobuf/proto_files.ts";
 import { CONFIG_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** Reads a lab's .proto file, and those of its imports that are in the lab's folder. The parser reports missing ones. */
@@ -10,7 +10,7 @@ export async function loadProto(files: LabFiles, main: string): Promise<OptionFi
   try {
     // The loop also visits the files that it adds.
     for (const file of loaded.values()) {
-      for (const path of importsOf(file)) {
+      for (const path of listProtoImports(file)) {
         const imported = await findImport(files, path, file.name);
         if (imported !== null) loaded.set(imported.name, imported);
       }

@@ -1,5 +1,5 @@
 import type { FlagRow } from "../base/text/flag_table.ts";
-import { HAS_HASH, type Heading } from "../base/text/table_columns.ts";
+import { HAS_HASH, type TableHeading } from "../base/text/table_columns.ts";
 
 const HASH_ADVICE = "put just the 64 digits into a column with the title sha256";
 
@@ -23,7 +23,7 @@ export function unusedCellsOf(
 /** Names the column with a hash that wouldn't be checked; null if the row has none. */
 export function findUncheckedHash(
   { hashColumn }: UnusedCells,
-  heading: Heading | null,
+  heading: TableHeading | null,
 ): string | null {
   if (hashColumn === undefined) return null;
   return `${describeColumn(hashColumn, heading)} has a hash that wouldn't be checked; ${HASH_ADVICE}`;
@@ -32,7 +32,7 @@ export function findUncheckedHash(
 /** Warns once about each unused column, at the first line that fills it. */
 export function warnOfUnusedColumns(
   rows: readonly UnusedCells[],
-  heading: Heading | null,
+  heading: TableHeading | null,
   warn: (line: number, why: string) => void,
 ): void {
   const withHashes = new Set(rows.map(({ hashColumn }) => hashColumn));
@@ -48,7 +48,7 @@ export function warnOfUnusedColumns(
   }
 }
 
-function describeColumn(at: number, heading: Heading | null): string {
+function describeColumn(at: number, heading: TableHeading | null): string {
   const title = heading?.titles[at];
   return title ? `the column ${JSON.stringify(title)}` : `column ${at + 1}`;
 }

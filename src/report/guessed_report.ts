@@ -1,13 +1,13 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import type { HealedState } from "../diagnose/recognition/healed_state.ts";
-import { WRONG_STEP } from "./diagnosis/findings.ts";
-import { describeGuess, describeHealedState, type Guess } from "./runs/scenario_words.ts";
+import { WRONG_STEP_ID } from "./diagnosis/findings.ts";
+import { describeGuess, describeHealedState, type ScenarioGuess } from "./runs/scenario_words.ts";
 import type { FindingDocument, Report } from "./schema.ts";
 import { type Block, block } from "./words/block.ts";
 import { parameterOptions } from "./words/local_commands.ts";
 
 /** Marks a report whose scenario was recognised, and drops the findings that a wrong guess would give too. */
-export function withGuess(report: Report, guess: Guess | undefined): Report {
+export function withGuess(report: Report, guess: ScenarioGuess | undefined): Report {
   if (guess === undefined) return report;
   const guessed = { ...report, guess: { others: guess.others } };
   const { diagnosis } = report;
@@ -32,7 +32,7 @@ function buildHealedFinding(
   const atHeal = formatRequest(report, { scenario, ...healed.parameters });
   return {
     certainty: "likely",
-    bug: WRONG_STEP,
+    bug: WRONG_STEP_ID,
     with: null,
     kind: "transport",
     title,

@@ -92,7 +92,7 @@ export interface ProgramUnderTest extends RunSettings {
 type Options = Parameters<typeof parameterOptions>[0];
 
 /** The `assay NAME` command for a program in a built-in lab. `options` have quoted values, and `more` follows the program. */
-export function commandOf(
+export function formatAssayCommand(
   name: ProgramCommand,
   examined: ProgramUnderTest,
   options: Options,
@@ -105,7 +105,7 @@ export function commandOf(
 
 export function suggestExplain(examined: ProgramUnderTest, run: Options = []): SuggestedStep {
   const text = "Look for the cause, in a minute or two:";
-  return { text, command: commandOf("explain", examined, run) };
+  return { text, command: formatAssayCommand("explain", examined, run) };
 }
 
 export function examCommand(
@@ -114,7 +114,7 @@ export function examCommand(
   suite: string,
 ): string {
   const more = others.map((other) => ` ${quotedOption("program", other)}`).join("");
-  return commandOf("exam", { ...examined, program }, [], `${more} --suite ${suite}`);
+  return formatAssayCommand("exam", { ...examined, program }, [], `${more} --suite ${suite}`);
 }
 
 export function suggestFullExam(text: string, examined: ProgramUnderTest): SuggestedStep {
@@ -122,7 +122,7 @@ export function suggestFullExam(text: string, examined: ProgramUnderTest): Sugge
 }
 
 export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
-  const command = commandOf("random", examined, [], " --count 1000");
+  const command = formatAssayCommand("random", examined, [], " --count 1000");
   return {
     text: "Look for rare differences from Assay's specification in random scenarios:",
     command,

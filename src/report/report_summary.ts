@@ -7,7 +7,7 @@ import { describeMiscount } from "./diagnosis/entry_words.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
-import { describeLeftOut } from "./diagnosis/tried_words.ts";
+import { describeSkippedCandidates } from "./diagnosis/tried_words.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
@@ -174,7 +174,7 @@ export function describeUntried(diagnosis: DiagnosisDocument | null): string | u
   const isFound = diagnosis.findings.some(
     (finding) => isReproducing(finding) && finding.with === null,
   );
-  return isFound ? undefined : describeLeftOut(diagnosis);
+  return isFound ? undefined : describeSkippedCandidates(diagnosis);
 }
 
 /** Damage in transit and a mistake in writing can give the same bytes: without its zeros, a small integer looks narrower. */

@@ -1,19 +1,19 @@
 import { areEqual } from "../base/bytes.ts";
 import { releaseLarge } from "../base/memory.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
-import type { Diff, DiffOptions, OrderDifference } from "./difference.ts";
-import { ANY, type Step } from "./path.ts";
+import type { Diff, OrderDifference, TreeDiffOptions } from "./difference.ts";
+import { ANY, type PathStep } from "./path.ts";
 import {
   FULL_SCOPE,
   MEMBER_ORDER,
   memberOf,
-  type Scope,
   Selection,
+  type SelectionScope,
   THE_REST,
   VALUE_SPELLING,
 } from "./selection.ts";
 import { isWithinTolerance } from "./tolerance.ts";
-import { NONE, type Region, type Span, type Tree } from "./tree.ts";
+import { NO_NODE, type Region, type Span, type Tree } from "./tree.ts";
 import {
   elementAt,
   type ListSlice,
@@ -31,7 +31,12 @@ import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { isIncreasing, movedItems } from "./walk/pairing.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
-import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/tree_position.ts";
+import {
+  buildTreePath,
+  memberPosition,
+  PathPattern,
+  type TreePosition,
+} from "./walk/tree_position.ts";
 import { ValueComparer } from "./walk/values.ts";
 
 /** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
@@ -44,11 +49,11 @@ const LISTED_MOVES = 3;
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
 /** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
-export function diff(
+export function diffTrees(
   expected: Tree,
   actual: Tree,
   selection = new Selection(),
-  options: DiffOptions = {},
+  options: TreeDiffOptions = {},
 ): Work<Diff> {
   return new Differ(expected, actual, selection, options).run();
 }
@@ -58,7 +63,7 @@ interface NodePair {
   readonly expectedNode: number;
   readonly actualNode: number;
   readonly place: TreePosition;
-  readonly scope: Scope;
+  readonly scope: SelectionScope;
 }
 
 /** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
@@ -80,7 +85,7 @@ class Differ {
   private readonly selection: Selection;
   private readonly maxPaired: number;
   private readonly maxDepth: number;
-  private options: DiffOptions;
+  private options: TreeDiffOptions;
   private readonly counter: YieldCounter;
   private readonly bytes: EqualBytes;
   private readonly values: ValueComparer;
@@ -88,7 +93,7 @@ class Differ {
   private findings: FindingCollector;
   private trialBytesLeft: number;
 
-  constructor(expected: Tree, actual: Tree, selection: Selection, options: DiffOptions) {
+  constructor(expected: Tree, actual: Tree, selection: Selection, options: TreeDiffOptions) {
     this.expected = expected;
     this.actual = actual;
     this.selection = selection;
@@ -222,10 +227,17 @@ class Differ {
       );
   }
 
-  private *comparePacked(pair: NodePair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
+  private *comparePacked(
+    pair: NodePair,
+    packed: NonNullable<TreeDiffOptions["packed"]>,
+  ): Work<void> {
     const { expectedNode, actualNode, place, scope } = pair;
     // null if both unpack to the same bytes.
-    const inner = yield* packed({ nodes: [expectedNode, actualNode], path: pathOf(place), scope });
+    const inner = yield* packed({
+      nodes: [expectedNode, actualNode],
+      path: buildTreePath(place),
+      scope,
+    });
     const [expectedSpan, actualSpan] = [
       spanOf(this.expected, pair.expectedNode),
       spanOf(this.actual, pair.actualNode),
@@ -375,8 +387,8 @@ class Differ {
         above,
         depth: above.depth + 1,
         isElement: true,
-        expectedNode: i < 0 ? NONE : elementAt(inExpected, i),
-        actualNode: j < 0 ? NONE : elementAt(inActual, j),
+        expectedNode: i < 0 ? NO_NODE : elementAt(inExpected, i),
+        actualNode: j < 0 ? NO_NODE : elementAt(inActual, j),
         key,
         isTooLong,
         step,
@@ -387,7 +399,7 @@ class Differ {
       const step = () => stepTo(inActual, tally.row - inActual.from, key);
       const row = { ...above, kind, above, step };
       const place =
-        tally.column === null ? row : memberPosition(row, tally.column, noRepeat, NONE, NONE);
+        tally.column === null ? row : memberPosition(row, tally.column, noRepeat, NO_NODE, NO_NODE);
       this.findings.addTally(tally, place);
     }
     const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
@@ -516,12 +528,12 @@ class Differ {
     const { place, scope } = paired.locate(i, j);
     const finding: DiffFinding = {
       what: isMissing ? "missing" : "added",
-      expectedNode: isMissing ? node : NONE,
-      actualNode: isMissing ? NONE : node,
+      expectedNode: isMissing ? node : NO_NODE,
+      actualNode: isMissing ? NO_NODE : node,
       place,
       holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
       at,
-      beside: [lacks.parts[lacks.from + next - 1] ?? NONE, after ?? NONE],
+      beside: [lacks.parts[lacks.from + next - 1] ?? NO_NODE, after ?? NO_NODE],
     };
     const about = tree.about?.(node);
     if (mayBeAbsent(tree, node, scope)) {
@@ -532,7 +544,12 @@ class Differ {
     else this.compareWithZero(finding, tree, node);
   }
 
-  private compareWithEmpty(finding: DiffFinding, tree: Tree, list: number, scope: Scope): void {
+  private compareWithEmpty(
+    finding: DiffFinding,
+    tree: Tree,
+    list: number,
+    scope: SelectionScope,
+  ): void {
     const parts = Array.from(tree.parts(list));
     const scopeOf = (i: number) => scope.element(tree, list, i, parts[i] as number);
     if (!parts.every((part, i) => mayBeAbsent(tree, part, scopeOf(i)))) this.findings.add(finding);
@@ -670,7 +687,7 @@ class Differ {
     else this.findings.ignore(finding, "--ignore", finding.form);
   }
 
-  private ignore(finding: DiffFinding, reason: string, { leftOutBy }: Scope): void {
+  private ignore(finding: DiffFinding, reason: string, { leftOutBy }: SelectionScope): void {
     this.findings.ignore(finding, reason, /^--(ignore|only)$/.test(reason) ? leftOutBy : null);
   }
 
@@ -749,8 +766,8 @@ function pairedMembers(
   const locate = (i: number, j: number) => {
     const members = j < 0 ? expected : actual;
     const at = j < 0 ? i : j;
-    const expectedNode = i < 0 ? NONE : (expected.parts[i] as number);
-    const actualNode = j < 0 ? NONE : (actual.parts[j] as number);
+    const expectedNode = i < 0 ? NO_NODE : (expected.parts[i] as number);
+    const actualNode = j < 0 ? NO_NODE : (actual.parts[j] as number);
     const place = memberPosition(
       above,
       members.name(at),
@@ -765,16 +782,21 @@ function pairedMembers(
 }
 
 /** One index may be -1. */
-function scopeOfPair([expected, actual]: TwoLists, i: number, j: number, around: Scope): Scope {
+function scopeOfPair(
+  [expected, actual]: TwoLists,
+  i: number,
+  j: number,
+  around: SelectionScope,
+): SelectionScope {
   if (j < 0) return scopeAt(expected, i, around);
   const scope = scopeAt(actual, j, around);
   return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
 }
 
-function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): Step {
+function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): PathStep {
   // An ignored element need not have the key.
-  const part = key === null ? NONE : memberOf(tree, parts[from + i] as number, key);
-  if (key === null || part === NONE || tree.about?.(list).isNumbered)
+  const part = key === null ? NO_NODE : memberOf(tree, parts[from + i] as number, key);
+  if (key === null || part === NO_NODE || tree.about?.(list).isNumbered)
     return { index: tree.index?.(list, from + i) ?? from + i };
   const value = tree.show(part);
   return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };

@@ -1,6 +1,6 @@
 import type { Work, YieldCounter } from "../base/work.ts";
 import type { Path } from "./path.ts";
-import type { Scope } from "./selection.ts";
+import type { SelectionScope } from "./selection.ts";
 import type { Distance } from "./tolerance.ts";
 import type { Span } from "./tree.ts";
 import type { ListSize, TreePosition } from "./walk/tree_position.ts";
@@ -119,7 +119,7 @@ export interface Diff {
   readonly isTooDeep?: true;
   /** Whether a text would be within the tolerance, but for the spaces beside its numbers. */
   readonly hasOtherPadding?: true;
-  /** Whether `DiffOptions.each` missed some ignored differences. */
+  /** Whether `TreeDiffOptions.each` missed some ignored differences. */
   readonly hasSkippedEvents?: true;
 }
 
@@ -154,10 +154,10 @@ export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
 export interface PackedPair {
   readonly nodes: readonly [expected: number, actual: number];
   readonly path: Path;
-  readonly scope: Scope;
+  readonly scope: SelectionScope;
 }
 
-/** One occurrence of a difference, as passed to `DiffOptions.each`. It is only valid during that call. */
+/** One occurrence of a difference, as passed to `TreeDiffOptions.each`. It is only valid during that call. */
 export interface DiffEvent {
   readonly what: DifferenceKind;
   /** Nodes; NONE if the file lacks it. */
@@ -182,7 +182,7 @@ export interface DiffEvent {
   path(): Path;
 }
 
-export interface DiffOptions {
+export interface TreeDiffOptions {
   /** The maximum number of differences to list; LIMITS.listed_elements by default. */
   readonly listed?: number | undefined;
   /**

@@ -97,7 +97,7 @@ export function withReplacements(script: readonly Change[]): Change[] {
   for (const change of script) {
     const before = changes.at(-1);
     const kinds = [before?.kind, change.kind];
-    const touches = before && endOf(before) === change.expected_offset;
+    const touches = before && alignedRangeEnd(before) === change.expected_offset;
     if (touches && kinds.includes("inserted") && kinds.includes("removed")) {
       const both = new ChangeList(before.expected_offset, before.actual_offset);
       const removed = before.expected_size + change.expected_size;
@@ -109,7 +109,7 @@ export function withReplacements(script: readonly Change[]): Change[] {
 }
 
 /** The offset after the change in the expected dump. */
-export function endOf({ expected_offset, expected_size }: AlignedRange): number {
+export function alignedRangeEnd({ expected_offset, expected_size }: AlignedRange): number {
   return expected_offset + expected_size;
 }
 

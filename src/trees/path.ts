@@ -1,5 +1,5 @@
 /** One step from a node to a part of it. */
-export type Step =
+export type PathStep =
   /** `repeat` counts the earlier parts of the same name. */
   | { readonly name: string; readonly repeat?: number; readonly isFieldNumber?: true }
   | { readonly index: number }
@@ -24,7 +24,7 @@ export function entrySteps(text: string): KeyStep[] {
 }
 
 /** The step to a file's list of lines. Compare it by identity, because a member may be named `line` too. */
-export const ALL_LINES: Step = { name: "line" };
+export const ALL_LINES: PathStep = { name: "line" };
 
 /** Marks the first step of a path in a file that is read line by line. */
 export function asLinePath(path: Path): Path {
@@ -34,7 +34,7 @@ export function asLinePath(path: Path): Path {
 /** Every element of a list. */
 export const ANY = { any: true } as const;
 
-export type Path = readonly Step[];
+export type Path = readonly PathStep[];
 
 /** `units[2].hp`, `units[id=7]`, `units[]`, `["the wind"]`, `hp (2nd)`. Empty for the root. {@link readPath} reads it back. */
 export function pathText(path: Path): string {
@@ -47,11 +47,11 @@ export function wildcardPath(path: Path): Path {
 }
 
 /** Whether a step names one element, by its index or its key. */
-export function isSpecificElement(step: Step): boolean {
+export function isSpecificElement(step: PathStep): boolean {
   return "index" in step || "key" in step;
 }
 
-export function isSameStep(a: Step, b: Step): boolean {
+export function isSameStep(a: PathStep, b: PathStep): boolean {
   return stepText(a, true) === stepText(b, true);
 }
 
@@ -61,7 +61,7 @@ const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
 const PLAIN_VALUE = String.raw`${QUOTED}|[^\]"=][^\]"]*`;
 const IS_PLAIN_VALUE = new RegExp(`^(?:${PLAIN_VALUE})$`);
 
-function stepText(step: Step, isFirst: boolean): string {
+function stepText(step: PathStep, isFirst: boolean): string {
   if ("any" in step) return "[]";
   if ("index" in step) return `[${step.index}]`;
   if ("key" in step) {
@@ -91,7 +91,7 @@ const STEP = new RegExp(
 
 /** Returns null if the text is empty or isn't a valid path. */
 export function readPath(text: string): Path | null {
-  const steps: Step[] = [];
+  const steps: PathStep[] = [];
   for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
     const groups = STEP.exec(text)?.groups;
     if (groups === undefined) return null;

@@ -5,20 +5,20 @@ import {
   isSpecificElement,
   type KeyStep,
   type Path,
+  type PathStep,
   readPath,
-  type Step,
 } from "./path.ts";
 import type { Tolerance } from "./tolerance.ts";
-import { NONE, type Tree } from "./tree.ts";
+import { NO_NODE, type Tree } from "./tree.ts";
 
-/** A value of `--ignore` or `--only`. A format may replace the path from {@link ruleOf}, for example to select a column. */
-export interface Rule {
+/** A value of `--ignore` or `--only`. A format may replace the path from {@link parseSelectionRule}, for example to select a column. */
+export interface SelectionRule {
   readonly text: string;
   /** null if the rule selects no nodes. Its text may still name a kind of formatting difference. */
   readonly path: Path | null;
 }
 
-export function ruleOf(text: string): Rule {
+export function parseSelectionRule(text: string): SelectionRule {
   return { text, path: readPath(text) };
 }
 
@@ -29,39 +29,44 @@ export const MEMBER_ORDER = "member order";
 export const KEY_TYPES = "key types";
 
 /** A placeholder rule for everything that `--only` excludes. */
-export const THE_REST: Rule = { text: "the rest", path: null };
+export const THE_REST: SelectionRule = { text: "the rest", path: null };
 
 /** Whether a rule matches anything in an embedded file, whose content the outer tree can't see. */
-export type PackedFileMatcher = (rule: Rule, tree: Tree, node: number, scope: Scope) => boolean;
+export type PackedFileMatcher = (
+  rule: SelectionRule,
+  tree: Tree,
+  node: number,
+  scope: SelectionScope,
+) => boolean;
 
 /** Which parts of two files to compare, and with what tolerance. */
 export class Selection {
-  readonly ignored: readonly Rule[];
+  readonly ignored: readonly SelectionRule[];
   /** If not empty, only the paths of these rules are compared. */
-  readonly only: readonly Rule[];
+  readonly only: readonly SelectionRule[];
   readonly tolerance: Tolerance | null;
-  readonly root: Scope;
+  readonly root: SelectionScope;
 
   constructor(
-    ignored: readonly Rule[] = [],
-    only: readonly Rule[] = [],
+    ignored: readonly SelectionRule[] = [],
+    only: readonly SelectionRule[] = [],
     tolerance: Tolerance | null = null,
   ) {
     this.ignored = ignored;
     this.only = only;
     this.tolerance = tolerance;
-    const activate = (rules: readonly Rule[]) =>
+    const activate = (rules: readonly SelectionRule[]) =>
       rules.flatMap((rule) => (rule.path === null ? [] : [{ rule, rest: rule.path }]));
     this.root = scopeOf(activate(ignored), activate(only), only.length > 0);
   }
 
   /** The same selection with other rules. Formats use it, so that no other option gets lost on its way to the differ. */
-  withRules(ignored: readonly Rule[], only: readonly Rule[]): Selection {
+  withRules(ignored: readonly SelectionRule[], only: readonly SelectionRule[]): Selection {
     return new Selection(ignored, only, this.tolerance);
   }
 
   /** Returns a copy with each rule mapped. Formats use this to translate paths. */
-  mapRules(map: (rule: Rule) => Rule | Rule[]): Selection {
+  mapRules(map: (rule: SelectionRule) => SelectionRule | SelectionRule[]): Selection {
     return this.withRules(this.ignored.flatMap(map), this.only.flatMap(map));
   }
 
@@ -76,7 +81,7 @@ export class Selection {
   }
 
   /** The rules of `only` that choose nothing, because an ignored path covers them. */
-  get hidden(): Rule[] {
+  get hidden(): SelectionRule[] {
     return this.only.filter(({ path }) =>
       this.ignored.some((rule) => path !== null && rule.path !== null && covers(rule.path, path)),
     );
@@ -87,8 +92,8 @@ export class Selection {
     trees: readonly Tree[],
     counter = new YieldCounter(),
     isInPacked?: PackedFileMatcher,
-  ): Work<Rule[]> {
-    const unmatched: Rule[] = [];
+  ): Work<SelectionRule[]> {
+    const unmatched: SelectionRule[] = [];
     for (const rule of this.only) {
       if (!(yield* matchesAnyTree(trees, rule, this.root, counter, isInPacked)))
         unmatched.push(rule);
@@ -97,8 +102,8 @@ export class Selection {
   }
 
   /** The rules of `ignored` whose paths none of these trees has. */
-  *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<Rule[]> {
-    const unmatched: Rule[] = [];
+  *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<SelectionRule[]> {
+    const unmatched: SelectionRule[] = [];
     for (const rule of this.ignored) {
       if (!(yield* matchesAnyTree(trees, rule, null, counter))) unmatched.push(rule);
     }
@@ -116,14 +121,14 @@ export function covers(outer: Path, inner: Path): boolean {
 
 /** A rule whose path matches up to the current node, with its remaining steps. */
 export interface ActiveRule {
-  readonly rule: Rule;
+  readonly rule: SelectionRule;
   readonly rest: Path;
 }
 
 /** The selection as it applies to one node. */
-export class Scope {
+export class SelectionScope {
   /** The rule that leaves the whole node out; null if any of it is compared. */
-  readonly leftOutBy: Rule | null;
+  readonly leftOutBy: SelectionRule | null;
   /** False if `--only` leaves the node out, even if it is ignored too. */
   readonly isChosen: boolean;
   /** Whether only some chosen parts are compared. Then their order and the bytes between them don't count. */
@@ -137,14 +142,14 @@ export class Scope {
   /** The rules whose paths continue below this node. */
   readonly ignored: readonly ActiveRule[];
   readonly only: readonly ActiveRule[];
-  private readonly steps: readonly Step[];
+  private readonly steps: readonly PathStep[];
   /** Caches child scopes by the set of steps that match. */
-  private readonly childScopes = new Map<string, Scope>();
+  private readonly childScopes = new Map<string, SelectionScope>();
 
   constructor(
     ignored: readonly ActiveRule[],
     only: readonly ActiveRule[],
-    leftOutBy: Rule | null,
+    leftOutBy: SelectionRule | null,
     isChosen = true,
   ) {
     this.isChosen = isChosen;
@@ -152,14 +157,14 @@ export class Scope {
     this.only = only;
     this.leftOutBy = leftOutBy;
     this.isOnly = only.length > 0;
-    this.steps = [...ignored, ...only].map(({ rest }) => rest[0] as Step);
-    this.choosesIndexes = only.some(({ rest }) => "index" in (rest[0] as Step));
+    this.steps = [...ignored, ...only].map(({ rest }) => rest[0] as PathStep);
+    this.choosesIndexes = only.some(({ rest }) => "index" in (rest[0] as PathStep));
     this.namesRepeats = this.steps.some((step) => "repeat" in step);
     this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isSpecificElement));
   }
 
   /** The scope of a member. A rule without a suffix such as `(2nd)` matches every member of that name. */
-  member(name: string, repeat = 0): Scope {
+  member(name: string, repeat = 0): SelectionScope {
     if (this.steps.length === 0) return this;
     return this.follow(
       (step) => "name" in step && step.name === name && (step.repeat ?? repeat) === repeat,
@@ -167,22 +172,22 @@ export class Scope {
   }
 
   /** The scope of `part`, which is at index `i` of `list`. */
-  element(tree: Tree, list: number, i: number, part: number): Scope {
+  element(tree: Tree, list: number, i: number, part: number): SelectionScope {
     if (this.steps.length === 0) return this;
     return this.follow((step) => fitsElement(step, tree, list, i, part));
   }
 
   /** The scope of the elements that no rule names by their index or key. */
-  anyElement(): Scope {
+  anyElement(): SelectionScope {
     return this.steps.length === 0 ? this : this.follow((step) => "any" in step);
   }
 
   /** The scope of two paired elements. A part is only left out if it is left out of both. */
-  pairedWith(other: Scope): Scope {
+  pairedWith(other: SelectionScope): SelectionScope {
     if (this === other || this.leftOutBy !== null) return other;
     if (other.leftOutBy !== null) return this;
     const coveredBy =
-      ({ ignored }: Scope) =>
+      ({ ignored }: SelectionScope) =>
       (inner: ActiveRule) =>
         ignored.some(({ rest }) => covers(rest, inner.rest));
     const ignored = [
@@ -193,14 +198,14 @@ export class Scope {
     return scopeOf(ignored, only, only.length > 0);
   }
 
-  private follow(fits: (step: Step) => boolean): Scope {
+  private follow(fits: (step: PathStep) => boolean): SelectionScope {
     let key = "";
-    for (let i = 0; i < this.steps.length; i++) if (fits(this.steps[i] as Step)) key += `${i} `;
+    for (let i = 0; i < this.steps.length; i++) if (fits(this.steps[i] as PathStep)) key += `${i} `;
     const known = this.childScopes.get(key);
     if (known !== undefined) return known;
     const next = (all: readonly ActiveRule[]) =>
       all
-        .filter(({ rest }) => fits(rest[0] as Step))
+        .filter(({ rest }) => fits(rest[0] as PathStep))
         .map(({ rule, rest }) => ({ rule, rest: rest.slice(1) }));
     const scope = scopeOf(next(this.ignored), next(this.only), this.isOnly);
     this.childScopes.set(key, scope);
@@ -209,13 +214,13 @@ export class Scope {
 }
 
 /** The scope that compares the entire node. */
-export const FULL_SCOPE = new Scope([], [], null);
+export const FULL_SCOPE = new SelectionScope([], [], null);
 
 function scopeOf(
   ignored: readonly ActiveRule[],
   only: readonly ActiveRule[],
   isOnly: boolean,
-): Scope {
+): SelectionScope {
   const isEnd = ({ rest }: ActiveRule) => rest.length === 0;
   const isChosen = !isOnly || only.length > 0;
   const rules = ignored.filter(isEnd).map(({ rule }) => rule);
@@ -224,11 +229,11 @@ function scopeOf(
   const by = widest ?? (isChosen ? null : THE_REST);
   if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return FULL_SCOPE;
   return by === null
-    ? new Scope(ignored, only.some(isEnd) ? [] : only, null)
-    : new Scope([], [], by, isChosen);
+    ? new SelectionScope(ignored, only.some(isEnd) ? [] : only, null)
+    : new SelectionScope([], [], by, isChosen);
 }
 
-function fitsElement(step: Step, tree: Tree, list: number, i: number, part: number): boolean {
+function fitsElement(step: PathStep, tree: Tree, list: number, i: number, part: number): boolean {
   if ("index" in step) return step.index === (tree.index?.(list, i) ?? i);
   if (!("key" in step)) return "any" in step;
   return hasKey(tree, part, step);
@@ -236,7 +241,7 @@ function fitsElement(step: Step, tree: Tree, list: number, i: number, part: numb
 
 export function hasKey(tree: Tree, element: number, step: KeyStep): boolean {
   const part = memberOf(tree, element, step.key);
-  if (part === NONE) return false;
+  if (part === NO_NODE) return false;
   const repeated = tree.about?.(part).repeats;
   return fitsKey(tree.show(part), step) || (repeated !== undefined && fitsKey(repeated, step));
 }
@@ -248,25 +253,25 @@ export function fitsKey(shown: string, { value, isPrefix }: KeyStep): boolean {
 
 /** The first member with this name; NONE if there is none, or if the node isn't a record. */
 export function memberOf(tree: Tree, node: number, name: string): number {
-  if (tree.shape(node) !== "record") return NONE;
+  if (tree.shape(node) !== "record") return NO_NODE;
   if (tree.partNamed !== undefined) return tree.partNamed(node, name);
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {
     if (tree.name(parts[i] as number) === name) return parts[i] as number;
   }
-  return NONE;
+  return NO_NODE;
 }
 
 /** Whether any tree has the rule's path. With a scope, excluded nodes don't count. */
 export function* matchesAnyTree(
   trees: readonly Tree[],
-  rule: Rule,
-  scope: Scope | null,
+  rule: SelectionRule,
+  scope: SelectionScope | null,
   counter: YieldCounter,
   isInPacked: PackedFileMatcher = () => true,
 ): Work<boolean> {
   const { path } = rule;
-  function* has(tree: Tree, node: number, rest: Path, at: Scope | null): Work<boolean> {
+  function* has(tree: Tree, node: number, rest: Path, at: SelectionScope | null): Work<boolean> {
     if (at !== null && (at.leftOutBy !== null || tree.about?.(node).mayDiffer)) return false;
     const [step] = rest;
     if (step === undefined) return true;
@@ -276,7 +281,7 @@ export function* matchesAnyTree(
     for (let i = 0, repeat = -1; i < parts.length; i++) {
       if (counter.shouldYieldAfter(2)) yield;
       const part = parts[i] as number;
-      let inner: Scope | undefined;
+      let inner: SelectionScope | undefined;
       if ("name" in step) {
         if (tree.name(part) !== step.name || ++repeat !== (step.repeat ?? repeat)) continue;
         inner = at?.member(step.name, repeat);

@@ -1,5 +1,5 @@
 import { ANY, isSpecificElement, type Path, pathText } from "./path.ts";
-import type { Rule } from "./selection.ts";
+import type { SelectionRule } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
 /** Search limits: nodes per tree, and elements per list. */
@@ -10,7 +10,7 @@ const MAX_ELEMENTS = 8;
  * For a rule that matches nothing, suggests the shortest path that ends in the same names: `line[].t` for `t`, `["a.b"]` for `a.b`.
  * Returns null if there is none.
  */
-export function suggestPath(trees: readonly Tree[], { text, path }: Rule): string | null {
+export function suggestPath(trees: readonly Tree[], { text, path }: SelectionRule): string | null {
   const wanted = namesIn(path ?? []);
   for (const tree of trees) {
     const queue: [node: number, path: Path][] = [[tree.root, []]];

@@ -18,7 +18,7 @@ export interface ParseError {
 }
 
 /** No node. */
-export const NONE = -1;
+export const NO_NODE = -1;
 
 /**
  * A file as nested parts. A node is a 32-bit integer other than NONE that only its tree understands: an offset, or a row of a table.

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { type Examination, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
-import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { LocalChecker } from "../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
@@ -24,7 +24,7 @@ import { program, published, temporaryFolder } from "./support.ts";
  * reproduce it may differ.
  */
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle();
 });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
-import { FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
+import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   expectEnded,
@@ -281,7 +281,11 @@ test.each([
   [{ ASSAY_HEADERS: "A: b\nsesame" }, [], "ASSAY_HEADERS: line 2 is not a header"],
   [{ TIMEOUT: "1m" }, [], "TIMEOUT is 1m"],
   [{ LAB: "./zab" }, [], "LAB is ./zab"],
-  [{}, ["juint=a.xml"], `there is no format juint; expected one of ${FORMAT_NAMES.join(" ")}`],
+  [
+    {},
+    ["juint=a.xml"],
+    `there is no format juint; expected one of ${REPORT_FORMAT_NAMES.join(" ")}`,
+  ],
   [{}, ["junit=reports/a.xml"], "there is no folder reports"],
 ])("%j %j is refused in one line, before any request", async (env, reports, words) => {
   const { code, stderr, requests } = await follow(RUN, env, ...reports);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import {
-  labOf,
   labsIn,
+  loadLabOption,
   OPTION_NAMES,
   parseJobs,
   readCommandLine,
   requireText,
-  scenarioOf,
+  resolveScenarioFlags,
   seedOf,
   timeoutOf,
 } from "../../src/cli/options.ts";
@@ -106,7 +106,7 @@ describe("a command line", () => {
   });
 
   test("is refused with an unknown lab", async () => {
-    await expect(labOf(read("--lab zap"))).rejects.toThrow(
+    await expect(loadLabOption(read("--lab zap"))).rejects.toThrow(
       'there is no lab "zap"; expected one of zab, kv, raft, paxos',
     );
   });
@@ -161,7 +161,7 @@ describe("the scenario of a command line", () => {
     const line = readCommandLine({ assay: "assay", args: words }, ["lab", "scenario"], {
       labs: await labsIn(words),
     });
-    return scenarioOf(line, await labOf(line));
+    return resolveScenarioFlags(line, await loadLabOption(line));
   };
 
   test.each([

@@ -5,9 +5,9 @@ import { load } from "js-yaml";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { deployedSettings } from "../../scripts/support/deployment.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
-import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
-import { FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
+import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
 import { standIn } from "./mock_oracle.ts";
@@ -70,7 +70,7 @@ const hashed = writeLab("output: hash", { "cases.tsv": "1\tone\n" }, "hashed");
 const HASHER = script(folder, "hash.sh", '[ $# = 1 ] || exit 2; printf %064d "$1"');
 const partial = writeLab(`${PATTERNS}\nskip: ok/empty.in`, FILES, "partial");
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   const orchard = join(folder, "orchard");
   writeOrchard(orchard, orchardFiles().set("cases.tsv", "--days 90\tspring\n"));
@@ -432,7 +432,7 @@ test.each([
       run("bash", [JOB, ...reports], { cwd, env: { ORACLE: oracle.url, LAB, PROGRAM } });
     await runJob(
       "zab",
-      FORMAT_NAMES.map((format) => `${format}=${format}`),
+      REPORT_FORMAT_NAMES.map((format) => `${format}=${format}`),
     );
     for (const [format, report] of Object.entries(readFolder(cwd))) {
       expect(report).not.toBe("");
@@ -444,7 +444,7 @@ test.each([
       "mistyped",
       Object.keys(before).map((file) => `text=${file}`),
     );
-    const cleared = Object.fromEntries(FORMAT_NAMES.map((format) => [format, ""]));
+    const cleared = Object.fromEntries(REPORT_FORMAT_NAMES.map((format) => [format, ""]));
     expect(readFolder(cwd)).toEqual({ ...before, ...cleared });
   },
 );

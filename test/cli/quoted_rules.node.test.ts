@@ -3,8 +3,8 @@ import { brokenRuleOf } from "../../src/cli/quoted_rules.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { ruleOfEvent, ruleOfTimer } from "../../src/diagnose/rules/event_rule.ts";
 import { ruleOfField, ruleOfSilentChange } from "../../src/diagnose/rules/field_rule.ts";
-import { pathOf, upToCondition } from "../../src/diagnose/rules/rule_paths.ts";
-import { ruleOf, stepOf, stepsOfChange } from "../../src/diagnose/rules/rule_table.ts";
+import { buildRulePath, upToCondition } from "../../src/diagnose/rules/rule_paths.ts";
+import { findRule, stepOf, stepsOfChange } from "../../src/diagnose/rules/rule_table.ts";
 import {
   anyOf,
   likeliestRules,
@@ -108,7 +108,7 @@ test.each<[string, SuspectedRules, string]>([
   ],
   [
     "the procedure itself, not the first one that calls it",
-    { paths: pathOf(stepsOfChange("zab", 'zab.md, "Node state"', "try_commit")) },
+    { paths: buildRulePath(stepsOfChange("zab", 'zab.md, "Node state"', "try_commit")) },
     "- z > last_committed;",
   ],
   [
@@ -146,7 +146,7 @@ test.each<[string, SuspectedRules, string]>([
 });
 
 test("a quoted step stands under the item that lists it", () => {
-  const { lines } = quoteOf(pathOf(["zab#on_tick.Looking", "zab#on_tick.Leading.1"])[0]);
+  const { lines } = quoteOf(buildRulePath(["zab#on_tick.Looking", "zab#on_tick.Leading.1"])[0]);
   const step = lines.findIndex((line) => line.includes("1. If t >= election_deadline"));
   expect(lines[step - 1]).toContain("Leading");
 });
@@ -284,7 +284,7 @@ describe("with several suspected rules", () => {
   });
 
   test("a competing rule is also credited with the scenarios of the rule that masks it", () => {
-    const rival = { paths: pathOf(["kv#State.c"]) };
+    const rival = { paths: buildRulePath(["kv#State.c"]) };
     const heal = ruleOfSilentChange(findLab("kv"), "heal()", rival);
     const rules = likeliestRules([
       { rule: heal, scenarios: new Set(["A", "B"]) },
@@ -308,7 +308,7 @@ describe.each(LABS)("the rules of $id", (lab) => {
   test("every named place has a rule that contains its keyword", async () => {
     for (const [name, { section, word }] of Object.entries(lab.places ?? {})) {
       const steps = stepsOfChange(lab.id, section, word).flatMap(
-        (id) => stepOf(id) ?? ruleOf(id)?.steps ?? [],
+        (id) => stepOf(id) ?? findRule(id)?.steps ?? [],
       );
       const text = steps.map((step) => `${step.id} ${step.text}`).join("\n");
       expect([name, text.includes(word)]).toEqual([name, true]);

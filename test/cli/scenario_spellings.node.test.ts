@@ -1,7 +1,7 @@
 import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { afterStep } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -15,7 +15,7 @@ import { runCli, temporaryFolder, write } from "./support.ts";
 /** A spelling of a scenario means the same run in every front end, or is rejected by all of them. */
 
 const mcp = new Client({ name: "test", version: "1" });
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle();
   await mcp.connect(new StreamableHTTPClientTransport(new URL("/mcp", oracle.url)));

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
-import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
+import type { MiniflareOracle } from "../../src/cli/oracles/local_oracle.ts";
 import {
   decideSuite,
   suiteOutcome,
@@ -99,11 +99,11 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
   return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more], { effort: BRIEF });
 }
 
-let oracle: Promise<Oracle> | undefined;
+let oracle: Promise<MiniflareOracle> | undefined;
 afterAll(async () => (await oracle)?.stop());
 
 /** An oracle that has each kind of folder under the kind's name. */
-async function serveLabs(): Promise<Oracle> {
+async function serveLabs(): Promise<MiniflareOracle> {
   const { startOracle } = await import("../../src/cli/oracles/local_oracle.ts");
   const folders = [];
   for (const kind of ["recorded", "inputs"] as const) {

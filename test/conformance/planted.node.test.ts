@@ -10,7 +10,7 @@ import {
   parsePlantedBug,
   readPlantedBugs,
 } from "../../scripts/planted/planted_patches.ts";
-import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import {
   TRANSPORT_BUGS,
   WRONG_SCENARIO,
@@ -115,13 +115,13 @@ describe("the planted bugs", () => {
   test("are applied by git", () => {
     const plant = PLANTS[0] as PlantedBug;
     const check = ["apply", "--check", `--directory=conformance/ports/${plant.port}`, "-"];
-    const options = { cwd: ROOT, input: plant.diff, encoding: "utf8" } as const;
+    const options = { cwd: PROJECT_ROOT, input: plant.diff, encoding: "utf8" } as const;
     expect(spawnSync("git", check, options)).toMatchObject({ status: 0, stderr: "" });
   });
 });
 
 function inPort({ port }: PlantedBug, file: string): string {
-  return join(ROOT, "conformance/ports", port, file);
+  return join(PROJECT_ROOT, "conformance/ports", port, file);
 }
 
 interface Hunk {

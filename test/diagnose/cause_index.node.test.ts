@@ -6,10 +6,10 @@ import type { RunContext } from "../../src/base/run_context.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";
 import { DATA } from "../../src/build/build_cause_index.ts";
-import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file.ts";
+import { indexPath, readIndexHeader } from "../../src/diagnose/cause_index/index_file.ts";
 import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
-import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
+import { computeIndexFingerprint } from "../../src/diagnose/cause_index/numbering.ts";
 import { diagnose } from "../../src/diagnose/dump/diagnose.ts";
 import { changedScenarios } from "../../src/diagnose/effects/changed_scenario.ts";
 import { verify } from "../../src/engine/verify.ts";
@@ -91,8 +91,8 @@ async function expectSameBriefText(lab: Lab, id: string, max: number): Promise<v
 describe.each(LABS)("the cause index of $id", (lab) => {
   test("was built for the current mutations and scenarios", async () => {
     for (const { id } of offeredScenarios(lab)) {
-      const fingerprint = await fingerprintOf(scenarioById(lab, id));
-      expect(readHeader(stored(indexPath(lab.id, id)), fingerprint), REMEDY).not.toBeNull();
+      const fingerprint = await computeIndexFingerprint(scenarioById(lab, id));
+      expect(readIndexHeader(stored(indexPath(lab.id, id)), fingerprint), REMEDY).not.toBeNull();
     }
   });
 

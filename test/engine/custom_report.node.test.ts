@@ -4,7 +4,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { hashInsteadOf } from "../../src/base/text/sent_instead.ts";
 import { checkRecorded } from "../../src/engine/check_recorded.ts";
-import { compareBytes } from "../../src/engine/files/compare_bytes.ts";
+import { compareInMemory } from "../../src/engine/files/compare_bytes.ts";
 import { openRecordedLab, recordedCase } from "../../src/recorded/recorded_lab.ts";
 import { certaintyLabel } from "../../src/report/cause.ts";
 import { shownDivergence } from "../../src/report/exam/summary.ts";
@@ -95,7 +95,7 @@ test("the text is about the first wrong byte, even if that is a count", async ()
 });
 
 test("assay diff still leads with the extra element, and calls the row a hint", async () => {
-  const { report } = await compareBytes({
+  const { report } = await compareInMemory({
     names: ["a", "b"],
     dumps: [CORRECT, EXTRA_BID],
     layout: (await openLab(BOOK)).layout,

@@ -7,7 +7,7 @@ import { caseEvidence } from "../../src/diagnose/program/evidence.ts";
 import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import { chooseRuns } from "../../src/engine/shorter_runs/choose_runs.ts";
 import { findUnbegunRun } from "../../src/engine/shorter_runs/unbegun_run.ts";
-import { findWrongLength } from "../../src/engine/shorter_runs/wrong_length.ts";
+import { findWrongRunLength } from "../../src/engine/shorter_runs/wrong_length.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
@@ -36,7 +36,7 @@ test.each([
   "a run of %i ticks that is wrong from length %i on takes two rounds",
   async (ticks, length, isFirst) => {
     const probe = probeOf(({ steps }) => steps >= length);
-    const found = await findWrongLength(cluster(ticks), probe);
+    const found = await findWrongRunLength(cluster(ticks), probe);
     expect([found.wrong.steps, found.right?.steps ?? -1, found.isFirst]).toEqual([
       length,
       length - 1,
@@ -47,7 +47,7 @@ test.each([
 );
 
 test("a tick isn't called the first if an earlier one healed unseen", async () => {
-  const found = await findWrongLength(
+  const found = await findWrongRunLength(
     cluster(900),
     probeOf(({ steps }) => steps === 7 || steps > 500),
   );
@@ -56,10 +56,10 @@ test("a tick isn't called the first if an earlier one healed unseen", async () =
 
 test("nothing is found if shorter runs give no hash, or none is wrong", async () => {
   expect(
-    await findWrongLength(cluster(30), { prepare: () => true, hash: async () => null }),
+    await findWrongRunLength(cluster(30), { prepare: () => true, hash: async () => null }),
   ).toBeNull();
   expect(
-    await findWrongLength(
+    await findWrongRunLength(
       cluster(30),
       probeOf(() => false),
     ),

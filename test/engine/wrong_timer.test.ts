@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { DivergenceFinder } from "../../src/engine/divergence_finder.ts";
-import { firstEventOf } from "../../src/engine/program_probe.ts";
+import { toFirstEvent } from "../../src/engine/program_probe.ts";
 import { NO_SETTINGS } from "../../src/engine/verdict/offers.ts";
 import { verifyEvents } from "../../src/engine/verify_events.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
@@ -32,7 +32,7 @@ async function divergenceIn(runs: readonly string[]): Promise<RunDivergence | un
     hash: nothing,
     dump: nothing,
     check: nothing,
-    firstEvent: async (scenario: Scenario) => firstEventOf(await reportOn(scenario)),
+    firstEvent: async (scenario: Scenario) => toFirstEvent(await reportOn(scenario)),
   };
   const finder = new DivergenceFinder(probe, { events: "offered" });
   const scenarios = runs.map((flags) => scenarioOfFlags(lab, flags));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { concludedCases } from "../../src/report/exam/conclusion.ts";
 import type { Conclusion } from "../../src/report/exam/exam.ts";
-import { FORMATS } from "../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import type { DiagnosisDocument } from "../../src/report/schema.ts";
 import { caseOf, examOf, mismatch } from "./exams.ts";
 
@@ -16,16 +16,16 @@ function concluding(bugs: readonly string[]): Conclusion {
   return { failures: 1, diagnosis: { ...own, findings, shared }, explained_by: [], in_common: [] };
 }
 
-function rendered(conclusion: Conclusion, format: keyof typeof FORMATS): string {
+function rendered(conclusion: Conclusion, format: keyof typeof REPORT_FORMATS): string {
   const cases = [caseOf("zab/D", "failed", { report: mismatch })];
-  return FORMATS[format].render(examOf(concludedCases(cases, conclusion), { conclusion }));
+  return REPORT_FORMATS[format].render(examOf(concludedCases(cases, conclusion), { conclusion }));
 }
 
 test("without a conclusion, the case names both bugs", () => {
   expect(own.findings.map(({ bug }) => bug)).toEqual(expect.arrayContaining([EXCLUDED, LEFT]));
 });
 
-const ALL = Object.keys(FORMATS) as (keyof typeof FORMATS)[];
+const ALL = Object.keys(REPORT_FORMATS) as (keyof typeof REPORT_FORMATS)[];
 
 describe.each(ALL)("as %s, with a conclusion", (format) => {
   test("a case only names bugs that also explain the other cases", () => {

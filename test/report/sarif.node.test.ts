@@ -3,7 +3,7 @@ import { join } from "node:path";
 import AjvDraft04 from "ajv-draft-04";
 import addFormats from "ajv-formats";
 import { expect, test } from "vitest";
-import { FORMATS } from "../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import { EXAMS, examWithEveryOutcome } from "./exams.ts";
 
 /** These tests need Node: ajv generates code, which workerd doesn't allow. */
@@ -15,12 +15,14 @@ const SCHEMA = join(import.meta.dirname, "../../fixtures/sarif-2.1.0-rtm.5.json"
 const validate = ajv.compile(JSON.parse(readFileSync(SCHEMA, "utf8")));
 
 test.each(EXAMS)("the SARIF log of %s is valid SARIF 2.1.0", async (_, make) => {
-  validate(JSON.parse(FORMATS.sarif.render(await make())));
+  validate(JSON.parse(REPORT_FORMATS.sarif.render(await make())));
   expect(validate.errors).toBeNull();
 });
 
 test("the SARIF log of an exam without a file is valid", async () => {
-  validate(JSON.parse(FORMATS.sarif.render({ ...(await examWithEveryOutcome()), artifact: null })));
+  validate(
+    JSON.parse(REPORT_FORMATS.sarif.render({ ...(await examWithEveryOutcome()), artifact: null })),
+  );
   expect(validate.errors).toBeNull();
 });
 
@@ -35,7 +37,7 @@ test.each([
       }),
   ],
 ])("the schema refuses %s", async (_, damage) => {
-  const log = JSON.parse(FORMATS.sarif.render(await examWithEveryOutcome()));
+  const log = JSON.parse(REPORT_FORMATS.sarif.render(await examWithEveryOutcome()));
   damage(log);
   expect(validate(log)).toBe(false);
 });

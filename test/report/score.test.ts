@@ -4,7 +4,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
 import { scoreSchema } from "../../src/report/exam/exam.ts";
 import { scoreDocument, scoreLine, verdictsOf } from "../../src/report/exam/score.ts";
-import { FORMATS } from "../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import { caseOf, examOf } from "./exams.ts";
 
 const [lab] = LABS;
@@ -112,7 +112,7 @@ describe("an exam says which bugs its passes rule out", () => {
     expect(scoreLine(known)).toEqual([
       "Passing all 6 scenarios of the suite published rules out 22 of 33 known bugs, if your other rules are Assay's.",
     ]);
-    expect(FORMATS.text.render(exam)).not.toContain("possible");
+    expect(REPORT_FORMATS.text.render(exam)).not.toContain("possible");
   });
 
   test.each([
@@ -120,11 +120,11 @@ describe("an exam says which bugs its passes rule out", () => {
     ["markdown", (shown: string) => `${shown}\n`],
     ["tap", (shown: string) => `# ${shown}\n`],
   ] as const)("as %s", (format, shown) => {
-    expect(FORMATS[format].render(exam)).toContain(shown(line));
+    expect(REPORT_FORMATS[format].render(exam)).toContain(shown(line));
   });
 
   test("but not without a score", () => {
-    const rendered = FORMATS.text.render(examOf([caseOf("zab/A", "passed")]));
+    const rendered = REPORT_FORMATS.text.render(examOf([caseOf("zab/A", "passed")]));
     expect(rendered).not.toContain("known bugs");
   });
 });

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
-import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
+import { type CheckStage, checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import {
   dumpParseError,
@@ -48,7 +48,7 @@ function written({ scenario, dump }: Expected, writers: Writers): Uint8Array {
   return Uint8Array.from((fieldsOf(scenario.lab.field_map, dump) ?? []).flatMap(write));
 }
 
-async function reportOn(expected: Expected, dump: Uint8Array, until: Stage = "place") {
+async function reportOn(expected: Expected, dump: Uint8Array, until: CheckStage = "place") {
   const findings = await checkSubmission(
     expected,
     await buildDumpSubmission(expected, dump),

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
 import { examOfReport } from "../../src/report/exam/exam_of.ts";
-import { FORMATS } from "../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import { PROGRAMS_FORMATS } from "../../src/report/formats/programs_formats.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
 import { caseOf, examOf, examWithEveryOutcome, mismatch } from "./exams.ts";
 
-const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(FORMATS.json.render(exam)));
+const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(REPORT_FORMATS.json.render(exam)));
 const CAUSE = expect.objectContaining({ certainty: "likely", bug: "propose-no-try-commit" });
 const passing = examOf([caseOf("zab/A", "passed")]);
 
@@ -21,7 +21,7 @@ test("an exam's answer is the beginning of its log, and its cases have none", as
   const exam = await examWithEveryOutcome();
   const { answer = "", cases } = jsonOf({ ...exam, answer: "stale" });
   expect(answer).toContain(mismatch.first_divergence?.field);
-  expect(FORMATS.text.render(exam).slice(0, answer.length)).toBe(answer);
+  expect(REPORT_FORMATS.text.render(exam).slice(0, answer.length)).toBe(answer);
   expect(cases).toEqual(exam.cases);
 });
 

@@ -1,7 +1,7 @@
 import { finished, YieldCounter } from "../../src/base/work.ts";
 import { type FormatSettings, selectionOf } from "../../src/files/diff/format_diff.ts";
 import { JSON_FORMAT } from "../../src/files/formats/json/open_json.ts";
-import { diff } from "../../src/trees/differ.ts";
+import { diffTrees } from "../../src/trees/differ.ts";
 import type { Diff } from "../../src/trees/difference.ts";
 import { pathText } from "../../src/trees/path.ts";
 
@@ -25,7 +25,7 @@ export function jsonDiff(
   names: Partial<FormatSettings> = {},
 ): Diff {
   const { trees, selection } = jsonTrees(expected, actual, names);
-  return finished(diff(...trees, selection, names));
+  return finished(diffTrees(...trees, selection, names));
 }
 
 /** Each difference as its kind and path, with its count if that is above 1. */

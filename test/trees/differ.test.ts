@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
 import { finished } from "../../src/base/work.ts";
-import { diff } from "../../src/trees/differ.ts";
+import { diffTrees } from "../../src/trees/differ.ts";
 import { pathText } from "../../src/trees/path.ts";
-import { ruleOf } from "../../src/trees/selection.ts";
+import { parseSelectionRule } from "../../src/trees/selection.ts";
 import { suggestPath } from "../../src/trees/suggest_path.ts";
 import { describeJsonDiff, jsonDiff, jsonTrees } from "../support/json_diff.ts";
 
@@ -55,7 +55,7 @@ test("the end of a long last element isn't sought again for each added one", () 
   const long = "x".repeat(1000);
   const [expected, actual] = jsonTrees(json([long]), json([long, ...Array(500).fill(1)])).trees;
   const end = vi.spyOn(expected, "end");
-  expect(finished(diff(expected, actual)).differences).toMatchObject([
+  expect(finished(diffTrees(expected, actual)).differences).toMatchObject([
     { what: "added", count: 500 },
   ]);
   expect(end.mock.calls.length).toBeLessThan(50);
@@ -134,7 +134,7 @@ test.each([
   ["http.ms", '{"http.ms":1}', '["http.ms"]'],
   ["x", '{"t":1}', null],
 ])("for the name %s, which %j lacks, the suggested path is %s", (name, text, near) => {
-  expect(suggestPath(jsonTrees(text, text).trees, ruleOf(name))).toBe(near);
+  expect(suggestPath(jsonTrees(text, text).trees, parseSelectionRule(name))).toBe(near);
 });
 
 describe("lines of text among JSON lines", () => {

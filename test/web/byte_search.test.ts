@@ -4,8 +4,8 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { find, parseQuery, type SearchKind } from "../../src/web/model/byte_search.ts";
-import { columnsOf } from "../../src/web/model/columns.ts";
-import { differencesOf } from "../../src/web/model/differences.ts";
+import { layOutColumns } from "../../src/web/model/columns.ts";
+import { listMarkedDifferences } from "../../src/web/model/differences.ts";
 import { fieldAt, fieldsOfDump } from "../../src/web/model/dump_fields.ts";
 
 const lab = findLab("zab");
@@ -16,7 +16,7 @@ const actual = Uint8Array.from([...dump.subarray(0, AT), 0xa7, 0xa8, 0xa9, ...du
 const WRONG = 1500;
 actual[WRONG + EXTRA] = 0x77;
 const fields = fieldsOfDump(lab.field_map, dump);
-const columns = columnsOf([
+const columns = layOutColumns([
   { expected_offset: 0, actual_offset: 0, expected_size: AT, actual_size: AT },
   { expected_offset: AT, actual_offset: AT, expected_size: 0, actual_size: EXTRA },
   {
@@ -28,7 +28,9 @@ const columns = columnsOf([
 ]);
 const sides: Sides = { expected: dump, actual, fields, columns };
 const differing = new Set(
-  differencesOf({ columns, fields, expected: dump, actual }).flatMap(({ field }) => field ?? []),
+  listMarkedDifferences({ columns, fields, expected: dump, actual }).flatMap(
+    ({ field }) => field ?? [],
+  ),
 );
 
 function look(kind: SearchKind, text: string, cell: number, direction: 1 | -1 = 1) {

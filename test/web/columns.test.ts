@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import {
   actualBytesBeside,
   cellOf,
-  cellsOf,
   columnsByOffset,
-  columnsOf,
+  layOutColumns,
   type Segment,
+  sliceCells,
 } from "../../src/web/model/columns.ts";
 
 /** Consecutive segments of two dumps. */
@@ -33,8 +33,8 @@ describe("columns", () => {
   test("hold every byte of both dumps once and in order, and never a gap on both sides", async () => {
     await fc.assert(
       fc.property(segments, (given) => {
-        const columns = columnsOf(given);
-        const cells = cellsOf(columns, 0, columns.size);
+        const columns = layOutColumns(given);
+        const cells = sliceCells(columns, 0, columns.size);
         expect(cells).toHaveLength(columns.size);
         const sum = (of: (segment: Segment) => number) =>
           given.reduce((all, one) => all + of(one), 0);
@@ -53,8 +53,8 @@ describe("columns", () => {
   test("are found by an offset in either dump", async () => {
     await fc.assert(
       fc.property(segments, (given) => {
-        const columns = columnsOf(given);
-        for (const [cell, { expected, actual }] of cellsOf(columns, 0, columns.size).entries()) {
+        const columns = layOutColumns(given);
+        for (const [cell, { expected, actual }] of sliceCells(columns, 0, columns.size).entries()) {
           if (expected !== null) expect(cellOf(columns, "expected", expected)).toBe(cell);
           if (actual !== null) expect(cellOf(columns, "actual", actual)).toBe(cell);
         }
@@ -65,9 +65,9 @@ describe("columns", () => {
   test("are the same in any window as in the whole", async () => {
     await fc.assert(
       fc.property(segments, fc.nat(60), fc.nat(20), (given, from, size) => {
-        const columns = columnsOf(given);
-        const all = cellsOf(columns, 0, columns.size);
-        expect(cellsOf(columns, from, from + size)).toEqual(all.slice(from, from + size));
+        const columns = layOutColumns(given);
+        const all = sliceCells(columns, 0, columns.size);
+        expect(sliceCells(columns, from, from + size)).toEqual(all.slice(from, from + size));
       }),
     );
   });
@@ -79,7 +79,7 @@ describe("columns", () => {
     ["no dump at all", 2, 0, ["0 -", "1 -"]],
   ])("by offset: %s", (_, expectedSize, actualSize, shown) => {
     const columns = columnsByOffset(expectedSize, actualSize);
-    const cells = cellsOf(columns, 0, columns.size);
+    const cells = sliceCells(columns, 0, columns.size);
     expect(cells.map(({ expected, actual }) => `${expected ?? "-"} ${actual ?? "-"}`)).toEqual(
       shown,
     );
@@ -87,7 +87,7 @@ describe("columns", () => {
 
   test("give the actual bytes beside a field, without missing ones", () => {
     const actual = Uint8Array.of(10, 11, 14, 15);
-    const columns = columnsOf([
+    const columns = layOutColumns([
       { expected_offset: 0, actual_offset: 0, expected_size: 2, actual_size: 2 },
       { expected_offset: 2, actual_offset: 2, expected_size: 2, actual_size: 0 },
       { expected_offset: 4, actual_offset: 2, expected_size: 2, actual_size: 2 },

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
-import { compareFiles } from "../../src/web/engine/compare_files.ts";
+import { compareDroppedFiles } from "../../src/web/engine/compare_files.ts";
 import type { ComparedFiles } from "../../src/web/engine/protocol.ts";
 import { find } from "../../src/web/model/byte_search.ts";
-import { cellsOf, spanOf } from "../../src/web/model/columns.ts";
+import { coveredOffsets, sliceCells } from "../../src/web/model/columns.ts";
 import { fieldAt } from "../../src/web/model/dump_fields.ts";
 import { describePath } from "../../src/web/model/field_values.ts";
 import { NO_FILES, packFiles, unpackFiles } from "../../src/web/model/packed_files.ts";
@@ -22,7 +22,7 @@ test("both files are sent to the web UI side by side, with gaps where an ignored
     { name: "b", bytes: Uint8Array.of(2, 5, 6, 8) },
   ] as const;
   const layouts = [{ name: "t.ksy", text: LAYOUT }];
-  const { sides, report } = structuredClone(await compareFiles({ files, layouts }));
+  const { sides, report } = structuredClone(await compareDroppedFiles({ files, layouts }));
   expect(report?.first_divergence).toMatchObject({ field: "hp", offset: 3 });
   const runs = sides?.columns.runs.filter((run) => run.expected_size !== run.actual_size);
   expect(runs).toMatchObject([{ expected_offset: 2, expected_size: 0, actual_size: 1 }]);
@@ -41,7 +41,7 @@ test("a comparison by a layout with bits can be sent to the web UI", async () =>
     { name: "a", bytes: Uint8Array.of(1, 2) },
     { name: "b", bytes: Uint8Array.of(65, 2) },
   ] as const;
-  const found = await compareFiles({ files, layouts: [{ name: "bits.ksy", text }] });
+  const found = await compareDroppedFiles({ files, layouts: [{ name: "bits.ksy", text }] });
   expect(structuredClone(found)).toEqual(found);
   expect(found.report?.first_divergence?.field).toBe("two");
 });
@@ -55,7 +55,7 @@ test.each([
 seq: [{ id: people, type: person, repeat: eos, -assay-key: id }]
 types:
   person: { seq: [{ id: id, type: u1 }, { id: size, type: u1 }, { id: name, type: str, size: size }, { id: age, type: u1 }] }`;
-  const { report, sides } = await compareFiles({
+  const { report, sides } = await compareDroppedFiles({
     files: [
       { name: "a", bytes: Uint8Array.of(7, 2, 0xc3, 0xab, 5) },
       { name: "b", bytes: Uint8Array.from(wrong) },
@@ -72,7 +72,7 @@ types:
 function comparedTexts(one: string, other: string, ignore: string[] = []) {
   const [a, b] = [one, other].map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
   const file = (name: string, bytes = new Uint8Array()) => ({ name, bytes });
-  return compareFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore });
+  return compareDroppedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore });
 }
 
 const tableOf = ({ values }: ComparedFiles) => values?.rows.map((row) => Object.values(row));
@@ -191,17 +191,19 @@ test("the first wrong field of a layout can be ignored in all elements", async (
   const text =
     "seq: [{id: all, type: one, repeat: eos}]\ntypes: {one: {seq: [{id: t, type: u1}, {id: hp, type: u1}]}}";
   const given = { files, layouts: [{ name: "t.ksy", text }] };
-  expect((await compareFiles(given)).ignorable).toEqual(["all[].t"]);
-  expect((await compareFiles({ ...given, ignore: ["all[].t"] })).report?.verdict).toBe("match");
+  expect((await compareDroppedFiles(given)).ignorable).toEqual(["all[].t"]);
+  expect((await compareDroppedFiles({ ...given, ignore: ["all[].t"] })).report?.verdict).toBe(
+    "match",
+  );
 });
 
 const LARGE = new Uint8Array(LIMITS.shown_dump_bytes + 1).map((_, i) => i % 199);
 
 async function shownOf(a: Uint8Array, b: Uint8Array | null) {
   const files = [{ name: "a", bytes: a }, b && { name: "b", bytes: b }] as const;
-  const { sides } = await compareFiles({ files, layouts: [] });
+  const { sides } = await compareDroppedFiles({ files, layouts: [] });
   if (sides === undefined) throw new Error("no bytes are shown");
-  const pairs = cellsOf(sides.columns, 0, sides.columns.size).map(({ expected, actual }) => [
+  const pairs = sliceCells(sides.columns, 0, sides.columns.size).map(({ expected, actual }) => [
     a[expected ?? -1],
     (b ?? a)[actual ?? -1],
   ]);
@@ -215,7 +217,7 @@ test("files that are too large to show whole show the part at their first differ
   expect((await shownOf(long, LARGE)).differing).toEqual(["250|", "251|"]);
   const { sides, differing } = await shownOf(LARGE, long);
   expect(differing).toEqual(["|250", "|251"]);
-  const [from, until] = spanOf(sides.columns, "expected");
+  const [from, until] = coveredOffsets(sides.columns, "expected");
   expect([sides.isExcerpt, from % 16, from < at, until > at]).toEqual([true, 0, true, true]);
   // Nothing outside of the part can be selected or found.
   expect([fieldAt(sides.fields, from - 1), fieldAt(sides.fields, until)]).toEqual([null, null]);
@@ -226,7 +228,7 @@ test("files that are too large to show whole show the part at their first differ
 
 test("a large file alone, or beside an equal or a short one, shows bytes too", async () => {
   for (const other of [null, LARGE]) {
-    expect(spanOf((await shownOf(LARGE, other)).sides.columns, "expected")[0]).toBe(0);
+    expect(coveredOffsets((await shownOf(LARGE, other)).sides.columns, "expected")[0]).toBe(0);
   }
   expect((await shownOf(LARGE.subarray(0, 9), LARGE)).differing[0]).toBe("|9");
 });
@@ -278,12 +280,12 @@ test("pasted PEM is compared as it is, and other text is refused beside its fiel
   });
   const pem = (name: string, body: string) =>
     pasted(name, `-----BEGIN KEY-----\n${body}\n-----END KEY-----\n`);
-  const { report } = await compareFiles({
+  const { report } = await compareDroppedFiles({
     files: [pem("A", "MAMCAQE="), pem("B", "MAMCAQI=")],
     layouts: [],
   });
   expect(report?.files?.format).toBe("pem");
-  const refused = await compareFiles({
+  const refused = await compareDroppedFiles({
     files: [pasted("A", "0a"), pasted("B", "no bytes")],
     layouts: [],
   });

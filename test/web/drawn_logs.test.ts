@@ -6,8 +6,8 @@ import { storyOf } from "../../src/web/engine/story.ts";
 import {
   coloursOf,
   columnCountFor,
-  describeEnd,
   describeLog,
+  describeLogEnd,
   drawnLogs,
 } from "../../src/web/model/drawn_logs.ts";
 import { testRows } from "../support/deep.ts";
@@ -66,7 +66,7 @@ test("long logs show the entry that a message is about", () => {
 test("a log that ends before the drawn entries says where", () => {
   const logs = drawnLogs(storyOf(K03, 524), 524, null, true);
   expect(logs[3]?.entries).toEqual([]);
-  expect(logs.slice(0, 4).map((log) => describeEnd(log, "term").join("; "))).toEqual([
+  expect(logs.slice(0, 4).map((log) => describeLogEnd(log, "term").join("; "))).toEqual([
     "37, term 1; 25 committed",
     "25, term 1; 24 committed",
     "25, term 1; 24 committed",

@@ -4,29 +4,29 @@ import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { columnsByOffset, columnsOf } from "../../src/web/model/columns.ts";
+import { columnsByOffset, layOutColumns } from "../../src/web/model/columns.ts";
 import {
   adjacentDifference,
-  differencesOf,
+  listMarkedDifferences,
   type MarkedDifference,
 } from "../../src/web/model/differences.ts";
 import {
-  endOf,
   type Fields,
   fieldAt,
   fieldCount,
+  fieldEnd,
   fieldsOfDump,
+  formatFieldPath,
   leafOf,
   nodeOf,
-  pathOf,
   startOf,
 } from "../../src/web/model/dump_fields.ts";
 import {
   type FieldGroup,
   groupsAround,
   groupsOf,
+  listVisibleRows,
   nameInGroup,
-  rowsOf,
 } from "../../src/web/model/tree.ts";
 
 const SUBJECTS = LABS.flatMap((lab) =>
@@ -41,9 +41,9 @@ describe.each(SUBJECTS)("the fields of $name", ({ lab, dump, fields }) => {
     const walked = fieldsOf(lab.field_map, dump) ?? [];
     expect(fieldCount(fields)).toBe(walked.length);
     for (const [i, { path, offset, bytes, leaf }] of walked.entries()) {
-      expect(pathOf(fields, i)).toBe(path);
+      expect(formatFieldPath(fields, i)).toBe(path);
       expect(startOf(fields, i)).toBe(offset);
-      expect(endOf(fields, i)).toBe(offset + bytes.length);
+      expect(fieldEnd(fields, i)).toBe(offset + bytes.length);
       expect(leafOf(fields, i)).toBe(leaf);
       expect(nodeOf(fields, i)).toBe(leaf.inNode ? Number(/\[(\d+)\]/.exec(path)?.[1]) : null);
     }
@@ -53,7 +53,7 @@ describe.each(SUBJECTS)("the fields of $name", ({ lab, dump, fields }) => {
     for (let offset = 0; offset < dump.length; offset++) {
       const field = fieldAt(fields, offset) as number;
       expect(startOf(fields, field)).toBeLessThanOrEqual(offset);
-      expect(endOf(fields, field)).toBeGreaterThan(offset);
+      expect(fieldEnd(fields, field)).toBeGreaterThan(offset);
     }
     expect(fieldAt(fields, -1)).toBeNull();
     expect(fieldAt(fields, dump.length)).toBeNull();
@@ -69,7 +69,7 @@ describe.each(SUBJECTS)("the fields of $name", ({ lab, dump, fields }) => {
       }
     };
     collect(root);
-    const rows = rowsOf(root, all, () => true, false);
+    const rows = listVisibleRows(root, all, () => true, false);
     const shown = rows.flatMap(({ field }) => (field === null ? [] : [field]));
     expect(shown).toEqual(Array.from({ length: fieldCount(fields) }, (_, i) => i));
     for (const { field, level } of rows) {
@@ -77,7 +77,7 @@ describe.each(SUBJECTS)("the fields of $name", ({ lab, dump, fields }) => {
       const around = groupsAround(root, field);
       expect(level).toBe(around.length + 1);
       const path = [...around.map(({ name }) => name), nameInGroup(fields, field)];
-      expect(path.join(".")).toBe(pathOf(fields, field));
+      expect(path.join(".")).toBe(formatFieldPath(fields, field));
     }
   });
 });
@@ -89,7 +89,8 @@ describe("differences", () => {
   /** The differing fields, found by comparing them one by one. */
   function plainly(of: Fields, expected: Uint8Array, actual: Uint8Array): number[] {
     return Array.from({ length: fieldCount(of) }, (_, field) => field).filter((field) => {
-      const bytes = (side: Uint8Array) => side.slice(startOf(of, field), endOf(of, field)).join();
+      const bytes = (side: Uint8Array) =>
+        side.slice(startOf(of, field), fieldEnd(of, field)).join();
       return bytes(expected) !== bytes(actual);
     });
   }
@@ -100,11 +101,11 @@ describe("differences", () => {
       fc.property(places, (offsets) => {
         const actual = dump.slice();
         for (const offset of offsets) actual[offset] = (actual[offset] as number) ^ 0x55;
-        const found = differencesOf({ columns: byOffset, fields, expected: dump, actual });
+        const found = listMarkedDifferences({ columns: byOffset, fields, expected: dump, actual });
         expect(found.map(({ field }) => field)).toEqual(plainly(fields, dump, actual));
         for (const { from, until, field } of found) {
           expect(from).toBe(startOf(fields, field as number));
-          expect(until).toBe(endOf(fields, field as number));
+          expect(until).toBe(fieldEnd(fields, field as number));
         }
       }),
     );
@@ -112,7 +113,7 @@ describe("differences", () => {
 
   test("include missing fields and extra bytes", () => {
     const actual = Uint8Array.from([...dump.subarray(0, 8), 7, 7, ...dump.subarray(12)]);
-    const columns = columnsOf([
+    const columns = layOutColumns([
       { expected_offset: 0, actual_offset: 0, expected_size: 8, actual_size: 8 },
       { expected_offset: 8, actual_offset: 8, expected_size: 0, actual_size: 2 },
       { expected_offset: 8, actual_offset: 10, expected_size: 4, actual_size: 0 },
@@ -123,7 +124,7 @@ describe("differences", () => {
         actual_size: dump.length - 12,
       },
     ]);
-    expect(differencesOf({ columns, fields, expected: dump, actual })).toEqual([
+    expect(listMarkedDifferences({ columns, fields, expected: dump, actual })).toEqual([
       { from: 8, until: 10, field: null, near: fieldAt(fields, 7), is_missing: false },
       {
         from: 10,
@@ -138,7 +139,7 @@ describe("differences", () => {
   test("from extra bytes have a row in the tree, in the element that contains them", () => {
     const end = startOf(fields, 12);
     for (const at of [0, end, dump.length]) {
-      const columns = columnsOf([
+      const columns = layOutColumns([
         { expected_offset: 0, actual_offset: 0, expected_size: at, actual_size: at },
         { expected_offset: at, actual_offset: at, expected_size: 0, actual_size: 2 },
         {
@@ -149,13 +150,13 @@ describe("differences", () => {
         },
       ]);
       const actual = Uint8Array.from([...dump.subarray(0, at), 7, 7, ...dump.subarray(at)]);
-      const found = differencesOf({ columns, fields, expected: dump, actual });
+      const found = listMarkedDifferences({ columns, fields, expected: dump, actual });
       expect(found).toHaveLength(1);
       const root = groupsOf(fields, found);
       const near = at === 0 ? -1 : (fieldAt(fields, at - 1) as number);
       const around = new Set(groupsAround(root, near));
       for (const { differences } of around) expect(differences).toBe(1);
-      const rows = rowsOf(root, around, () => true, false, found);
+      const rows = listVisibleRows(root, around, () => true, false, found);
       const row = rows.findIndex(({ extra }) => extra !== null);
       expect(rows[row]).toMatchObject({ extra: found[0], level: around.size + 1 });
       if (at > 0) expect(rows[row - 1]?.field).toBe(near);

@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type HexRows, lineAt, lineOf, rowsAround } from "../../src/web/model/hex_rows.ts";
+import { type HexRows, hexLineAt, lineOf, rowsAround } from "../../src/web/model/hex_rows.ts";
 
 /** Every line as text: the number of a row, or "…" with the number of hidden rows. */
 function linesOf(rows: HexRows): string[] {
   return Array.from({ length: rows.lines }, (_, at) => {
-    const line = lineAt(rows, at);
+    const line = hexLineAt(rows, at);
     return "row" in line ? String(line.row) : `…${line.hidden}`;
   });
 }
@@ -61,13 +61,13 @@ describe("the rows of a hex pane", () => {
         let row = 0;
         for (let at = 0; at < rows.lines; at++) {
           expect(lineOf(rows, row)).toBe(at);
-          const line = lineAt(rows, at);
+          const line = hexLineAt(rows, at);
           if ("row" in line) expect(line.row).toBe(row);
           row += "row" in line ? 1 : line.hidden;
         }
         expect(row).toBe(125);
         for (const { from } of [...places, one]) {
-          expect(lineAt(rows, lineOf(rows, Math.floor(from / 8)))).toEqual({
+          expect(hexLineAt(rows, lineOf(rows, Math.floor(from / 8)))).toEqual({
             row: Math.floor(from / 8),
           });
         }

@@ -6,11 +6,11 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { compareFiles } from "../../src/web/engine/compare_files.ts";
+import { compareDroppedFiles } from "../../src/web/engine/compare_files.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { sidesOf } from "../../src/web/engine/sides.ts";
-import { fieldCount, pathOf } from "../../src/web/model/dump_fields.ts";
-import { describeValue } from "../../src/web/model/field_values.ts";
+import { fieldCount, formatFieldPath } from "../../src/web/model/dump_fields.ts";
+import { describeFieldValue } from "../../src/web/model/field_values.ts";
 import { savedDumps } from "../../src/web/model/saved_dumps.ts";
 import { testRows } from "../support/deep.ts";
 import { dumpOf, type Part, partsOf } from "../support/dump_parts.ts";
@@ -20,7 +20,9 @@ const tableOf = (sides: Sides) => savedDumps([], sides).fields.map((row) => Obje
 /** The values of the first dump by their paths. */
 function valuesOf(sides: Sides): Map<string, string> {
   const all = Array.from({ length: fieldCount(sides.fields) }, (_, field) => field);
-  return new Map(all.map((i) => [pathOf(sides.fields, i), describeValue(sides, "expected", i)]));
+  return new Map(
+    all.map((i) => [formatFieldPath(sides.fields, i), describeFieldValue(sides, "expected", i)]),
+  );
 }
 
 /** Checks the values shown for the second dump, both changed and unchanged, against `alone`: that dump parsed on its own. */
@@ -121,7 +123,7 @@ async function sidesOfLogs(one: Rec[], other: Rec[] | null, layout = WAL.replace
     return { name: "wal", bytes: Uint8Array.from([recs.length, ...all, 9], (byte) => byte ?? 0) };
   };
   const layouts = [{ name: "wal.ksy", text: layout }];
-  const found = await compareFiles({ files: [file(one), other && file(other)], layouts });
+  const found = await compareDroppedFiles({ files: [file(one), other && file(other)], layouts });
   expect(found.layout_error).toBeUndefined();
   return structuredClone(found.sides) as Sides;
 }

@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { PAGE } from "../../src/build/build_page.ts";
+import { WEB_UI_FOLDER } from "../../src/build/build_page.ts";
 import { setup as build } from "../web/global_setup.ts";
 
 /** Builds the Worker and its assets as they are deployed. */
 export async function setup(): Promise<void> {
   await build();
   // A deployment may have added labs; the tests only expect the built-in ones.
-  rmSync(join(PAGE, "labs"), { recursive: true, force: true });
+  rmSync(join(WEB_UI_FOLDER, "labs"), { recursive: true, force: true });
 }

@@ -4,7 +4,7 @@ import { createApp } from "../../src/api/app.ts";
 import { loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { compareFiles } from "../../src/web/engine/compare_files.ts";
+import { compareDroppedFiles } from "../../src/web/engine/compare_files.ts";
 import { groupFiles } from "../../src/web/engine/group_files.ts";
 import { assetsOf, copyOf, dumpOfListed } from "../support/served_copy.ts";
 
@@ -38,7 +38,7 @@ async function compareOnBoth(a: Uint8Array, b: Uint8Array) {
   const { verdict, first_divergence } = await (
     await fetch("/v1/diff", { method: "POST", body })
   ).json();
-  const compared = await compareFiles({ ...OPTIONS, files: named([a, b]) });
+  const compared = await compareDroppedFiles({ ...OPTIONS, files: named([a, b]) });
   expect(compared.report).toMatchObject({ verdict, first_divergence });
   return compared;
 }
@@ -53,7 +53,7 @@ test.for(LABS)("a copy of $id keeps its fields and rows, but not its hashes", as
   for (const index of [0, 1]) {
     const published = dumpOfListed(lab, index);
     const wrong = withLastByteWrong(published);
-    const builtIn = await compareFiles({ layouts: [], files: named([published, wrong]) });
+    const builtIn = await compareDroppedFiles({ layouts: [], files: named([published, wrong]) });
     expect(builtIn.lab?.scenario).not.toBeNull();
     const served = await compareOnBoth(published, wrong);
     expect(served.report?.first_divergence).toEqual(builtIn.report?.first_divergence);
@@ -94,8 +94,8 @@ test("other files, and dumps of other labs, are compared as without the served l
   const others = LABS.filter((lab) => lab !== zab).map((lab) => dumpOfListed(lab, 0));
   for (const dump of [Uint8Array.of(0, 1, 2), ...others]) {
     const files = named([dump, withLastByteWrong(dump)]);
-    expect(await compareFiles({ ...OPTIONS, files })).toEqual(
-      await compareFiles({ layouts: [], files }),
+    expect(await compareDroppedFiles({ ...OPTIONS, files })).toEqual(
+      await compareDroppedFiles({ layouts: [], files }),
     );
   }
 });
@@ -104,7 +104,7 @@ test("the user's layout comes before the served one", async () => {
   serve(copyOf(zab, (layout) => layout.replace("id: current_epoch", "id: era")));
   const layouts = [{ name: "all.ksy", text: "meta: {id: all}\nseq: [{id: rest, size-eos: true}]" }];
   const files = named([A, A.with(EPOCH_AT, 9)]);
-  const { report } = await compareFiles({ ...OPTIONS, layouts, files });
+  const { report } = await compareDroppedFiles({ ...OPTIONS, layouts, files });
   expect(report?.first_divergence?.field).toMatch(/^rest/);
 });
 

@@ -1,9 +1,9 @@
 import { dirname, join } from "node:path";
-import { readTable } from "../../../src/build/build_mutants.ts";
+import { readMutationTable } from "../../../src/build/build_mutants.ts";
 import { instantiateScenario } from "../../../src/labs/define.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
-import { keyOf } from "../../../src/labs/parts/mutation_table.ts";
+import { mutationKey } from "../../../src/labs/parts/mutation_table.ts";
 import type { MutationScoreData } from "../../../src/labs/parts/suite_data.ts";
 import { MutationRunner } from "../../mutants/mutation_runner.ts";
 import { ambiguousScenarios } from "../bug_kills.ts";
@@ -36,10 +36,10 @@ async function measureScore(
   { scenarios }: FoundSuite,
 ): Promise<MutationScoreData | null> {
   const mutations = await mutationsOf(lab);
-  const table = readTable(lab.id);
+  const table = readMutationTable(lab.id);
   if (mutations === null || table === null) return null;
   const keys = new Set(table.classes.flatMap(({ members }) => members));
-  const seen = (await mutations.describe()).filter(({ id }) => keys.has(keyOf(id)));
+  const seen = (await mutations.describe()).filter(({ id }) => keys.has(mutationKey(id)));
   const runners = scenarios.map(
     (one) => new MutationRunner(instantiateScenario(lab, one), mutations),
   );

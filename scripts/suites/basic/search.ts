@@ -1,10 +1,10 @@
-import { readTable } from "../../../src/build/build_mutants.ts";
+import { readMutationTable } from "../../../src/build/build_mutants.ts";
 import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { runScenarioSync, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
-import { keyOf } from "../../../src/labs/parts/mutation_table.ts";
+import { mutationKey } from "../../../src/labs/parts/mutation_table.ts";
 import { findHandshakes, lastEffectsOf } from "./handshakes.ts";
 import { OpenTargets } from "./open_targets.ts";
 import { candidateScenario } from "./scenarios.ts";
@@ -60,8 +60,8 @@ export async function searchBasic(lab: Lab, options: BasicOptions): Promise<Scen
 async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): Promise<Survey> {
   const runs = await ChangedRuns.of(lab);
   // The classification has seen no effect of these, even with all flags and digests.
-  const unseen = new Set(readTable(lab.id)?.unseen);
-  const sought = (await targetsOf(runs)).filter(({ id }) => !unseen.has(keyOf(id)));
+  const unseen = new Set(readMutationTable(lab.id)?.unseen);
+  const sought = (await targetsOf(runs)).filter(({ id }) => !unseen.has(mutationKey(id)));
   const open = new OpenTargets(runs, sought);
   const draws = new Draws({ hi: 0, lo: seed });
   const taken = listedScenarios(lab);

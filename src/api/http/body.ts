@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { checkDigest, type DeclaredDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
 /** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
-export const CHUNK_BYTES = 64 * 1024;
+export const BODY_CHUNK_BYTES = 64 * 1024;
 /** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
 const BYTES_PER_SLICE = 256 * 1024;
 
@@ -158,12 +158,12 @@ function readAll(stream: ReadableStream<Uint8Array>, intake: LimitedSink): Promi
 }
 
 async function readChunks(reader: ReadableStreamBYOBReader, intake: LimitedSink): Promise<void> {
-  let buffer = new Uint8Array(CHUNK_BYTES);
+  let buffer = new Uint8Array(BODY_CHUNK_BYTES);
   for (;;) {
-    const { value, done } = await intake.guardRead(reader.readAtLeast(CHUNK_BYTES, buffer));
+    const { value, done } = await intake.guardRead(reader.readAtLeast(BODY_CHUNK_BYTES, buffer));
     if (value !== undefined) await intake.take(value);
     if (done || value === undefined) return;
-    buffer = new Uint8Array(value.buffer, 0, CHUNK_BYTES);
+    buffer = new Uint8Array(value.buffer, 0, BODY_CHUNK_BYTES);
   }
 }
 
@@ -178,7 +178,7 @@ export async function discardRest(stream: ReadableStream<Uint8Array>, max: numbe
 /** Whether Content-Length is small. The runtime then reads no more than that; chunked bodies have no Content-Length. */
 function isSmall({ headers }: Request): boolean {
   const length = headers.get("Content-Length");
-  return length !== null && /^[0-9]{1,5}$/.test(length) && Number(length) <= CHUNK_BYTES;
+  return length !== null && /^[0-9]{1,5}$/.test(length) && Number(length) <= BODY_CHUNK_BYTES;
 }
 
 /** Reads a small body in one call. A reader would take longer than all checks of the body together. */

@@ -3,13 +3,13 @@ import { HASH_EXPECTED } from "../../base/hash_text.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { beginningOf, hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import type { ExpectedDump } from "../../labs/any_lab.ts";
+import type { ReferenceDump } from "../../labs/any_lab.ts";
 
 /** A field with a hash, in a place that may also hold a dump. Only the lab can tell which of the two it is. */
 export interface HashField {
   isIn(bytes: Uint8Array): boolean;
   /** Whether bytes that have the field are a dump all the same. The dumps of a user's own lab may look like anything. */
-  isDump(bytes: Uint8Array, expected: ExpectedDump): Promise<boolean>;
+  isDump(bytes: Uint8Array, expected: ReferenceDump): Promise<boolean>;
   /** The hash in lower case. Throws `invalid-body`. */
   read(bytes: Uint8Array): string;
 }
@@ -72,7 +72,7 @@ function misnamedHashIn(bytes: Uint8Array): { name: string; text: string; sha256
 /** Whether the expected dump has the field too. If only its hash is recorded, whether the bytes have that hash. */
 async function resemblesExpected(
   bytes: Uint8Array,
-  expected: ExpectedDump,
+  expected: ReferenceDump,
   hasField: HashField["isIn"],
 ): Promise<boolean> {
   return expected.isHash ? (await sha256Hex(bytes)) === expected.sha256 : hasField(expected.dump);
@@ -80,11 +80,11 @@ async function resemblesExpected(
 
 export function refuseUnknownField(name: string, text: string): never {
   refuse(
-    `the part ${quoted(name)} is the text ${quoted(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
+    `the part ${quoteHashField(name)} is the text ${quoteHashField(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
   );
 }
 
-export function quoted(text: string): string {
+export function quoteHashField(text: string): string {
   return JSON.stringify(text.slice(0, 80));
 }
 

@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { BodyShape, Path, ValidationIssue } from "./json_shape.ts";
+import type { BodyPath, BodyShape, ValidationIssue } from "./json_shape.ts";
 
 /** Error messages truncate names to this length. */
 const MAX_NAME_LENGTH = 80;
@@ -33,12 +33,12 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
 }
 
 /** The JSON pointer (RFC 6901) to a value. Long names are cut to fit a log line. */
-export function pointerTo(path: Path): string {
+export function pointerTo(path: BodyPath): string {
   const escaped = (name: string): string => name.replaceAll("~", "~0").replaceAll("/", "~1");
   return path.map((part) => `/${escaped(String(part).slice(0, MAX_NAME_LENGTH))}`).join("");
 }
 
-function nameOf(path: Path): string {
+function nameOf(path: BodyPath): string {
   if (path.length === 0) return "the body";
   return path.map((part) => String(part).slice(0, MAX_NAME_LENGTH)).join(".") || '""';
 }

@@ -6,11 +6,11 @@ import { isObject } from "../../base/text/input_text.ts";
  * also declares a schema for documentation, and a test checks that the two agree.
  */
 
-export type Path = readonly PropertyKey[];
+export type BodyPath = readonly PropertyKey[];
 
 /** An invalid value in a body. `what` is null if showing the value explains the error. */
 export interface ValidationIssue {
-  readonly path: Path;
+  readonly path: BodyPath;
   readonly what:
     | { readonly unknown: readonly string[] }
     | { readonly entries: number; readonly max: number }
@@ -18,7 +18,7 @@ export interface ValidationIssue {
 }
 
 /** Validates a value and appends any errors to `issues`. The result is only usable if nothing was appended. */
-export type BodyShape<T> = (value: unknown, path: Path, issues: ValidationIssue[]) => T;
+export type BodyShape<T> = (value: unknown, path: BodyPath, issues: ValidationIssue[]) => T;
 
 /** Accepts every value. */
 export const anything: BodyShape<unknown> = (value) => value;
@@ -30,13 +30,13 @@ function fromPredicate<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
   };
 }
 
-export function text(pattern = /^/): BodyShape<string> {
+export function stringShape(pattern = /^/): BodyShape<string> {
   return fromPredicate((value) => typeof value === "string" && pattern.test(value));
 }
 
 /** Accepts a SHA-256, and returns its 64 digits in lower case. */
 export const sentHash: BodyShape<string> = (value, path, issues) => {
-  text(SENT_SHA256)(value, path, issues);
+  stringShape(SENT_SHA256)(value, path, issues);
   return typeof value === "string" ? value.trimEnd().toLowerCase() : "";
 };
 
@@ -83,7 +83,7 @@ export function recordOf<T>(member: BodyShape<T>): BodyShape<Record<string, T>> 
 }
 
 /** An object with exactly these members. If one of `optional` is missing, it gets the value given there. */
-export function membersOf<T extends Record<string, unknown>>(
+export function objectShape<T extends Record<string, unknown>>(
   members: { readonly [Name in keyof T]: BodyShape<T[Name]> },
   optional: NoInfer<Partial<T>> = {},
 ): BodyShape<T> {

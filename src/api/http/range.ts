@@ -36,17 +36,20 @@ export function resolveStepRange(
   const until = query.until ?? fallback.until ?? steps;
   const stride = query.stride ?? 1;
   if (until > steps) {
-    throw invalidParameter(
+    throw invalidQueryParameter(
       "until",
       `until is ${until}; expected at most ${steps}, the number of ${lab.step_name}s`,
     );
   }
   if (from > until) {
-    throw invalidParameter("from", `from is ${from}; expected at most until, which is ${until}`);
+    throw invalidQueryParameter(
+      "from",
+      `from is ${from}; expected at most until, which is ${until}`,
+    );
   }
   return { from, until, stride };
 }
 
-export function invalidParameter(parameter: string, detail: string): Problem {
+export function invalidQueryParameter(parameter: string, detail: string): Problem {
   return new Problem("invalid-parameters", [{ parameter, detail }]);
 }

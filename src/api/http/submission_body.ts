@@ -3,8 +3,8 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { hashInFile, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { ExpectedDump } from "../../labs/any_lab.ts";
-import { CHUNK_BYTES, planBody, readBody } from "./body.ts";
+import type { ReferenceDump } from "../../labs/any_lab.ts";
+import { BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
 import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
 import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
@@ -76,7 +76,7 @@ export function extractPostedHash(
  * form, so the expected dump is used to tell them apart.
  */
 export async function extractCustomLabHash(
-  expected: ExpectedDump,
+  expected: ReferenceDump,
   { mayBeHash, hashField }: PostedDump,
   bytes: Uint8Array,
 ): Promise<string | null> {
@@ -97,8 +97,8 @@ function createBufferedDump(dump: Uint8Array, hashField: HashField | null): Post
     mayBeHash: false,
     hashField,
     async feed(push) {
-      for (let offset = 0; offset < dump.length; offset += CHUNK_BYTES) {
-        await push(dump.subarray(offset, offset + CHUNK_BYTES));
+      for (let offset = 0; offset < dump.length; offset += BODY_CHUNK_BYTES) {
+        await push(dump.subarray(offset, offset + BODY_CHUNK_BYTES));
       }
     },
     async readWhole(max, remedy = `expected at most ${max}`) {

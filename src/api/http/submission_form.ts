@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { FORM_EXPECTED, HASH_FILE, quoted, refuseUnknownField } from "./hash_field.ts";
+import { FORM_EXPECTED, HASH_FILE, quoteHashField, refuseUnknownField } from "./hash_field.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import type { SubmissionFields } from "./submission_json.ts";
 
@@ -17,7 +17,7 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   }
   const files = parts.filter(isFile);
   if (files.length > 1) {
-    const names = files.map(({ name }) => quoted(name)).join(", ");
+    const names = files.map(({ name }) => quoteHashField(name)).join(", ");
     refuse(`the form has ${files.length} files (${names}); expected ${FORM_EXPECTED}`);
   }
   const fields = parts.filter((part) => !isFile(part));

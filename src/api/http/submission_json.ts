@@ -4,7 +4,14 @@ import { LIMITS } from "../../base/limits.ts";
 import { InputText, isObject } from "../../base/text/input_text.ts";
 import { type HashField, SCENARIO_IN_URL } from "./hash_field.ts";
 import { parseJson } from "./json_body.ts";
-import { type BodyShape, choiceOf, either, membersOf, sentHash, text } from "./json_shape.ts";
+import {
+  type BodyShape,
+  choiceOf,
+  either,
+  objectShape,
+  sentHash,
+  stringShape,
+} from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** The contents of a form or of JSON: a dump, a hash in lower case, or both. */
@@ -16,8 +23,8 @@ const EXPECTED =
   '{"sha256": "<64 hex digits>"} or {"dump": "<base64>"}, or the dump itself as application/octet-stream';
 
 /** Generated clients send null for a missing member. */
-const members = membersOf(
-  { sha256: either(choiceOf(null), sentHash), dump: either(choiceOf(null), text()) },
+const members = objectShape(
+  { sha256: either(choiceOf(null), sentHash), dump: either(choiceOf(null), stringShape()) },
   { sha256: null, dump: null },
 );
 

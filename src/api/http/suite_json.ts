@@ -4,17 +4,25 @@ import { LIMITS } from "../../base/limits.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { parseJson } from "./json_body.ts";
-import { choiceOf, either, integer, listOf, membersOf, sentHash, text } from "./json_shape.ts";
+import {
+  choiceOf,
+  either,
+  integer,
+  listOf,
+  objectShape,
+  sentHash,
+  stringShape,
+} from "./json_shape.ts";
 import type { FormPart } from "./multipart.ts";
 
 /** A suite's form as JSON. Generated clients can't fill a form whose parts are named by the cases. */
 
 const EXPECTED = '{"cases": [{"name": "A", "sha256": "…"}, {"name": "B", "dump": "<base64>"}]}';
 
-const optionalText = either(choiceOf(null), text());
-const caseShape = membersOf(
+const optionalText = either(choiceOf(null), stringShape());
+const caseShape = objectShape(
   {
-    name: text(),
+    name: stringShape(),
     dump: optionalText,
     sha256: either(choiceOf(null), sentHash),
     hash: optionalText,
@@ -26,7 +34,7 @@ const caseShape = membersOf(
   { dump: null, sha256: null, hash: null, digests: null, events: null, exit: null, stderr: null },
 );
 /** `postedSuiteSchema` in suite_schema.ts documents this shape. */
-export const suiteShape = membersOf({ cases: listOf(caseShape, LIMITS.job_starts) });
+export const suiteShape = objectShape({ cases: listOf(caseShape, LIMITS.job_starts) });
 
 /** The parts that a form with the same results would have. */
 export function readSuiteJson(body: Uint8Array): FormPart[] {

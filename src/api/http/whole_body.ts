@@ -45,7 +45,7 @@ export async function readWholeBody(
 }
 
 /** Reads a body of text. Throws like {@link readWholeBody}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
-export async function readText(
+export async function readTextBody(
   request: Request,
   max: number,
   runContext: RequestRunContext,

@@ -205,7 +205,7 @@ export type CaseMetadata = Omit<
   "sha256" | "size_bytes" | "provenance"
 >;
 
-export function labSummary(lab: Lab): z.infer<typeof labSummarySchema> {
+export function labSummaryDocument(lab: Lab): z.infer<typeof labSummarySchema> {
   const { id, title, summary } = lab;
   const scenarios = lab.scenarios.map((scenario) => scenario.id);
   return { id, title, summary, kind: "simulated", scenarios, href: `/v1/labs/${id}` };
@@ -229,7 +229,7 @@ export function scenarioDocument(
   };
 }
 
-export async function suiteSummary(lab: Lab, suite: Suite): Promise<SuiteDocument> {
+export async function suiteSummaryDocument(lab: Lab, suite: Suite): Promise<SuiteDocument> {
   const { id, version, title, scenarios, mutation } = suite;
   return {
     id,

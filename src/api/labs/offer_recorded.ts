@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../engine/check_recorded.ts";
-import { caseUrl, checkServed, commandOf } from "../../engine/check_served.ts";
+import { caseUrl, checkServed, formatServedCommand } from "../../engine/check_served.ts";
 import { recordedDigestsReport } from "../../engine/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
@@ -27,7 +27,7 @@ import { resolveStepRange } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { extractCustomLabHash } from "../http/submission_body.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import {
@@ -35,7 +35,7 @@ import {
   recordedScenarios,
   recordedSuites,
   recordedSummary,
-  summaryOf,
+  summarizeRecordedLab,
 } from "./recorded_documents.ts";
 import { readSubmittedPart } from "./recorded_part.ts";
 
@@ -47,14 +47,14 @@ export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]
         return recordedSummary(await openServedLab(c, servedLab));
       } catch (error) {
         if (!(error instanceof LabFileError)) throw error;
-        return summaryOf(servedLab.id, `Can't be used: ${error.message}`, []);
+        return summarizeRecordedLab(servedLab.id, `Can't be used: ${error.message}`, []);
       }
     }),
   );
 }
 
 /** Awaits `work`, and converts a LabFileError to a Problem. */
-export function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
+export function withLabFileProblems<T>(id: string, work: Promise<T>): Promise<T> {
   return work.catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
     throw new Problem("lab-file", [{ detail: `${id}/${error.message}` }]);
@@ -67,9 +67,9 @@ export async function openOfferedLab(
   registry: Registry,
   served: ServedLab,
 ): Promise<LabWithSource> {
-  const lab = await withLabFileErrors(served.id, openServedLab(c, served));
+  const lab = await withLabFileProblems(served.id, openServedLab(c, served));
   const layout = lab.layout && { ...lab.layout, max_steps: LIMITS.served_layout_steps };
-  return withLabFileErrors(lab.id, withSource({ ...lab, layout }, registry));
+  return withLabFileProblems(lab.id, withSource({ ...lab, layout }, registry));
 }
 
 /** A lab with recorded dumps, for one request. */
@@ -153,11 +153,11 @@ function recordedRun(
   runContext: RequestRunContext,
 ): OfferedRun {
   const { id, ignored } = lab;
-  const command = commandOf(testCase);
+  const command = formatServedCommand(testCase);
   const served = { origin: originOf(c.req.url), lab, testCase };
-  const dump = () => withLabFileErrors(id, readGoldenDump(lab, testCase));
+  const dump = () => withLabFileProblems(id, readGoldenDump(lab, testCase));
   const expectedDigests = async (): Promise<DigestList> => {
-    const digests = await withLabFileErrors(id, readGoldenDigests(lab, testCase));
+    const digests = await withLabFileProblems(id, readGoldenDigests(lab, testCase));
     if (digests !== null) return digests;
     const detail = `${id} has no recorded digests for ${testCase.name}`;
     throw new Problem("not-found", [{ parameter: "scenario", detail }]);
@@ -187,7 +187,7 @@ function recordedRun(
       if (isBytes) await runContext.queue();
       const expected = await dump();
       const sha256 = isBytes && !isHash ? await extractCustomLabHash(expected, posted, body) : null;
-      const report = await withLabFileErrors(
+      const report = await withLabFileProblems(
         id,
         checkServed(served, expected, sha256 ?? body, runContext),
       );
@@ -197,7 +197,7 @@ function recordedRun(
       const expected = await expectedDigests();
       const run = { steps: expected.first + expected.words.length, lab: { step_name: "step" } };
       const asked = resolveStepRange(run, range);
-      const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
+      const { text } = await readTextBody(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const { actual, part } = readSubmittedPart(text, expected, asked);
       const report = recordedDigestsReport(lab, testCase, expected, actual, part, {
         program: `${command} --digests${partFilter(run, asked)} > digests.txt`,

@@ -17,11 +17,11 @@ import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { getExpectedDump } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
-import { invalidParameter, type RangeQuery, resolveStepRange } from "../http/range.ts";
+import { invalidQueryParameter, type RangeQuery, resolveStepRange } from "../http/range.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
 import { extractPostedHash } from "../http/submission_body.ts";
-import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
+import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
 /** Creates the per-request adapter for a simulated lab. */
@@ -59,14 +59,14 @@ export function offerSimulated(
     suites: () =>
       Promise.all(
         withOlderIds(lab.suites).map(async ({ suite, ...alias }) => ({
-          ...(await suiteSummary(lab, suite)),
+          ...(await suiteSummaryDocument(lab, suite)),
           ...alias,
         })),
       ),
     async suite(id) {
       const suite = findSuite(lab, id);
       return {
-        summary: await suiteSummary(lab, suite),
+        summary: await suiteSummaryDocument(lab, suite),
         scenarios: suite.scenarios.map(toDocument),
       };
     },
@@ -147,7 +147,7 @@ function resolveLimitedRange(scenario: Scenario, query: RangeQuery): StepRange {
   const range = resolveStepRange(scenario, query);
   const { from, until, stride } = range;
   if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {
-    throw invalidParameter(
+    throw invalidQueryParameter(
       "until",
       `the range from ${from} until ${until} has more than ${LIMITS.digest_lines} digests; expected a smaller range or a larger stride`,
     );

@@ -1,5 +1,5 @@
 import type { VerifyContext } from "../../engine/verify.ts";
-import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
+import type { AnyLab, ReferenceDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -65,7 +65,7 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   readonly withCaching: CachingWrapper;
   metadata(): Promise<CaseMetadata>;
   /** The expected dump. `origin` is its cache status, and is omitted for a recorded dump. */
-  dump(): Promise<ExpectedDump & { readonly origin?: CacheStatus }>;
+  dump(): Promise<ReferenceDump & { readonly origin?: CacheStatus }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
   /**
    * Verifies a hash or a dump. `cacheableDump` is the submitted dump if it is likely to be posted

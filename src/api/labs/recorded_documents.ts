@@ -2,7 +2,7 @@ import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../engine/check_recorded.ts";
-import { commandOf } from "../../engine/check_served.ts";
+import { formatServedCommand } from "../../engine/check_served.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
 import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";
 import { inputHref, queryValue } from "../../recorded/input_cases.ts";
@@ -28,10 +28,10 @@ export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySche
   const hasHashes =
     lab.printsHash || cases.some((testCase) => expectationOf(lab, testCase)?.size_bytes === null);
   const summary = `Recorded ${hasHashes ? "hashes" : "dumps"} of ${part}${plural(cases.length, "case")}.`;
-  return summaryOf(id, summary, scenarios);
+  return summarizeRecordedLab(id, summary, scenarios);
 }
 
-export function summaryOf(
+export function summarizeRecordedLab(
   id: string,
   summary: string,
   scenarios: string[],
@@ -51,7 +51,7 @@ export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
       id: name,
       title: name,
       parameters: {},
-      command: commandOf(testCase),
+      command: formatServedCommand(testCase),
       ...(input && { input: inputHref(lab, input) }),
       sha256,
       size_bytes,

@@ -11,13 +11,13 @@ import {
   renderBisectResponse,
 } from "../../report/runs/bisect_response.ts";
 import { parseJson } from "../http/json_body.ts";
-import { choiceOf, integer, listOf, membersOf, sentHash } from "../http/json_shape.ts";
+import { choiceOf, integer, listOf, objectShape, sentHash } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { invalidParameter } from "../http/range.ts";
+import { invalidQueryParameter } from "../http/range.ts";
 import { jsonOrText } from "../http/respond.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -88,14 +88,14 @@ function knownLines(input: InputText): KnownLine[] {
 const EXPECTED =
   '{"digests": []}, or with known hashes {"digests": [{"step": 999, "sha256": "<64 hex digits>"}], "of": "dump"}';
 
-const known = membersOf({ step: integer(0), sha256: sentHash });
+const known = objectShape({ step: integer(0), sha256: sentHash });
 /** {@link bisectRequestSchema} documents this shape. */
-export const bisectRequestShape = membersOf(
+export const bisectRequestShape = objectShape(
   { digests: listOf(known, LIMITS.bisect_digests), of: choiceOf("dump", "digest") },
   { of: "dump" },
 );
 
-export const bisect = defineEndpoint({
+export const bisectEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/bisect",
   operationId: "bisect",
@@ -142,7 +142,7 @@ export const bisect = defineEndpoint({
       ]);
     }
     const origin = originOf(c.req.url);
-    const input = await readText(c.req.raw, LIMITS.bisect_body_bytes, runContext);
+    const input = await readTextBody(c.req.raw, LIMITS.bisect_body_bytes, runContext);
     // curl -d and fetch() send JSON with another media type. Lines of hashes never begin with a brace.
     const isJson = bodyType === JSON_TYPE || input.text.trimStart().startsWith("{");
     const { known, of } = isJson
@@ -164,7 +164,7 @@ function readObject(
   kindInQuery: StateKind | undefined,
 ): { known: KnownState[]; of: StateKind } {
   if (kindInQuery !== undefined) {
-    throw invalidParameter(
+    throw invalidQueryParameter(
       "of",
       "of is given in the query; with JSON, expected it as a member of the body",
     );

@@ -62,20 +62,23 @@ export function verdictResponses<Content extends object>(content: Content, verdi
 }
 
 /** Documents one media type of a body. JSON has a schema, which may depend on the lab; other types have an example. */
-export type Content =
+export type MediaContent =
   { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) } | { readonly example: string | null };
 
 /** Representations without a schema or an example. */
-export function plain(...mediaTypes: readonly string[]): Record<string, Content> {
+export function plain(...mediaTypes: readonly string[]): Record<string, MediaContent> {
   return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
 }
 
 /** Documents a JSON body and other media types. Call it inside `responses`, so that the Worker's build strips the schema. */
-export function json(schema: z.ZodType, ...others: readonly string[]): Record<string, Content> {
+export function json(
+  schema: z.ZodType,
+  ...others: readonly string[]
+): Record<string, MediaContent> {
   return { "application/json": { schema }, ...plain(...others) };
 }
 
 /** Documents the 200 and 304 responses of an endpoint with ETags. */
-export function cacheableResponses(description: string, content: Record<string, Content>) {
+export function cacheableResponses(description: string, content: Record<string, MediaContent>) {
   return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
 }

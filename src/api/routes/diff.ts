@@ -6,7 +6,7 @@ import { formSchema } from "./diff_schema.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
-export const diff = defineEndpoint({
+export const diffEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/diff",
   operationId: "diff",

@@ -72,7 +72,7 @@ export const getDigests = defineEndpoint({
   },
 });
 
-export const verifyDigests = defineEndpoint({
+export const verifyDigestsEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/digests/verify",
   operationId: "verifyDigests",

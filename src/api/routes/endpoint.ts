@@ -12,14 +12,14 @@ import { RequestRunContext } from "../http/request_run_context.ts";
 import { NO_SCENARIO } from "../http/scenario_query.ts";
 import { offerSimulated } from "../labs/offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "../labs/offered_lab.ts";
-import type { Content } from "./declarations.ts";
+import type { MediaContent } from "./declarations.ts";
 
 /** An accepted request body format. `is` describes it in unsupported-media-type errors. */
-export type RequestContent = Content & { readonly is?: Description };
+export type RequestContent = MediaContent & { readonly is?: Description };
 
 export interface ResponseDoc {
   readonly description: string;
-  readonly content: Readonly<Record<string, Content>>;
+  readonly content: Readonly<Record<string, MediaContent>>;
   /** Descriptions of the response headers, by name. */
   readonly headers?: Readonly<Record<string, string>>;
 }

@@ -47,7 +47,7 @@ export const getEvents = defineEndpoint({
   },
 });
 
-export const verifyEvents = defineEndpoint({
+export const verifyEventsEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/events/verify",
   operationId: "verifyEvents",

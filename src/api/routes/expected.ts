@@ -1,6 +1,6 @@
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../../labs/any_lab.ts";
+import { expectedDumpSize, ONLY_HASHES, type ReferenceDump } from "../../labs/any_lab.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { reprDigest } from "../http/digest.ts";
@@ -115,7 +115,7 @@ const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 function respondWithDump(
   { c, scenario }: { c: AppContext; scenario: OfferedRun },
   variant: string,
-  render: (expected: ExpectedDump) => Response,
+  render: (expected: ReferenceDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
     const { origin, ...expected } = await scenario.dump();
@@ -135,13 +135,18 @@ function respondWithDump(
 function expectedResponse(
   format: Format,
   metadata: CaseMetadata,
-  expected: ExpectedDump,
+  expected: ReferenceDump,
   runContext: RequestRunContext,
 ): Response {
   const { dump, sha256, provenance } = expected;
   if (format === "text") return textResponse(sha256);
   if (format === "json") {
-    return jsonResponse({ ...metadata, sha256, size_bytes: sizeOf(expected), provenance });
+    return jsonResponse({
+      ...metadata,
+      sha256,
+      size_bytes: expectedDumpSize(expected),
+      provenance,
+    });
   }
   if (expected.isHash)
     throw new Problem("not-found", [{ parameter: "format", detail: ONLY_HASHES }]);

@@ -12,15 +12,15 @@ import {
   choiceOf,
   either,
   listOf,
-  membersOf,
+  objectShape,
   recordOf,
   sentHash,
-  text as textOf,
+  stringShape,
 } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText, NO_STORE_HEADERS, textResponse } from "../http/respond.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -29,10 +29,10 @@ const EXPECTED =
 
 const nothing = choiceOf(null);
 
-const observationShape = membersOf(
+const observationShape = objectShape(
   {
-    scenario: either(textOf(), nothing),
-    parameters: recordOf(textOf()),
+    scenario: either(stringShape(), nothing),
+    parameters: recordOf(stringShape()),
     sha256: either(sentHash, nothing),
     digests_sha256: either(sentHash, nothing),
     digests: either(listOf(sentHash, LIMITS.kept_lines), nothing),
@@ -43,10 +43,10 @@ const observationShape = membersOf(
 type SubmittedObservation = ReturnType<typeof observationShape>;
 
 /** {@link explainRequestSchema} documents this shape. */
-export const explainRequestShape = membersOf(
+export const explainRequestShape = objectShape(
   {
     observations: listOf(observationShape, LIMITS.evidence_cases),
-    timer_fits: listOf(textOf(), LIMITS.timer_fits),
+    timer_fits: listOf(stringShape(), LIMITS.timer_fits),
   },
   { timer_fits: [] },
 );
@@ -57,7 +57,7 @@ const FORMATS = [
   { name: "markdown", mediaType: "text/markdown" },
 ] as const;
 
-export const explainProgram = defineEndpoint({
+export const explainEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/explain",
   operationId: "explain",
@@ -81,7 +81,7 @@ export const explainProgram = defineEndpoint({
   },
   async handle({ c, lab, query: { format, details }, runContext }) {
     const origin = originOf(c.req.url);
-    const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, runContext);
+    const { text } = await readTextBody(c.req.raw, LIMITS.explain_body_bytes, runContext);
     await runContext.beforeParsing(text);
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
     const parsed = await observationsOf(lab, observations);

@@ -1,12 +1,12 @@
-import { bisect } from "./bisect.ts";
+import { bisectEndpoint } from "./bisect.ts";
 import { getBug, listBugs } from "./bugs.ts";
-import { diff } from "./diff.ts";
-import { getDigests, verifyDigests } from "./digests.ts";
+import { diffEndpoint } from "./diff.ts";
+import { getDigests, verifyDigestsEndpoint } from "./digests.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { getEpisodes } from "./episodes.ts";
-import { getEvents, verifyEvents } from "./events.ts";
+import { getEvents, verifyEventsEndpoint } from "./events.ts";
 import { getAnnotated, getExpected } from "./expected.ts";
-import { explainProgram } from "./explain.ts";
+import { explainEndpoint } from "./explain.ts";
 import { healthz } from "./health.ts";
 import { home } from "./home.ts";
 import { getLabFile, readLabFiles } from "./lab_files.ts";
@@ -20,16 +20,16 @@ import { scoreSuite } from "./score.ts";
 import { getSuite, listSuites } from "./suites.ts";
 import { getDiagram, getTrace, getTraceSchema } from "./trace.ts";
 import { decideVerdicts } from "./verdicts.ts";
-import { verify, verifyAny } from "./verify.ts";
+import { verifyAny, verifyEndpoint } from "./verify.ts";
 import { getJobScript, verifySuite } from "./verify_suite.ts";
 
 /** The endpoints in the order of the manual. */
 export const DECLARED_ENDPOINTS: readonly Endpoint[] = [
   getExpected,
-  verify,
+  verifyEndpoint,
   verifyAny,
   getAnnotated,
-  diff,
+  diffEndpoint,
   listLabs,
   getLab,
   listScenarios,
@@ -40,11 +40,11 @@ export const DECLARED_ENDPOINTS: readonly Endpoint[] = [
   scoreSuite,
   decideVerdicts,
   getDigests,
-  verifyDigests,
-  bisect,
+  verifyDigestsEndpoint,
+  bisectEndpoint,
   getEvents,
-  verifyEvents,
-  explainProgram,
+  verifyEventsEndpoint,
+  explainEndpoint,
   listBugs,
   getBug,
   getTrace,

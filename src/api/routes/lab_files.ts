@@ -5,11 +5,11 @@ import type { ParameterType } from "../../labs/parts/parameter_types.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { parseJson } from "../http/json_body.ts";
-import { listOf, membersOf, text } from "../http/json_shape.ts";
+import { listOf, objectShape, stringShape } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -48,7 +48,9 @@ export const getLabFile = defineEndpoint({
 });
 
 /** {@link labFilesRequestSchema} documents this shape. */
-export const labFilesRequestShape = membersOf({ paths: listOf(text(), LIMITS.batch_files) });
+export const labFilesRequestShape = objectShape({
+  paths: listOf(stringShape(), LIMITS.batch_files),
+});
 export const labFilesRequestSchema = z
   .strictObject({
     paths: z.array(z.string()).max(LIMITS.batch_files).describe("The files to read"),
@@ -86,7 +88,7 @@ export const readLabFiles = defineEndpoint({
   responses: { 200: { description: "The files", content: json(labFilesSchema) } },
   async handle({ c, query: { lab = "" }, runContext }) {
     const served = await findServedLab(c, lab);
-    const body = await readText(c.req.raw, LIMITS.batch_paths_bytes, runContext);
+    const body = await readTextBody(c.req.raw, LIMITS.batch_paths_bytes, runContext);
     const expected = '{"paths": ["golden/spring.bin", …]}';
     const { paths } = parseJson(body.text, labFilesRequestShape, expected);
     const { readSmallFiles } = await import("./serve_lab_files.ts");

@@ -3,7 +3,12 @@ import { loadLabs } from "../../labs/lab_entry.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse } from "../http/respond.ts";
-import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "../labs/documents.ts";
+import {
+  labSchema,
+  labSummaryDocument,
+  labSummarySchema,
+  scenarioSchema,
+} from "../labs/documents.ts";
 import { json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -23,7 +28,7 @@ export const listLabs = defineEndpoint({
   takes: "nothing",
   responses: { 200: { description: "The labs", content: json(labsSchema) } },
   async handle({ c, registry }) {
-    const labs = (await loadLabs(registry)).map(labSummary);
+    const labs = (await loadLabs(registry)).map(labSummaryDocument);
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
     const { recordedLabSummaries } = await import("../labs/offer_recorded.ts");

@@ -5,7 +5,7 @@ import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.t
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -52,7 +52,7 @@ export const mcp = defineEndpoint({
   async handle({ c, registry, runContext }) {
     requireOwnOrigin(c.req.header("Origin"), c.req.url);
     const origin = originOf(c.req.url);
-    const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, runContext);
+    const { text } = await readTextBody(c.req.raw, LIMITS.mcp_body_bytes, runContext);
     const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
     // Each message counts for the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);

@@ -1,7 +1,7 @@
 import type * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
-import type { Content } from "./declarations.ts";
+import type { MediaContent } from "./declarations.ts";
 
 /** Describes the media types of a body in the OpenAPI document. */
 
@@ -32,13 +32,13 @@ const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
 };
 
 /** Gives every media type a schema. One without a schema would make the whole reply `unknown` in a TypeScript client. */
-export function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): Json {
+export function contents(content: Readonly<Record<string, MediaContent>>, lab: Lab | null): Json {
   return Object.fromEntries(
     Object.entries(content).map(([type, declared]) => [type, mediaTypeObject(type, declared, lab)]),
   );
 }
 
-function mediaTypeObject(type: string, declared: Content, lab: Lab | null): Json {
+function mediaTypeObject(type: string, declared: MediaContent, lab: Lab | null): Json {
   if ("schema" in declared) {
     const { schema } = declared;
     return { schema: schemaOf(typeof schema === "function" ? schema(lab as Lab) : schema) };
@@ -51,7 +51,7 @@ function mediaTypeObject(type: string, declared: Content, lab: Lab | null): Json
 
 /** The media types of a request body. Client generators only use the first, so bytes and declared schemas come first. */
 export function requestContents(
-  content: Readonly<Record<string, Content>>,
+  content: Readonly<Record<string, MediaContent>>,
   lab: Lab | null,
   hasLabParameter: boolean,
 ): Json {
@@ -63,7 +63,9 @@ export function requestContents(
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
   // Its Rust client sends a body of type string as JSON, so text comes after bytes. Released clients send JSON, not a URL-encoded form.
   const rank = (type: string) =>
-    type === BYTES_TYPE || (type !== FORM_TYPE && "schema" in (content[type] as Content)) ? 0 : 1;
+    type === BYTES_TYPE || (type !== FORM_TYPE && "schema" in (content[type] as MediaContent))
+      ? 0
+      : 1;
   const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
   return Object.fromEntries(types.map((type) => [spell(type), described[type]]));
 }

@@ -2,16 +2,16 @@ import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { parseJson } from "../http/json_body.ts";
-import { either, integer, recordOf, text as textOf } from "../http/json_shape.ts";
+import { either, integer, recordOf, stringShape } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE, requireMediaType } from "../http/media_type.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 
 const EXPECTED =
   'the parameters of a scenario as strings or integers, above 2^53 - 1 only as strings: {"seed": "42", …}';
 
 /** {@link scenarioBodySchema} documents this shape. */
-export const scenarioShape = recordOf(either(textOf(), integer()));
+export const scenarioShape = recordOf(either(stringShape(), integer()));
 export const scenarioBodySchema = z
   .record(z.string(), z.union([z.string(), z.int()]))
   .meta({ id: "ScenarioSubmission" });
@@ -51,7 +51,7 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
     respond: (c, registry) =>
       endpoint.respond(c, registry, async (runContext) => {
         const bodyType = requireMediaType(c.req.header("Content-Type"), CONTENT);
-        const { text } = await readText(c.req.raw, LIMITS.scenario_body_bytes, runContext);
+        const { text } = await readTextBody(c.req.raw, LIMITS.scenario_body_bytes, runContext);
         return bodyType === JSON_TYPE ? parseJsonScenario(text) : new URLSearchParams(text.trim());
       }),
   };

@@ -1,6 +1,10 @@
 import { choice } from "../../labs/parts/parameter_types.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats/media_types.ts";
+import {
+  MEDIA_TYPES,
+  REPORT_FORMAT_NAMES,
+  type ReportFormatName,
+} from "../../report/formats/media_types.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import { withAnswer } from "../../report/with_answer.ts";
@@ -10,11 +14,11 @@ import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
-const OFFERS = (["json", ...FORMAT_NAMES] as const)
+const OFFERS = (["json", ...REPORT_FORMAT_NAMES] as const)
   .map((name) => ({ name, mediaType: MEDIA_TYPES[name] }))
   .filter(
     ({ mediaType }, i, all) => all.findIndex((format) => format.mediaType === mediaType) === i,
-  ) as [Offer<FormatName>];
+  ) as [Offer<ReportFormatName>];
 
 /** A literal, because the Worker is built without schemas. Generated clients expect the first media type. */
 const REPORT_CONTENT = {
@@ -23,12 +27,12 @@ const REPORT_CONTENT = {
   "text/markdown": { example: null },
   "application/xml": { example: null },
   "application/sarif+json": { example: null },
-} satisfies Record<(typeof MEDIA_TYPES)[FormatName], object>;
+} satisfies Record<(typeof MEDIA_TYPES)[ReportFormatName], object>;
 
 /** The query parameters of endpoints that return a report. */
 export const REPORT_QUERY = {
   format: {
-    type: choice(...FORMAT_NAMES),
+    type: choice(...REPORT_FORMAT_NAMES),
     description: "The report format. Overrides the `Accept` header",
     offers: OFFERS,
   },
@@ -64,11 +68,13 @@ export async function reportResponse(
 
 export async function examResponse(
   exam: Exam,
-  format: FormatName,
+  format: ReportFormatName,
   status: number,
   headers: Readonly<Record<string, string>>,
 ): Promise<Response> {
-  const { mediaType, render } = (await import("../../report/formats/formats.ts")).FORMATS[format];
+  const { mediaType, render } = (await import("../../report/formats/formats.ts")).REPORT_FORMATS[
+    format
+  ];
   return textResponse(render(exam), status, {
     ...headers,
     "Content-Type": mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType,

@@ -3,7 +3,7 @@ import { EMPTY_SHA256, SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { InputText } from "../../base/text/input_text.ts";
-import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
+import { CASE_HEADING, splitLineCells } from "../../base/text/line_cells.ts";
 import {
   checkHashes,
   type HashesOfSuite,
@@ -25,11 +25,11 @@ import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
 import { labelled } from "../../report/words/labelled.ts";
 import { parseJson, pointerTo } from "../http/json_body.ts";
-import { membersOf, recordOf, sentHash } from "../http/json_shape.ts";
+import { objectShape, recordOf, sentHash } from "../http/json_shape.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { findSuite } from "../labs/documents.ts";
 import type { ParsedRequest } from "./endpoint.ts";
 import type { ScoredSuite } from "./score_schema.ts";
@@ -39,7 +39,7 @@ const EXPECTED_LINE = "expected ID HASH, or ID HASH DIGESTS_HASH, with 64 hex di
 
 const hashesOfIds = recordOf(sentHash);
 /** `hashesSchema` in score.ts documents this shape. */
-export const hashesShape = membersOf(
+export const hashesShape = objectShape(
   { hashes: hashesOfIds, digests: hashesOfIds },
   { digests: {} },
 );
@@ -57,7 +57,7 @@ export async function scoreResponse({
   runContext,
 }: ScoreCall): Promise<Response> {
   const latest = findSuite(lab, c.req.param("suite") ?? "");
-  const input = await readText(c.req.raw, LIMITS.score_body_bytes, runContext);
+  const input = await readTextBody(c.req.raw, LIMITS.score_body_bytes, runContext);
   const hashes =
     bodyType === JSON_TYPE
       ? hashesOfJson(lab, latest, input.text)
@@ -196,7 +196,7 @@ function hashesOfLines(lab: Lab, suite: Suite, input: InputText): HashesOfSuite 
   const hashes = new Map<string, SubmittedHashes | null>();
   const problems: ProblemItem[] = [];
   for (const { number, offset, text } of input.lines()) {
-    const [name = "", hash = "", ...more] = cellsOf(text);
+    const [name = "", hash = "", ...more] = splitLineCells(text);
     const [digests, ...rest] = more.at(-1) === "-" ? more.slice(0, -1) : more;
     const id = idInLab(lab, name);
     const isHeading = hashes.size === 0 && problems.length === 0 && CASE_HEADING.test(name);

@@ -7,7 +7,7 @@ import { MANIFEST } from "../../recorded/manifest.ts";
 import { CASES_FILE, goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
-import { withLabFileErrors } from "../labs/offer_recorded.ts";
+import { withLabFileProblems } from "../labs/offer_recorded.ts";
 
 export async function serveLabFile(
   c: AppContext,
@@ -15,8 +15,8 @@ export async function serveLabFile(
   path: string,
 ): Promise<Response> {
   const { id } = served;
-  const lab = await withLabFileErrors(id, openServedLab(c, served));
-  const file = await withLabFileErrors(id, usedFile(c, lab, path));
+  const lab = await withLabFileProblems(id, openServedLab(c, served));
+  const file = await withLabFileProblems(id, usedFile(c, lab, path));
   if (file === null) {
     const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
     throw new Problem("not-found", [{ parameter: "path", detail }]);
@@ -31,7 +31,7 @@ export async function readSmallFiles(
   served: ServedLab,
   paths: readonly string[],
 ): Promise<(string | null)[]> {
-  const lab = await withLabFileErrors(served.id, openServedLab(c, served));
+  const lab = await withLabFileProblems(served.id, openServedLab(c, served));
   const files: (string | null)[] = [];
   let total = 0;
   for (const path of paths) {

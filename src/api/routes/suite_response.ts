@@ -133,10 +133,10 @@ async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSui
   if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
   const known = new Map((await lab.suite(id)).scenarios.map((scenario) => [scenario.id, scenario]));
   const { verifyRecordedSuite } = await import("../../engine/suite/recorded_suite.ts");
-  const { withLabFileErrors } = await import("../labs/offer_recorded.ts");
+  const { withLabFileProblems } = await import("../labs/offer_recorded.ts");
   return {
     names: recorded.cases.map(({ name }) => name),
     verify: (context) =>
-      withLabFileErrors(lab.id, verifyRecordedSuite(recorded, id, known, context)),
+      withLabFileProblems(lab.id, verifyRecordedSuite(recorded, id, known, context)),
   };
 }

@@ -10,7 +10,7 @@ import { conditionalResponse } from "../http/conditional.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
-import { FROM, invalidParameter, resolveStepRange, STRIDE, UNTIL } from "../http/range.ts";
+import { FROM, invalidQueryParameter, resolveStepRange, STRIDE, UNTIL } from "../http/range.ts";
 import { streamText, textResponse } from "../http/respond.ts";
 import { cacheableResponses, formatParameter, plain, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -113,7 +113,7 @@ export const getDiagram = defineEndpoint({
     const { mark = null, from = null, until = null } = query;
     if (mark !== null && mark >= scenario.steps) {
       const expected = `${withArticle(lab.step_name)} below ${scenario.steps}`;
-      throw invalidParameter("mark", `mark is ${mark}; expected ${expected}`);
+      throw invalidQueryParameter("mark", `mark is ${mark}; expected ${expected}`);
     }
     const range = resolveStepRange(scenario, query, defaultWindow(scenario, { from, until }, mark));
     return conditionalResponse(c, lab, ["diagram", scenario.query, range, mark], async () => {

@@ -16,16 +16,16 @@ import {
   either,
   integer,
   listOf,
-  membersOf,
+  objectShape,
   recordOf,
   sentHash,
-  text,
+  stringShape,
 } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
 import { noScenarioProblem } from "../http/scenario_query.ts";
-import { readText } from "../http/whole_body.ts";
+import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -33,10 +33,10 @@ const EXPECTED =
   '{"cases": [{"scenario": "A", "hash": "<64 hex digits>"}, {"parameters": {"seed": "1", …}, "hash": …}, …]}';
 
 const hash = either(sentHash, choiceOf(null));
-const caseShape = membersOf(
+const caseShape = objectShape(
   {
-    scenario: either(choiceOf(null), text()),
-    parameters: recordOf(either(text(), integer())),
+    scenario: either(choiceOf(null), stringShape()),
+    parameters: recordOf(either(stringShape(), integer())),
     hash,
     dump: hash,
     digests: hash,
@@ -44,7 +44,7 @@ const caseShape = membersOf(
   { scenario: null, parameters: {}, hash: null, dump: null, digests: null },
 );
 /** {@link verdictsRequestSchema} documents this shape. */
-export const verdictsRequestShape = membersOf({ cases: listOf(caseShape, LIMITS.verdict_cases) });
+export const verdictsRequestShape = objectShape({ cases: listOf(caseShape, LIMITS.verdict_cases) });
 
 export const decideVerdicts = defineEndpoint({
   method: "POST",
@@ -64,7 +64,7 @@ export const decideVerdicts = defineEndpoint({
   responses: { 200: { description: "The verdicts", content: json(verdictsSchema) } },
   async handle({ c, lab, runContext }) {
     const origin = originOf(c.req.url);
-    const body = await readText(c.req.raw, LIMITS.verdict_body_bytes, runContext);
+    const body = await readTextBody(c.req.raw, LIMITS.verdict_body_bytes, runContext);
     await runContext.beforeParsing(body.text);
     const postedCases = parseJson(body.text, verdictsRequestShape, EXPECTED).cases;
     const cases: BatchCase[] = [];

@@ -65,7 +65,7 @@ const describeSubmissionBody = (max: number) => ({
 /** Maps the `diagnosis` query parameter to the last analysis stage to run. */
 const DEPTHS = { "0": "place", bugs: "bugs", "1": "diagnosis" } as const;
 
-export const verify = defineEndpoint({
+export const verifyEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/verify",
   operationId: "verify",
@@ -143,11 +143,13 @@ export const verifyAny = defineEndpoint({
     const customLabResponse = await verifyInCustomLabs(actual);
     if (customLabResponse !== null) return customLabResponse;
     // Imported on demand, because few requests need it.
-    const { recognise, recogniseHash } = await import("../../diagnose/recognition/recognise.ts");
+    const { recogniseDump, recogniseHash } = await import(
+      "../../diagnose/recognition/recognise.ts"
+    );
     const recognition =
       typeof actual === "string"
         ? await recogniseHash(actual, registry)
-        : await recognise(actual, registry, runContext);
+        : await recogniseDump(actual, registry, runContext);
     const { lab, scenario, guess } = requireRecognised(
       recognition,
       typeof actual === "string" ? null : actual,

@@ -9,7 +9,7 @@ import type { Report } from "../../report/schema.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { openOfferedLab, withLabFileErrors } from "../labs/offer_recorded.ts";
+import { openOfferedLab, withLabFileProblems } from "../labs/offer_recorded.ts";
 
 /**
  * Checks a dump or a hash against the served lab that it belongs to; null if there is none. A lab that can't be read is an error,
@@ -35,12 +35,12 @@ export async function verifyInServedLabs(
     throw new Problem("invalid-body", [{ detail }]);
   }
   await runContext.queue();
-  const expected = await withLabFileErrors(lab.id, readGoldenDump(lab, testCase));
+  const expected = await withLabFileProblems(lab.id, readGoldenDump(lab, testCase));
   const checking = checkServed(
     { origin: originOf(c.req.url), lab, testCase },
     expected,
     submission,
     runContext,
   );
-  return withGuess(await withLabFileErrors(lab.id, checking), { others: [] });
+  return withGuess(await withLabFileProblems(lab.id, checking), { others: [] });
 }

@@ -1,14 +1,14 @@
 import {
   type ByteNotation,
+  beforeEllipsis,
   blankOut,
-  headOf,
+  blankQuotes,
   isOneWord,
   matchesFraction,
   NotationError,
   SPACE,
   skip,
   unexpected,
-  unquoted,
 } from "./notation.ts";
 
 /** A data URL, or the prefix that distinguishes base64 from hex digits and file names. */
@@ -22,16 +22,16 @@ export const BASE64: ByteNotation = {
   name: "base64",
   encodings: ["base64"],
   fits(text) {
-    const inner = unquoted(text);
+    const inner = blankQuotes(text);
     if (BASE64_PREFIX.test(inner)) return true;
-    const head = headOf(inner).replace(/\s/g, "");
+    const head = beforeEllipsis(inner).replace(/\s/g, "");
     if (!isOneWord(inner) || head.startsWith("-----")) return false;
     if (head.length >= MIN_LENIENT_LENGTH) return matchesFraction(head, /[\w+/=-]/g, 15, 16);
     const isCut = head !== inner.trim();
     return /^[\w+/-]+=+$/.test(head) || (/^[\w+/-]+$/.test(head) && !isCut && endsOnByte(head));
   },
   read(rawText) {
-    const text = blankOut(unquoted(rawText), BASE64_PREFIX);
+    const text = blankOut(blankQuotes(rawText), BASE64_PREFIX);
     const pem = text.indexOf("-----BEGIN ");
     if (pem >= 0) throw new NotationError(pem, "this is PEM; expected base64 alone, or --as pem");
     const end = skip(/[\w+/\s-]*/y, text, 0);

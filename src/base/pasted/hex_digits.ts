@@ -1,15 +1,15 @@
 import { BASE64_PREFIX } from "./base64.ts";
 import {
   type ByteNotation,
+  beforeEllipsis,
   blankOut,
-  headOf,
+  blankQuotes,
   isOneWord,
   matchAt,
   matchesFraction,
   NotationError,
   skip,
   unexpected,
-  unquoted,
 } from "./notation.ts";
 
 const NODE_BUFFER = /^\s*<Buffer\b/;
@@ -21,7 +21,7 @@ export const HEX_DIGITS: ByteNotation = {
   name: "hex",
   encodings: ["hex"],
   fits(text, named) {
-    const head = headOf(unquoted(text));
+    const head = beforeEllipsis(blankQuotes(text));
     if (head.endsWith("=") || BASE64_PREFIX.test(head)) return false;
     const digits = head.replace(/\b0x|\\x|[\s,:]|\b-\b/gi, "");
     if (digits === "") return false;
@@ -35,7 +35,7 @@ export const HEX_DIGITS: ByteNotation = {
     const isWord = digits.length % 2 === 1 && digits.length < 8;
     return isEvident || (/^[0-9a-f]+$/i.test(digits) && !isWord);
   },
-  read: (text) => readGroups(unquoted(text)),
+  read: (text) => readGroups(blankQuotes(text)),
 };
 
 /** A Buffer as Node prints it. Node omits everything after the first 50 bytes. */

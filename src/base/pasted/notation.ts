@@ -29,7 +29,7 @@ const HEAD_CHARACTERS = 1024;
 const ELLIPSIS = /\.{2,}|…/;
 
 /** The beginning of a text, up to the first ellipsis. */
-export function headOf(text: string): string {
+export function beforeEllipsis(text: string): string {
   const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(ELLIPSIS);
   return head.trimEnd();
 }
@@ -65,7 +65,7 @@ export function blankOut(text: string, pattern: RegExp): string {
 }
 
 /** Blanks the quotes around a text, with the `b` that Python prints before the result of `b64encode`. */
-export function unquoted(text: string): string {
+export function blankQuotes(text: string): string {
   const [opening = "", quote] = /^\s*b?(["'`])/.exec(text) ?? [];
   const end = text.trimEnd().length - 1;
   if (end < opening.length || text[end] !== quote) return text;
@@ -77,7 +77,7 @@ const MIN_WRAPPED_WIDTH = 16;
 
 /** Whether a text is one word, which may be broken into rows of one width. */
 export function isOneWord(text: string): boolean {
-  const [first = "", ...rest] = headOf(text).split(/\s+/);
+  const [first = "", ...rest] = beforeEllipsis(text).split(/\s+/);
   const isFull = (row: string) => row.length === first.length;
   return (
     rest.length === 0 || (first.length >= MIN_WRAPPED_WIDTH && rest.slice(0, -1).every(isFull))

@@ -1,7 +1,7 @@
 import type { Encoding } from "./encodings.ts";
 import {
   type ByteNotation,
-  headOf,
+  beforeEllipsis,
   matchAt,
   NotationError,
   SPACE,
@@ -48,7 +48,7 @@ function listBodyOf(text: string): string | null {
 
 /** Whether the numbers may be hex without `0x`, as Rust's `{:x?}` prints them. */
 function mayBeHex(inside: string): boolean {
-  return !/-|\w{3}/.test(headOf(inside));
+  return !/-|\w{3}/.test(beforeEllipsis(inside));
 }
 
 /** Decimal numbers from -128 to 255, or hex ones with `0x`: `[10 4]`, `[10, -4]`, `[]byte{0xa, 0x4}`, `10, 4`. */
@@ -57,7 +57,7 @@ export const NUMBERS: ByteNotation = {
   encodings: ["numbers"],
   fits(text, named) {
     const inside = listBodyOf(text);
-    if (inside === null) return isBareList(headOf(text), named);
+    if (inside === null) return isBareList(beforeEllipsis(text), named);
     return !(mayBeHex(inside) && /\b(0\d|\d?[a-f]|[a-f][\da-f])\b/i.test(inside));
   },
   read: (text) => readList(text, 10),

@@ -1,6 +1,6 @@
 import {
   type ByteNotation,
-  headOf,
+  beforeEllipsis,
   matchAt,
   NotationError,
   SPACE,
@@ -25,7 +25,7 @@ export const STRING_LITERAL: ByteNotation = {
     if (/^b["']/.test(head)) return hasEscape || (named !== "hex" && named !== "base64");
     if (/^["']/.test(head)) return hasEscape;
     // With `\x` before every byte, or only before the first as in PostgreSQL, the text counts as hex digits.
-    const isHex = /^((\\x[0-9a-f]{1,2}[\s,]*)+(\\x?)?|\\x[0-9a-f]+)$/i.test(headOf(text));
+    const isHex = /^((\\x[0-9a-f]{1,2}[\s,]*)+(\\x?)?|\\x[0-9a-f]+)$/i.test(beforeEllipsis(text));
     return /^[ -~]*\\x[0-9a-f]{2}/i.test(head) && !isHex;
   },
   read(rawText) {

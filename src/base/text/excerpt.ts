@@ -2,7 +2,7 @@ import { firstDifference } from "../bytes.ts";
 import { losslessText } from "./lossless_text.ts";
 
 /** Longer texts are cut. */
-export const SHOWN_BYTES = 4096;
+export const MAX_EXCERPT_BYTES = 4096;
 /** Bytes of context shown before the first difference. */
 export const EQUAL_BYTES_SHOWN = 64;
 
@@ -16,17 +16,17 @@ export function characterStart(bytes: Uint8Array, offset: number): number {
 /** Decodes the bytes starting at `from`, up to SHOWN_BYTES. `…` marks omitted text. */
 export function excerpt(bytes: Uint8Array, from = 0): string {
   const start = from === 0 ? 0 : characterStart(bytes, from);
-  for (let size = SHOWN_BYTES; ; size >>>= 1) {
+  for (let size = MAX_EXCERPT_BYTES; ; size >>>= 1) {
     const end = start + size < bytes.length ? characterStart(bytes, start + size) : bytes.length;
     const text = losslessText(bytes.subarray(start, end));
     // A byte that isn't UTF-8 takes several characters.
-    if (text.length > SHOWN_BYTES) continue;
+    if (text.length > MAX_EXCERPT_BYTES) continue;
     return `${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}`;
   }
 }
 
 function isLong(bytes: Uint8Array): boolean {
-  return bytes.length > SHOWN_BYTES || losslessText(bytes).length > SHOWN_BYTES;
+  return bytes.length > MAX_EXCERPT_BYTES || losslessText(bytes).length > MAX_EXCERPT_BYTES;
 }
 
 /** Returns excerpts of two texts around their first difference, and the length of their common prefix in bytes. */

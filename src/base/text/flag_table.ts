@@ -1,12 +1,12 @@
 import { FORMULA_ERROR, FORMULA_ERROR_SUFFIX } from "./line_cells.ts";
 import { markdownLine, markdownRows, withoutBackticks } from "./markdown_table.ts";
 import {
-  type Columns,
   columnsByTitles,
   columnsByValues,
-  type Heading,
   isKnownHeading,
   type Row,
+  type TableColumns,
+  type TableHeading,
 } from "./table_columns.ts";
 
 /** A row in a table of command-line flags. It defines a case or a scenario. */
@@ -23,8 +23,8 @@ export interface FlagRow {
 
 export interface FlagTable {
   readonly rows: readonly FlagRow[];
-  readonly heading: Heading | null;
-  readonly doubt: Columns["doubt"];
+  readonly heading: TableHeading | null;
+  readonly doubt: TableColumns["doubt"];
   /** A bar stands for Markdown. */
   readonly separator: Separator | "|";
   /** Whether a literal reading would differ. */
@@ -100,7 +100,7 @@ export function lineFor({ heading, separator }: FlagTable, flags: string, name: 
 }
 
 /** The column indexes in the order of {@link FlagRow.cells}. */
-function columnOrder({ flags, name, size, hash }: Heading): number[] {
+function columnOrder({ flags, name, size, hash }: TableHeading): number[] {
   return hash < 0 ? [flags, name] : [flags, size, hash, name];
 }
 

@@ -1,5 +1,5 @@
 /** Splits a line at semicolons or commas, as spreadsheets write them, or else at white space. Drops trailing empty cells. */
-export function cellsOf(line: string): string[] {
+export function splitLineCells(line: string): string[] {
   const separator = line.includes(";") ? ";" : line.includes(",") ? "," : null;
   const cells = separator === null ? line.trim().split(/\s+/) : line.split(separator);
   const texts = cells.map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"));
@@ -17,6 +17,6 @@ export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_ERROR_SUFFIX}|
 
 /** Whether a line is empty, a comment, or spreadsheet filler (only separators, or `sep=`). */
 export function isIgnorableLine(line: string): boolean {
-  if (line.startsWith("#")) return !FORMULA_ERROR.test(cellsOf(line)[0] ?? "");
+  if (line.startsWith("#")) return !FORMULA_ERROR.test(splitLineCells(line)[0] ?? "");
   return /^[\s,;]*$|^sep=.$/i.test(line);
 }

@@ -11,13 +11,13 @@ export interface Row {
 }
 
 /** The titles of all columns, and the indexes of the known ones; -1 for a missing one. Titles may be empty. */
-export interface Heading extends Readonly<Record<keyof typeof COLUMNS, number>> {
+export interface TableHeading extends Readonly<Record<keyof typeof COLUMNS, number>> {
   readonly titles: readonly string[];
 }
 
-export interface Columns {
+export interface TableColumns {
   /** null if the flags come first, and no column has a title. */
-  readonly heading: Heading | null;
+  readonly heading: TableHeading | null;
   readonly body: readonly Row[];
   /** Why the table may mean something else. */
   readonly doubt?: { readonly line: number; readonly why: string };
@@ -39,7 +39,7 @@ const HAS_OPTION = /(^|\s)--?[a-z]/i;
 
 export const HEADING_ADVICE = "add a heading with the titles name, flags and sha256";
 
-function titled(titles: readonly string[]): Heading {
+function titled(titles: readonly string[]): TableHeading {
   const find = (kind: keyof typeof COLUMNS) =>
     titles.findIndex((title) => COLUMNS[kind].test(title));
   return {
@@ -63,7 +63,7 @@ function isTitle({ cells, isHeading }: Row): boolean {
   return !isHeading && filled.length === 1 && !filled.some((cell) => cell.startsWith("-"));
 }
 
-export function columnsByTitles(rows: readonly Row[]): Columns {
+export function columnsByTitles(rows: readonly Row[]): TableColumns {
   const at = rows.findIndex((row) => !isTitle(row));
   const cells = rows[at]?.cells ?? [];
   return isKnownHeading(cells)
@@ -72,7 +72,7 @@ export function columnsByTitles(rows: readonly Row[]): Columns {
 }
 
 /** Finds the columns that no title names. null if the values add nothing to {@link columnsByTitles}. */
-export function columnsByValues(rows: readonly Row[]): Columns | null {
+export function columnsByValues(rows: readonly Row[]): TableColumns | null {
   const at = rows.findIndex((row) => !isTitle(row));
   const [first, body] = [rows[at], rows.slice(at + 1)];
   if (first === undefined) return null;
@@ -118,7 +118,11 @@ function headsHashes(cells: readonly string[], body: readonly Row[]): boolean {
 }
 
 /** null if the hashes have a known title, or if no column with a title has any. */
-function withHashColumn(heading: Heading, body: readonly Row[], line: number): Columns | null {
+function withHashColumn(
+  heading: TableHeading,
+  body: readonly Row[],
+  line: number,
+): TableColumns | null {
   const { titles, flags, name } = heading;
   const candidates = hashColumns(body, titles).filter(
     (at) => titles[at] && at !== flags && at !== name,
@@ -131,7 +135,7 @@ function withHashColumn(heading: Heading, body: readonly Row[], line: number): C
 }
 
 /** Reads rows whose flags don't come first, if each column can have only one meaning. */
-function columnsWithoutHeading(body: readonly Row[], line: number): Columns | null {
+function columnsWithoutHeading(body: readonly Row[], line: number): TableColumns | null {
   const [options, hashes, names] = [optionColumns(body), hashColumns(body), nameColumns(body)];
   if (options.length === 0 || body.some(({ cells }) => HAS_OPTION.test(cells[0] ?? "")))
     return null;

@@ -3,8 +3,12 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { stateDifference } from "../../engine/files/compare_states.ts";
 import { ignoresNothing } from "../../engine/lab_settings.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
-import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
-import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
+import type { DigestList, ReferenceDump } from "../../labs/any_lab.ts";
+import {
+  areDigestsComparable,
+  compareDigests,
+  describeStepMismatch,
+} from "../../recorded/digest_list.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
@@ -25,7 +29,7 @@ import { outputFlag, type UserProgram } from "../program/user_program.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
   type BisectResult,
-  bisect,
+  bisectCase,
   matchResult,
   mismatchResult,
   type RunSteps,
@@ -46,7 +50,7 @@ export function bisectRecordedLab(
   const budget = integerOption(context.line, "budget", 120, 1, 86_400);
   return context.expectedDumps.reference === null || program.settings.without.includes("dump-after")
     ? bisectByDigests(context, program, testCase)
-    : bisect(new ReferenceSteps(context, program, testCase, steps, budget));
+    : bisectCase(new ReferenceSteps(context, program, testCase, steps, budget));
 }
 
 /** Without the dumps after steps, there is nothing to search. A normal exam of the case finds the first wrong digest. */
@@ -185,7 +189,7 @@ const DIGESTS_DISAGREE = "the digests and the dumps disagree";
 /** The expected and the actual state after a step. */
 interface StatePair {
   readonly step: number;
-  readonly expected: ExpectedDump;
+  readonly expected: ReferenceDump;
   readonly dump: Uint8Array;
 }
 
@@ -245,7 +249,7 @@ class ReferenceSteps implements SteppedCase {
     if (expected && actual && !ignoresNothing(context.settings))
       return { ...run, byDigests: await this.searchBesideDigests(run, expected, actual) };
     const check = expected && actual && (await compareDigests(expected, actual));
-    const isAlike = check && areComparable(expected, actual, check);
+    const isAlike = check && areDigestsComparable(expected, actual, check);
     if (isAlike) this.digests = { listing: check };
     if (isAlike && (await this.dumpsConfirm(run, check.first_step))) {
       this.remark = ", by --digests";

@@ -13,10 +13,10 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_words.ts";
-import { type DigestsReport, describeShift } from "../../report/runs/digests_report.ts";
+import { type DigestsReport, describeDigestShift } from "../../report/runs/digests_report.ts";
 import { stepSummaryLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
-import { commandOf, withProgramCommand } from "../exam/examine_scenario.ts";
+import { formatScenarioCommand, withProgramCommand } from "../exam/examine_scenario.ts";
 import type { Checker } from "../oracles/oracles.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
@@ -68,7 +68,7 @@ export class SimulatedSteps implements SteppedCase {
 
   constructor(target: BisectTarget, scenario: Scenario) {
     this.step_name = scenario.lab.step_name;
-    this.command = commandOf(target.program, scenario);
+    this.command = formatScenarioCommand(target.program, scenario);
     this.target = target;
     this.scenario = scenario;
   }
@@ -199,7 +199,7 @@ export class SimulatedSteps implements SteppedCase {
     const { step, actual_sha256: sha256, agrees_again, shift } = first;
     const again =
       agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is correct again`;
-    const remark = shift === null ? again : `; ${describeShift(shift, step_name)}`;
+    const remark = shift === null ? again : `; ${describeDigestShift(shift, step_name)}`;
     const account = report.account as StepSummary;
     this.wrong = { sha256, flag: "--digests", remark, account, diagnosis };
     return { step, isComplete: true };
@@ -212,7 +212,7 @@ export class SimulatedSteps implements SteppedCase {
     const dumped = await runProgram(this.target, flags);
     if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
     const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
-    return withProgramCommand(report, commandOf(program, scenario));
+    return withProgramCommand(report, formatScenarioCommand(program, scenario));
   }
 
   /**

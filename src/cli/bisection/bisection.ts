@@ -58,7 +58,7 @@ export interface BisectResult extends UnnamedCase {
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
-export async function bisect(stepped: SteppedCase): Promise<BisectResult> {
+export async function bisectCase(stepped: SteppedCase): Promise<BisectResult> {
   try {
     const { byDigests, ...run } = await stepped.begin();
     const { step, isComplete } = byDigests ?? (await searchDumps(stepped, run));

@@ -6,17 +6,17 @@ import { BISECTION } from "../../report/words/local_commands.ts";
 import { findArtifact } from "../artifact.ts";
 import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
-import { type BisectResult, bisect } from "../bisection/bisection.ts";
+import { type BisectResult, bisectCase } from "../bisection/bisection.ts";
 import { examinationOf, oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { findLabFolder } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
-  labOf,
+  loadLabOption,
   PROGRAM_OPTIONS,
   REPORT_OPTIONS,
   readScenarioCommandLine,
-  scenarioOf,
+  resolveScenarioFlags,
 } from "../options.ts";
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
@@ -63,9 +63,9 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
     ...REPORT_OPTIONS,
   ]);
   await checkOutputs(call, line);
-  const lab = await labOf(line);
+  const lab = await loadLabOption(line);
   const timed = { ...settingsOf(line, lab), program: programOf(line) };
-  const scenario = await scenarioOf(line, lab);
+  const scenario = await resolveScenarioFlags(line, lab);
   checkScenarioFlags(scenario, timed);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
@@ -74,7 +74,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   };
   const bisection = (await lacksDumpAfter(target, scenario))
     ? await bisectByShorterRuns(target, scenario)
-    : await bisect(new SimulatedSteps(target, scenario));
+    : await bisectCase(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
   return write(line, lab.id, name, bisection, {
     ...buildSettingsFields(timed),

@@ -3,12 +3,12 @@ import { instantiateScenario } from "../../labs/define.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
 import {
-  labOf,
+  loadLabOption,
   namesScenario,
   PROGRAM_OPTIONS,
   parseJobs,
   readScenarioCommandLine,
-  scenarioOf,
+  resolveScenarioFlags,
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
@@ -30,12 +30,12 @@ export async function run(call: Invocation): Promise<number> {
     "output",
   ]);
   await checkOutputs(call, line, RENDERERS);
-  const lab = await labOf(line);
+  const lab = await loadLabOption(line);
   const program = programOf(line);
   const [first] = lab.suites[0].scenarios;
   const scenario =
     namesScenario(line) || first === undefined
-      ? await scenarioOf(line, lab)
+      ? await resolveScenarioFlags(line, lab)
       : instantiateScenario(lab, first);
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);

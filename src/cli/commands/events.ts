@@ -7,10 +7,10 @@ import { type EventsReport, renderEventsReport } from "../../report/runs/events_
 import { checkProgramEvents } from "../exam/first_event.ts";
 import {
   type CommandLine,
-  labOf,
+  loadLabOption,
   PROGRAM_OPTIONS,
   readScenarioCommandLine,
-  scenarioOf,
+  resolveScenarioFlags,
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
@@ -33,7 +33,7 @@ export async function run(call: Invocation): Promise<number> {
     "output",
   ]);
   await checkOutputs(call, line, RENDERERS);
-  const scenario = await scenarioOf(line, await labOf(line));
+  const scenario = await resolveScenarioFlags(line, await loadLabOption(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
   if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);
   writeAll(line, () => streamEventLog(scenario, range));

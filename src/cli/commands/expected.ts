@@ -3,7 +3,12 @@ import { simulatedLab } from "../../engine/local_checker.ts";
 import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { findLabFolder } from "../lab_folder/lab_option.ts";
-import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "../options.ts";
+import {
+  type CommandLine,
+  loadLabOption,
+  readScenarioCommandLine,
+  resolveScenarioFlags,
+} from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
@@ -16,8 +21,8 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) {
     const line = await readScenarioCommandLine(call, optionNames, syntax);
     await checkOutputs(call, line, FORMATS);
-    const lab = await labOf(line);
-    const { after, ...scenario } = await scenarioOf(line, lab);
+    const lab = await loadLabOption(line);
+    const { after, ...scenario } = await resolveScenarioFlags(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { selectedCase, readLabContext, selectedStep } = await import(

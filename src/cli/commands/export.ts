@@ -18,7 +18,7 @@ import { describeTest } from "../export/test_steps.ts";
 import { ONLY_DUMPS } from "../export/test_words.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "../lab_folder/open_folder.ts";
-import { type CommandLine, labOf, readCommandLine } from "../options.ts";
+import { type CommandLine, loadLabOption, readCommandLine } from "../options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export async function run(call: Invocation): Promise<number> {
@@ -75,7 +75,7 @@ function languageOf(name: string): TestLanguage {
 }
 
 async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
-  const lab = await labOf(line);
+  const lab = await loadLabOption(line);
   const suite = line.text("suite") ?? lab.suites[0].id;
   const settings = readFlagSettings((option) => line.texts(option), lab);
   const auto = await autoSuiteIn(lab, suite);

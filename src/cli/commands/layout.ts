@@ -1,6 +1,6 @@
 import { didYouMean } from "../../base/text/near_names.ts";
 import { fileWord } from "../../base/text/shell_word.ts";
-import { isTextFile, readText } from "../files.ts";
+import { isTextFile, readTextFile } from "../files.ts";
 import { readCommandLine } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { askGdb, findStruct, typeArguments, typeCommand } from "../struct_layout/ask_gdb.ts";
@@ -65,7 +65,7 @@ function fromGdbText(program: string, name: string): ProgramStruct | null {
 
 /** Parses gdb output that was saved on another machine. */
 function fromSavedText(file: string, name: string): ProgramStruct | null {
-  const text = readText("the output of gdb", file, "expected a file");
+  const text = readTextFile("the output of gdb", file, "expected a file");
   const types = readTypes(text);
   if (types.size === 0) {
     throw new UsageError(

@@ -6,9 +6,9 @@ import { traceAsText, traceLineAsJson } from "../../report/runs/trace_text.ts";
 import {
   type CommandLine,
   integerOption,
-  labOf,
+  loadLabOption,
   readScenarioCommandLine,
-  scenarioOf,
+  resolveScenarioFlags,
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
@@ -37,7 +37,7 @@ export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
   const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
   await checkOutputs(call, line, RENDERERS);
-  writeFormats(line, RENDERERS, await scenarioOf(line, await labOf(line)), line);
+  writeFormats(line, RENDERERS, await resolveScenarioFlags(line, await loadLabOption(line)), line);
   return EXIT.match;
 }
 

@@ -1,7 +1,7 @@
 import type { PairDifference } from "../../engine/files/group_outputs.ts";
 import type { CasePlan } from "../../engine/plan/plan_suite.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
-import type { DecidedPeer, Peer } from "../../engine/verdict/decide_cross.ts";
+import type { DecidedPeer, PeerOutputs } from "../../engine/verdict/decide_cross.ts";
 import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
 import type { Offers } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
@@ -91,7 +91,7 @@ export interface CrossFindings extends Pick<Exam, "auto" | "untested_heal" | "sh
 }
 
 /** A program's run of one case. */
-export interface ProgramRun extends Collected, Peer {
+export interface ProgramRun extends Collected, PeerOutputs {
   readonly program: UserProgram;
 }
 

@@ -19,7 +19,7 @@ import { computeVersions } from "../../labs/version.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
-import { commandOf } from "../exam/examine_scenario.ts";
+import { formatScenarioCommand } from "../exam/examine_scenario.ts";
 import type { CommandLine } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
@@ -62,7 +62,7 @@ export async function simulatedCrossLab(
     hasSpecifiedDigests: true,
     caseOf,
     commandOf: ({ command }, { scenario }, verdict) =>
-      commandForVerdict(commandOf(command, scenario), verdict),
+      commandForVerdict(formatScenarioCommand(command, scenario), verdict),
     collect,
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
     findDifferingRuns: async (program, testCase, _, outputs) =>

@@ -1,5 +1,5 @@
 import { endedInStep } from "../../engine/shorter_runs/choose_runs.ts";
-import { findSplit, type Peer } from "../../engine/shorter_runs/split.ts";
+import { findSplit, type PeerProbe } from "../../engine/shorter_runs/split.ts";
 import { lacks } from "../../engine/verdict/offers.ts";
 import type { Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
@@ -23,7 +23,7 @@ export async function searchSplits(
     ...runner.lab.settings,
     program: programs.find((program) => program.name === name)?.command ?? "",
   });
-  const peerOf = (name: string): Peer => ({
+  const peerOf = (name: string): PeerProbe => ({
     name,
     ...timed(name),
     ...hashProbeOf(timed(name), shouldContinue),

@@ -5,7 +5,7 @@ import { suiteSha256 } from "../../labs/version.ts";
 import type { Case, Score } from "../../report/exam/exam.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import type { ExamContext, Results } from "./exam_cause.ts";
-import type { ExamFindings } from "./examine.ts";
+import type { ExamReportFields } from "./examine.ts";
 import { oracleVersions } from "./examine_scenario.ts";
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
@@ -13,7 +13,7 @@ export async function concludeExam(
   context: ExamContext,
   results: Results,
   suite: Suite | null = null,
-): Promise<ExamFindings> {
+): Promise<ExamReportFields> {
   const { lab } = context;
   const cases = results.map(({ result }) => result);
   const versions = await oracleVersions(cases, lab);

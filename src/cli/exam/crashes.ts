@@ -4,7 +4,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { runProgram } from "../program/program.ts";
 import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
-import { commandOf, type Examination } from "./examine_scenario.ts";
+import { type Examination, formatScenarioCommand } from "./examine_scenario.ts";
 import { shrink } from "./shrink.ts";
 
 /**
@@ -40,7 +40,7 @@ export async function summariseCrashes(
     message,
     last_words: errorSummary(stderr),
     stderr,
-    command: `${commandOf(examination.program, smallest.scenario)}${output}`,
+    command: `${formatScenarioCommand(examination.program, smallest.scenario)}${output}`,
   };
 }
 

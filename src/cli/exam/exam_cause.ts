@@ -18,7 +18,7 @@ import { ProgramObserver } from "../program/program_observer.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { SuiteCase } from "./cases.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
-import type { ExamFindings, ExaminedCase } from "./examine.ts";
+import type { ExaminedCase, ExamReportFields } from "./examine.ts";
 import type { Examination } from "./examine_scenario.ts";
 import { ProofProgress } from "./proof_progress.ts";
 
@@ -43,7 +43,7 @@ const MAX_RERUN_SECONDS = 10;
 export async function findCause(
   context: ExamContext,
   results: Results,
-): Promise<Pick<ExamFindings, "conclusion" | "differing_runs" | "ignored_flags">> {
+): Promise<Pick<ExamReportFields, "conclusion" | "differing_runs" | "ignored_flags">> {
   const { lab } = context;
   // Every hypothesis would have to simulate the large run.
   const scenarioResults = results

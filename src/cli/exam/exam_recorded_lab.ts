@@ -46,9 +46,9 @@ import type { CaseRun } from "./examine.ts";
 import {
   type ConcludingExaminer,
   caseOfRun,
-  type ExamFindings,
   type ExaminedCase,
   type ExaminedLab,
+  type ExamReportFields,
 } from "./examine.ts";
 import { ownLabPlanner } from "./planned_runs.ts";
 
@@ -243,7 +243,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   async conclude(
     results: readonly ExaminedCase<FolderCase>[],
     interruption: Interruption,
-  ): Promise<ExamFindings> {
+  ): Promise<ExamReportFields> {
     const { context, program } = this;
     const notes = context.expectedDumps.adviceOn(results);
     const facts = { versions: recordedVersions(context.lab), ...(notes.length > 0 && { notes }) };

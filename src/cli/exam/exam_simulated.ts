@@ -5,7 +5,7 @@ import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownOffers } from "../../engine/verdict/decide_suite.ts";
 import { LARGE } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
-import { labOf, type OptionName, parseJobs, readCommandLine } from "../options.ts";
+import { loadLabOption, type OptionName, parseJobs, readCommandLine } from "../options.ts";
 import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { settingsOf } from "../program/program_settings.ts";
@@ -24,7 +24,7 @@ import {
 } from "./cases.ts";
 import { concludeExam } from "./conclude_exam.ts";
 import type { ConcludingExaminer, ExaminedLab } from "./examine.ts";
-import { commandOf, examinationOf, examinerOf } from "./examine_scenario.ts";
+import { examinationOf, examinerOf, formatScenarioCommand } from "./examine_scenario.ts";
 import { plannerOf } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -34,7 +34,7 @@ export async function prepareSimulatedExam(
 ): Promise<ExaminedLab<SuiteCase>> {
   const line = readCommandLine(call, optionNames, { repeated: ["program"] });
   await checkOutputs(call, line);
-  const lab = await labOf(line);
+  const lab = await loadLabOption(line);
   const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
   const settings = settingsOf(line, lab);
   const auto = await autoSuiteIn(lab, suite);
@@ -57,7 +57,7 @@ export async function prepareSimulatedExam(
     cases,
     large: asked ? undefined : large,
     createPlanner: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
-    commandOf: (program, { scenario }) => commandOf(program, scenario),
+    commandOf: (program, { scenario }) => formatScenarioCommand(program, scenario),
     crossLab: async () =>
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
     async createExaminers(programs, interruption) {

@@ -62,7 +62,7 @@ export function examinerOf(
         outputs,
         dump,
         commandFor: (verdict) =>
-          commandForVerdict(commandOf(exam.program, testCase.scenario), verdict),
+          commandForVerdict(formatScenarioCommand(exam.program, testCase.scenario), verdict),
         note: report && noteOnStatedHash(report, testCase.stated_sha256),
         seconds: (performance.now() - began) / 1000,
       };
@@ -103,7 +103,7 @@ export function withProgramCommand(report: Report, command: string): Report {
 }
 
 /** The program's command line for a scenario. */
-export function commandOf(program: string, scenario: Scenario): string {
+export function formatScenarioCommand(program: string, scenario: Scenario): string {
   return `${program} ${scenario.flags}`;
 }
 
@@ -118,7 +118,7 @@ async function collectAndCompare(
 ): Promise<ComparedOutputs> {
   const { checker, digestChecker } = exam;
   const reported = (output: GivenOutput, report: Report) =>
-    withReport(output, withProgramCommand(report, commandOf(exam.program, scenario)));
+    withReport(output, withProgramCommand(report, formatScenarioCommand(exam.program, scenario)));
   const known = listed ?? scenario.listed;
   // The first report names the expected hash, so the oracle is asked only once.
   let first: Report | undefined;

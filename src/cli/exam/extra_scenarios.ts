@@ -55,7 +55,7 @@ export async function runExtraScenarios(
   if (first !== null) {
     await observer.observe([first], jobs);
     const observation = observer.fullObservation(first);
-    if (observation !== null && (await isWrong(observation)))
+    if (observation !== null && (await isWrongOutput(observation)))
       return { scenarios: 1, wrong: [first] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
@@ -76,7 +76,7 @@ export async function runExtraScenarios(
       const observation = observer.fullObservation(scenario);
       if (observation === null) continue;
       scenarios++;
-      if (await isWrong(observation)) wrong.push(scenario);
+      if (await isWrongOutput(observation)) wrong.push(scenario);
     }
     if (wrong.length > 0) return { scenarios, wrong };
   }
@@ -95,6 +95,6 @@ export async function failedLargeRun(lab: Lab, examination: Examination): Promis
   return null;
 }
 
-export async function isWrong(observation: Observation): Promise<boolean> {
+export async function isWrongOutput(observation: Observation): Promise<boolean> {
   return (await new ObservationChecker(undefined, UNLIMITED).of(observation)).isWrong;
 }

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
-import { type FirstEvent, firstEventOf } from "../../engine/program_probe.ts";
+import { type FirstEvent, toFirstEvent } from "../../engine/program_probe.ts";
 import { verifyEvents } from "../../engine/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventsReport } from "../../report/runs/events_report.ts";
@@ -37,7 +37,7 @@ export async function firstEventIn(timed: TimedProgram, scenario: Scenario): Pro
   const range = { from: 0, until: scenario.steps };
   try {
     const eventCheck = await checkProgramEvents(timed, scenario, range, false);
-    if (!("trouble" in eventCheck)) return firstEventOf(eventCheck);
+    if (!("trouble" in eventCheck)) return toFirstEvent(eventCheck);
     return (await lacksFlag(timed, scenario.flags, "--events", eventCheck.start)) ? "none" : null;
   } catch (error) {
     if (!(error instanceof Problem)) throw error;

@@ -1,4 +1,4 @@
-import { lacks, withAnswer } from "../../engine/verdict/offers.ts";
+import { lacks, withFlagResult } from "../../engine/verdict/offers.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { examineAndDiagnose } from "../exam/examine_scenario.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -19,6 +19,6 @@ export async function diagnoseDump(
     scenario,
   });
   // The contract's checks don't try --dump on a nondeterministic program.
-  observer.offers = withAnswer(observer.offers, "dump", dump_fault === "unsupported");
+  observer.offers = withFlagResult(observer.offers, "dump", dump_fault === "unsupported");
   return report?.first_divergence ? { dump: report } : {};
 }

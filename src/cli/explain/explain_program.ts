@@ -1,17 +1,17 @@
 import { findIgnoredFlags } from "../../engine/verdict/ignored_flags.ts";
-import { missingFlags, untriedOffers, withAnswer } from "../../engine/verdict/offers.ts";
+import { missingFlags, untriedOffers, withFlagResult } from "../../engine/verdict/offers.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { isCrash, summariseCrashes } from "../exam/crashes.ts";
 import { findEarlyDivergence } from "../exam/early_divergence.ts";
-import { commandOf, type Examination } from "../exam/examine_scenario.ts";
+import { type Examination, formatScenarioCommand } from "../exam/examine_scenario.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress } from "../progress.ts";
-import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
+import { brokenRuleOf, findFirstWrongEvent, quotedSections } from "../quoted_rules.ts";
 import { CauseSearch } from "./cause_search.ts";
 import { contractScenario } from "./contract_scenario.ts";
 import { diagnoseDump } from "./dump_diagnosis.ts";
@@ -38,7 +38,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   const checks = await runContractChecks(examination, contractScenario(lab));
   const hash = checks.find(({ id }) => id === "hash");
   for (const { id, outcome } of checks) {
-    if (outcome === "absent") observer.offers = withAnswer(observer.offers, id, true);
+    if (outcome === "absent") observer.offers = withFlagResult(observer.offers, id, true);
   }
   const facts = {
     schema_version: SCHEMA_VERSION,
@@ -70,7 +70,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   const is_ended = interruption.isOver || (answer.status !== "right" && budget.isOver);
   const { smallest } = search;
   const faults = search.divergences;
-  const first_event = firstEventOf(faults);
+  const first_event = findFirstWrongEvent(faults);
   const rules = quotedSections(faults, answer);
   const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
     command: `${program} ${flags}`,
@@ -80,7 +80,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
     trouble.push({ command: bad.check.command, message: bad.check.message ?? "" });
   if (search.failedLargeRun && isPassSoFar && bad === null && !interruption.isOver) {
     const message = "the large run didn't pass at first, and running it again didn't show why";
-    trouble.push({ command: commandOf(program, search.failedLargeRun), message });
+    trouble.push({ command: formatScenarioCommand(program, search.failedLargeRun), message });
   }
   const contract = summariseContract(withBadScenario(checks, bad));
   const hasOtherHash = contract.broken.some(({ id }) => id === "dump");

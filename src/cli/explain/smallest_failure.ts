@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
-import { commandOf, examine } from "../exam/examine_scenario.ts";
+import { examine, formatScenarioCommand } from "../exam/examine_scenario.ts";
 import { shrinkFailure } from "../exam/shrink.ts";
 import { logProgress } from "../progress.ts";
 import type { ExplainInput } from "./explain_input.ts";
@@ -34,8 +34,8 @@ export async function findSmallestFailure(
     failed.outcome === "failed"
       ? await shrinkFailure(examination, original, failed, mayTry)
       : original;
-  const command = commandOf(examination.program, smallestCase.scenario);
-  const from = commandOf(examination.program, scenario);
+  const command = formatScenarioCommand(examination.program, smallestCase.scenario);
+  const from = formatScenarioCommand(examination.program, scenario);
   const commands = { command, shrunk_from: command === from ? null : from };
   return { scenario: smallestCase.scenario, isShrunk: smallestCase !== original, commands };
 }

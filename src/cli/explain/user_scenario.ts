@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { isWrong } from "../exam/extra_scenarios.ts";
+import { isWrongOutput } from "../exam/extra_scenarios.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress } from "../progress.ts";
 import type { ExplainInput } from "./explain_input.ts";
@@ -15,7 +15,7 @@ export async function failingUserScenario(
   logProgress("explain", `runs the program with ${userScenario.flags}`);
   await observer.observe([userScenario], jobs);
   const runOutput = observer.fullObservation(userScenario);
-  if (runOutput !== null && (await isWrong(runOutput))) return [userScenario];
+  if (runOutput !== null && (await isWrongOutput(runOutput))) return [userScenario];
   if (runOutput !== null) {
     const isLong = userScenario.steps > LIMITS.kept_lines;
     const more = isLong

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { isFile, readText } from "../files.ts";
+import { isFile, readTextFile } from "../files.ts";
 
 /** Finds the files that make a folder part of a project, such as Cargo.toml. */
 
@@ -18,7 +18,7 @@ export function foldersUpFrom(folder: string): string[] {
 
 export function readProjectFile(folder: string, name: string): ProjectFile {
   const path = resolve(folder, name);
-  const text = isFile(path) ? readText("the project's file", path, "expected a text file") : "";
+  const text = isFile(path) ? readTextFile("the project's file", path, "expected a text file") : "";
   const comments = /#\[(=*)\[[\s\S]*?\]\1\]|^[ \t]*(#|\/\/).*/gm;
   return { path, folder: dirname(path), text: text.replaceAll(comments, "") };
 }

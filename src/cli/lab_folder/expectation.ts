@@ -1,5 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import type { DigestList, ExpectedDump, ExpectedHash } from "../../labs/any_lab.ts";
+import type { DigestList, ExpectedHash, ReferenceDump } from "../../labs/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
@@ -16,7 +16,7 @@ export interface Expectation {
   /** Enough to check a printed hash. */
   readonly hash: ExpectedHash;
   readonly hasDigests: boolean;
-  dumpFor(actual: Uint8Array): Promise<ExpectedDump>;
+  dumpFor(actual: Uint8Array): Promise<ReferenceDump>;
   /** `actual` is null if the program's digests can't be read. */
   digestsFor(actual: DigestList | null): Promise<DigestList | null>;
 }

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
-import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+import type { AnyLab, DigestList, ReferenceDump } from "../../labs/any_lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   createAnnotator,
@@ -19,7 +19,7 @@ import { withLabFileErrors } from "./open_folder.ts";
 
 /** The expected output for one case. */
 export interface ExpectedOutput {
-  readonly dump: ExpectedDump;
+  readonly dump: ReferenceDump;
   readonly digests: DigestList | null;
 }
 
@@ -93,7 +93,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   }
 
   /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
-  async dumpOf(testCase: RecordedCase, after: number | null = null): Promise<ExpectedDump> {
+  async dumpOf(testCase: RecordedCase, after: number | null = null): Promise<ReferenceDump> {
     if (this.reference === null) {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");

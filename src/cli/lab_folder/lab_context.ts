@@ -10,7 +10,7 @@ import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
 import { type CasesOverride, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
-import { isAbsent, readText } from "../files.ts";
+import { isAbsent, readTextFile } from "../files.ts";
 import {
   type CommandLine,
   type CommandSyntax,
@@ -192,7 +192,11 @@ async function selectedSuite(
     );
     if (suite === source?.suite?.id) return undefined;
   }
-  const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
+  const text = readTextFile(
+    "--suite",
+    suite,
+    "expected published, for all cases, or a file of cases",
+  );
   return (recorded) => {
     try {
       return readCases(suite, text, { recorded });

@@ -16,7 +16,7 @@ import { showProgress } from "../progress.ts";
 import type { CaseChange } from "./golden_folder.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
-import { type CaseRun, recordCase } from "./record_case.ts";
+import { type RecordingRun, recordCase } from "./record_case.ts";
 import { type Recorder, type Recording, refusalOf } from "./recording.ts";
 
 export interface RecordedCases {
@@ -79,7 +79,8 @@ export async function runCases(recorder: Recorder, cases: readonly RecordedCase[
     const retried = await inParallel([...cases.entries()], jobs, async ([i, testCase]) => {
       const isRefused = !("change" in (recordings[i] as Recording));
       return (
-        (isRefused && (await reproduceByFormerRules(recorder, testCase))) || (ran[i] as CaseRun)
+        (isRefused && (await reproduceByFormerRules(recorder, testCase))) ||
+        (ran[i] as RecordingRun)
       );
     });
     decided = await decideRuns(recorder, retried);
@@ -87,7 +88,7 @@ export async function runCases(recorder: Recorder, cases: readonly RecordedCase[
   return decided;
 }
 
-async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]) {
+async function decideRuns({ program, golden }: Recorder, ran: readonly RecordingRun[]) {
   const outputs = ran.map((run) => run.outputs);
   const { verdicts, tally } = await decideWithValidInput(program, golden.lab.cases, outputs);
   const recordings = ran.map(
@@ -100,7 +101,7 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly CaseRun[]
 async function reproduceByFormerRules(
   recorder: Recorder,
   testCase: RecordedCase,
-): Promise<CaseRun | null> {
+): Promise<RecordingRun | null> {
   const { manifest } = recorder.golden.lab;
   // Any other program may be a wrong port, which must not change the rules unasked.
   const isTrusted = recorder.program.command === manifest?.program || recorder.mayChange(testCase);

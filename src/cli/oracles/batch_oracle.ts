@@ -14,7 +14,7 @@ import { readEndpoint } from "./http_oracle.ts";
 import { postToLab } from "./remote_checker.ts";
 
 /** A program's outputs, compared by {@link BatchOracle.checker}. */
-export interface ComparedCase {
+export interface BatchedCase {
   readonly scenario: Scenario;
   readonly outputs: CaseOutputs;
 }
@@ -40,7 +40,7 @@ export class BatchOracle {
   }
 
   /** For each case, whether the oracle gives every output the verdict that it has. Without an answer, it doesn't. */
-  async confirm(cases: readonly ComparedCase[]): Promise<boolean[]> {
+  async confirm(cases: readonly BatchedCase[]): Promise<boolean[]> {
     const asked = cases.filter(({ outputs }) =>
       OUTPUT_NAMES.some((name) => givenOutput(outputs, name)),
     );
@@ -58,7 +58,7 @@ export class BatchOracle {
   }
 }
 
-function hashedCase({ scenario, outputs }: ComparedCase): HashedCase {
+function hashedCase({ scenario, outputs }: BatchedCase): HashedCase {
   const hashOf = (name: OutputName) => givenOutput(outputs, name)?.sha256 ?? null;
   return {
     // An id may mean another scenario in another version.

@@ -2,39 +2,39 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildApart } from "../../build/build_apart.ts";
 import { buildLabs } from "../../build/build_labs.ts";
-import { buildPage, PAGE } from "../../build/build_page.ts";
+import { buildPage, WEB_UI_FOLDER } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
 import { UsageError } from "../usage.ts";
 import {
   type Compatibility,
-  type Oracle,
+  type MiniflareOracle,
   type OracleSettings,
   startWorker,
 } from "./miniflare_oracle.ts";
 
-export type { Oracle } from "./miniflare_oracle.ts";
+export type { MiniflareOracle } from "./miniflare_oracle.ts";
 
-export const ROOT = join(import.meta.dirname, "../../..");
+export const PROJECT_ROOT = join(import.meta.dirname, "../../..");
 
 /** Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module. */
 export async function bundle(main: string): Promise<string> {
   try {
     buildApart(main);
     await buildPage();
-    await buildLabs(join(ROOT, "labs"), PAGE);
+    await buildLabs(join(PROJECT_ROOT, "labs"), WEB_UI_FOLDER);
     return await buildWorker(main);
   } catch (error) {
     const { code = "" } = error as NodeJS.ErrnoException;
     if (!["EACCES", "EPERM", "EROFS"].includes(code)) throw error;
     throw new UsageError(
-      `${ROOT} is read-only, and the web UI must be built there first: run this as its owner, or in a copy`,
+      `${PROJECT_ROOT} is read-only, and the web UI must be built there first: run this as its owner, or in a copy`,
     );
   }
 }
 
 /** The Worker's compatibility date and flags in wrangler.toml. Importing wrangler to read them would take a quarter of the start. */
 export function compatibility(): Compatibility {
-  const toml = readFileSync(join(ROOT, "wrangler.toml"), "utf8");
+  const toml = readFileSync(join(PROJECT_ROOT, "wrangler.toml"), "utf8");
   const texts = (key: string): string[] => {
     const [, value] =
       new RegExp(`^${key}\\s*=\\s*(\\[[^\\]]*|.*)`, "m").exec(toml.replaceAll(/#.*/g, "")) ?? [];
@@ -55,11 +55,11 @@ export async function startOracle({
   main?: string;
   /** Whether to serve the web UI, which costs a few more isolates. */
   hasPage?: boolean;
-} = {}): Promise<Oracle> {
+} = {}): Promise<MiniflareOracle> {
   return startWorker({
     ...settings,
     scriptPath: await bundle(main),
     compatibility: compatibility(),
-    page: hasPage ? PAGE : null,
+    page: hasPage ? WEB_UI_FOLDER : null,
   });
 }

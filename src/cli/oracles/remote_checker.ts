@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as z from "zod";
-import type { Stage } from "../../diagnose/check/check_submission.ts";
+import type { CheckStage } from "../../diagnose/check/check_submission.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { formatScenarioQuery } from "../../report/build.ts";
 import { parseResponse } from "../../report/parse_response.ts";
@@ -9,7 +9,7 @@ import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";
 
 /** The last stage to run when checking a submission. */
-export type Depth = Extract<Stage, "place" | "bugs" | "diagnosis">;
+export type Depth = Extract<CheckStage, "place" | "bugs" | "diagnosis">;
 
 /** The values of the query parameter for each depth. */
 const DIAGNOSIS_VALUES: Readonly<Record<Depth, string>> = {

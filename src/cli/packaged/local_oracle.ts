@@ -1,7 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import packageJson from "../../../package.json" with { type: "json" };
-import type { Compatibility, Oracle, OracleSettings } from "../oracles/miniflare_oracle.ts";
+import type {
+  Compatibility,
+  MiniflareOracle,
+  OracleSettings,
+} from "../oracles/miniflare_oracle.ts";
 import { UsageError } from "../usage.ts";
 
 /** The oracle's files in the package. scripts/package/main.ts puts them there. */
@@ -16,7 +20,7 @@ const OLDEST_NODE = "22.19";
  * Starts the oracle that was built with the package, where this file replaces cli/oracles/local_oracle.ts. The Workers runtime
  * takes 150 MB, so it isn't part of the package; only `serve` needs it. Throws a UsageError if it isn't installed, or Node is too old.
  */
-export async function startOracle(settings: OracleSettings = {}): Promise<Oracle> {
+export async function startOracle(settings: OracleSettings = {}): Promise<MiniflareOracle> {
   const { startWorker } = await import("../oracles/miniflare_oracle.ts").catch((error) => {
     const { node } = process.versions;
     // Checked only after a failure, because Miniflare also loads on some versions that it doesn't support.

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
-import { describeEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
+import { describeProcessEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
 import type { PrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { afterStep } from "../../labs/define.ts";
@@ -253,7 +253,7 @@ function checkRefusal(result: ProgramResult): Finding {
     );
   }
   if (kind === "crashed" && result.ending)
-    return broken(`the program ${describeEnd(result.ending)}; expected exit code 2`);
+    return broken(`the program ${describeProcessEnd(result.ending)}; expected exit code 2`);
   if (kind !== "refused") return failureFinding(result);
   return stderr.replace(GO_RUN_REFUSAL, "").trim() === ""
     ? broken("exit code 2, and no message on standard error")

@@ -8,7 +8,7 @@ import {
   type Start,
 } from "../../engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
-import { readDump, readHash } from "../../engine/verdict/read_outputs.ts";
+import { readDumpOutput, readHash } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Exam, OutputName } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
@@ -59,7 +59,7 @@ export async function findDifferingStates(
     return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
   if (failed.dump == null || failed.dump === failed.hash) return null;
   const args = `${flags} --dump`;
-  return (await differsFromFailed(await outputsOf(timed, args), failed.dump, readDump))
+  return (await differsFromFailed(await outputsOf(timed, args), failed.dump, readDumpOutput))
     ? reportVariation(timed, args, "write different dumps")
     : null;
 }

@@ -4,7 +4,7 @@ import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { commandForVerdict, decideCase, UNKNOWN_TRAITS } from "../../engine/verdict/decide_case.ts";
-import { lacks, type Offers, offersAfter, withAnswer } from "../../engine/verdict/offers.ts";
+import { lacks, type Offers, offersAfter, withFlagResult } from "../../engine/verdict/offers.ts";
 import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
 import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
@@ -128,7 +128,7 @@ export class ProgramObserver {
   private async eventsOf(scenario: Scenario): Promise<string | null> {
     if (lacks(this.offers, "events")) return null;
     const eventsHash = await hashProgramEvents(this.timed, scenario);
-    this.offers = withAnswer(this.offers, "events", eventsHash === "none");
+    this.offers = withFlagResult(this.offers, "events", eventsHash === "none");
     return eventsHash === "none" ? null : eventsHash;
   }
 

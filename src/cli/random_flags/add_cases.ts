@@ -25,7 +25,7 @@ export interface Addition {
 }
 
 /** The bytes of `cases.tsv`; empty if the lab has none yet. */
-export async function readTable({ files }: RecordedLab): Promise<Uint8Array> {
+export async function readCaseTableBytes({ files }: RecordedLab): Promise<Uint8Array> {
   return (await files.read(CASES_FILE)) ?? new Uint8Array();
 }
 
@@ -51,7 +51,7 @@ export async function addCases(
     // This throws after a signal, which may have cut a run short.
     await runContext.pause();
     const changes = recordings.flatMap(requireChange);
-    if (Buffer.compare(await readTable(context.lab), addition.table) !== 0)
+    if (Buffer.compare(await readCaseTableBytes(context.lab), addition.table) !== 0)
       throw new UsageError(`${CASES_FILE} was edited during the recording`);
     await golden.store(reference.command, changes, [[findWritableTable(context.folder), extended]]);
   } finally {

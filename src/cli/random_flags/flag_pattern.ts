@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
-import { readText } from "../files.ts";
+import { readTextFile } from "../files.ts";
 import { UsageError } from "../usage.ts";
 
 /** A part of a word: fixed text, or something that varies from run to run. */
@@ -39,7 +39,7 @@ export function readPatternOf(folder: string, words: readonly string[]): FlagPat
       `no flags are given; expected them after --, such as -- --days 1..400, or in ${file}`,
     );
   }
-  return readPattern(wordsOfFile(file, readText("random.txt", file, "expected flags")));
+  return readPattern(wordsOfFile(file, readTextFile("random.txt", file, "expected flags")));
 }
 
 /** Reads a pattern that a shell has already divided into words. `[--snow 1..5]` may be one word or several. */

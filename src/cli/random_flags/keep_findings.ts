@@ -7,7 +7,7 @@ import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
-import { type Addition, addCases, readTable } from "./add_cases.ts";
+import { type Addition, addCases, readCaseTableBytes } from "./add_cases.ts";
 import { formatCaseLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
 
@@ -43,7 +43,7 @@ async function planAddition(
   { folder, lab }: RecordedLabContext,
   findings: readonly string[],
 ): Promise<Addition> {
-  const table = await readTable(lab);
+  const table = await readCaseTableBytes(lab);
   const isBlank = new InputText(table).lines().next().done;
   const oldCases = isBlank ? [] : (await openLabFolder(folder)).cases;
   const newCases = nameNewCases(oldCases, findings);

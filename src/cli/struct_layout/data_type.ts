@@ -31,12 +31,12 @@ export interface StructType {
   readonly size: number;
   /** Empty for an anonymous type. */
   readonly name: string;
-  readonly members: readonly Member[];
+  readonly members: readonly DataMember[];
   /** Parts whose place or size is unknown, such as virtual bases. Any gap may belong to them. */
   readonly unplaced: readonly string[];
 }
 
-export interface Member {
+export interface DataMember {
   /** Empty for a base class or an anonymous member: its own members count as the struct's. */
   readonly name: string;
   /** From the start of the struct. */

@@ -1,5 +1,5 @@
 import { UsageError } from "../usage.ts";
-import type { DataType, EnumType, Member, ProgramStruct, StructType } from "./data_type.ts";
+import type { DataMember, DataType, EnumType, ProgramStruct, StructType } from "./data_type.ts";
 import {
   arrayOf,
   bitsOf,
@@ -139,7 +139,7 @@ class TextReader {
     outerExpression: string,
     start: number,
     isNeeded: boolean,
-  ): Member {
+  ): DataMember {
     const { inner, size, bit } = member;
     const declaration = withTemplateArguments(member.declaration, owner);
     const declared = inner === null ? readDeclaration(declaration) : readInnerName(declaration);
@@ -256,7 +256,7 @@ class TextReader {
 /** The parts of a struct for which gdb's text gives no place or no size. */
 function unplacedIn(
   { size, holeBits, paddingBits }: StructText,
-  members: readonly Member[],
+  members: readonly DataMember[],
 ): string[] {
   // gdb gives 0 as the size of a type that is only declared.
   const names = members
@@ -295,7 +295,7 @@ function applyDeclarator(
 function withVirtualPointer(type: StructType): StructType {
   const size = Math.min(type.size, ...type.members.map((member) => member.offsetBits / 8));
   if (size !== 4 && size !== 8) return type;
-  const pointer: Member = {
+  const pointer: DataMember = {
     name: "vptr",
     offsetBits: 0,
     widthBits: null,

@@ -1,5 +1,5 @@
 import { UsageError } from "../usage.ts";
-import type { DataType, Member, StructType } from "./data_type.ts";
+import type { DataMember, DataType, StructType } from "./data_type.ts";
 
 /** A range within a struct, in bits from its start. */
 interface Span {
@@ -8,7 +8,7 @@ interface Span {
 }
 
 export type Part =
-  | (Span & { readonly kind: "member"; readonly member: Member })
+  | (Span & { readonly kind: "member"; readonly member: DataMember })
   | (Span & { readonly kind: "padding" })
   /** A gap that may hold data of `owners`. */
   | (Span & { readonly kind: "unexplained"; readonly owners: readonly string[] });
@@ -58,17 +58,17 @@ function sizeError({ name, size }: StructType, issue: string): UsageError {
   );
 }
 
-function nameOf({ name }: Member): string {
+function nameOf({ name }: DataMember): string {
   return name || "an unnamed member";
 }
 
-function endOf({ offsetBits, widthBits, type }: Member): number {
+function endOf({ offsetBits, widthBits, type }: DataMember): number {
   return offsetBits + (widthBits ?? 8 * type.size);
 }
 
 /** The members with data. Bases, anonymous structs and structs that share bytes are replaced by their members. */
 function flattened(type: StructType): Pick<StructType, "members" | "unplaced"> {
-  const members: Member[] = [];
+  const members: DataMember[] = [];
   const unplaced = [...type.unplaced];
   const withData = type.members.filter((member) => !isEmpty(member.type));
   for (const member of withData) {

@@ -58,7 +58,7 @@ export function formatIndex(header: IndexHeader, entries: ReadonlyMap<string, In
 }
 
 /** Null if the file has another fingerprint, or isn't an index. */
-export function readHeader(file: string, fingerprint: string): IndexHeader | null {
+export function readIndexHeader(file: string, fingerprint: string): IndexHeader | null {
   if (!file.startsWith(`["${fingerprint}"`)) return null;
   return JSON.parse(file.slice(0, file.indexOf("\n")));
 }

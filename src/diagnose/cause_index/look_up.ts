@@ -17,10 +17,10 @@ import {
   indexPath,
   readDirectory,
   readEntry,
-  readHeader,
+  readIndexHeader,
   type SearchExtent,
 } from "./index_file.ts";
-import { fingerprintOf, numberingOf } from "./numbering.ts";
+import { computeIndexFingerprint, numberingOf } from "./numbering.ts";
 
 export interface IndexedCauses extends SingleCauses {
   /** The variants of known bugs that give the dump, then the mutations. */
@@ -87,9 +87,9 @@ async function readCauses(
   const entry = readEntry(file, sha256);
   if (entry === null) return null;
   const fingerprint =
-    fingerprints.get(listed) ?? (await fingerprintOf(instantiateScenario(lab, listed)));
+    fingerprints.get(listed) ?? (await computeIndexFingerprint(instantiateScenario(lab, listed)));
   fingerprints.set(listed, fingerprint);
-  const header = readHeader(file, fingerprint);
+  const header = readIndexHeader(file, fingerprint);
   if (header === null) return null;
 
   const [, bugsExtent, scenariosExtent, nearStepsExtent, allStepsExtent, mutationsExtent] = header;

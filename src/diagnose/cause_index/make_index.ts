@@ -6,7 +6,7 @@ import type { SkippedSearch } from "../dump/budget.ts";
 import { Suspects } from "../dump/suspects.ts";
 import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { formatIndex, type IndexEntry, type IndexHeader, type SearchExtent } from "./index_file.ts";
-import { fingerprintOf, numberingOf } from "./numbering.ts";
+import { computeIndexFingerprint, numberingOf } from "./numbering.ts";
 
 /** The index file of a listed scenario: every dump that the search would compare with a submission, by its hash. */
 export async function makeIndex(scenario: Scenario): Promise<string> {
@@ -43,7 +43,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   const skippedBugs = bugs.flatMap(({ leftOut }) => leftOut);
   const mutations = changes.reduce((sum, hypothesis) => sum + hypothesis.changes, 0);
   const header: IndexHeader = [
-    await fingerprintOf(scenario),
+    await computeIndexFingerprint(scenario),
     extent(suspects.triedBugs.size, skippedBugs),
     extent(related.suspects.length, related.leftOut),
     extent(near.suspects.length, near.leftOut),

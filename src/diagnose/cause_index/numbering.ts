@@ -34,7 +34,7 @@ export async function numberingOf(lab: Lab): Promise<IndexNumbering> {
 }
 
 /** Identifies what a listed scenario's index was made from. An index with another fingerprint is stale. */
-export async function fingerprintOf(scenario: Scenario): Promise<string> {
+export async function computeIndexFingerprint(scenario: Scenario): Promise<string> {
   const { sha256 } = await numberingOf(scenario.lab);
   const relatives = scenario.relatives().map((other) => other.scenario.query);
   return textSha256(JSON.stringify([sha256, scenario.query, scenario.listed?.sha256, relatives]));

@@ -2,7 +2,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Diagnosis } from "../findings.ts";
 import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
-import { type Evidence, isWrong, type ObservedState } from "../program/evidence.ts";
+import { type Evidence, hasWrongHash, type ObservedState } from "../program/evidence.ts";
 import type { ReproductionOptions } from "../program/reproduction.ts";
 
 /** Finds bugs that explain these states of one scenario. At least one state must be wrong. */
@@ -26,7 +26,7 @@ export async function checkProgram(
   evidence: Evidence,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis | null> {
-  if (!evidence.cases.some(isWrong)) return null;
+  if (!evidence.cases.some(hasWrongHash)) return null;
   const { diagnoseEvidence } = await import("../program/diagnose_evidence.ts");
   return diagnoseEvidence(evidence, options);
 }
@@ -36,7 +36,7 @@ export async function diagnoseSuite(
   evidence: Evidence,
   { usesIndex = true, ...options }: ReproductionOptions & { readonly usesIndex?: boolean },
 ): Promise<EvidenceDiagnosis | null> {
-  if (!evidence.cases.some(isWrong)) return null;
+  if (!evidence.cases.some(hasWrongHash)) return null;
   const { lookUpSuite } = await import("../cause_index/look_up_suite.ts");
   const indexed = usesIndex ? await lookUpSuite(evidence, options.runContext) : null;
   const diagnosis = await checkProgram(evidence, { ...options, indexed });
@@ -49,7 +49,7 @@ export async function withFirstFailureEffects<D extends Diagnosis>(
   diagnosis: D,
   runContext?: RunContext,
 ): Promise<D> {
-  const failed = cases.find(isWrong);
+  const failed = cases.find(hasWrongHash);
   if (failed === undefined) return diagnosis;
   const { withEffects } = await import("../effects/bug_effects.ts");
   return withEffects(diagnosis, failed.scenario, {

@@ -37,12 +37,12 @@ import { findDumpViolations, type Violation } from "./violations.ts";
  * inserted, lost and reordered bytes. `bugs` looks for known bugs that reproduce the submission,
  * and `diagnosis` tries mutations too. Each stage costs more than all earlier ones together.
  */
-export type Stage = "place" | "alignment" | "bugs" | "diagnosis";
+export type CheckStage = "place" | "alignment" | "bugs" | "diagnosis";
 
 /** A copy of this bug's id, so that the bug catalogue needn't be loaded before a diagnosis. */
 const WRONG_LAB = "wrong-lab";
 
-const STAGES: readonly Stage[] = ["place", "alignment", "bugs", "diagnosis"];
+const STAGES: readonly CheckStage[] = ["place", "alignment", "bugs", "diagnosis"];
 
 /** The submission was too large to buffer, so it can't be aligned. */
 export interface NotBuffered {
@@ -66,7 +66,7 @@ export interface Findings extends RunbookRows {
   /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't buffered. */
   readonly violations: readonly Violation[];
   /** The last completed stage. */
-  readonly stage: Stage;
+  readonly stage: CheckStage;
   /** Null for a match or a hash, or if the stage wasn't reached. */
   readonly alignment: Alignment | NoAlignment | NotBuffered | null;
   /** Null for a match, or if the stage wasn't reached. */
@@ -77,7 +77,7 @@ export interface Findings extends RunbookRows {
 export async function checkSubmission(
   expected: Expected,
   submission: Submission,
-  until: Stage,
+  until: CheckStage,
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Findings> {
@@ -131,7 +131,7 @@ function hasExpectedLayout(findings: Findings): boolean {
 /** Runs the remaining stages, up to and including `until`. */
 export async function runRemainingStages(
   findings: Findings,
-  until: Stage,
+  until: CheckStage,
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Findings> {
@@ -247,7 +247,7 @@ async function addAlignment(
 
 async function addDiagnosis(
   findings: Findings,
-  stage: Stage,
+  stage: CheckStage,
   registry: Registry,
   runContext: RunContext | undefined,
 ): Promise<Findings> {

@@ -1,4 +1,4 @@
-import { readDump } from "../../dumps/layout/read_dump.ts";
+import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { KindDifferences, Lab } from "../../labs/lab.ts";
 
 /** The leaders of two dumps that differ in nothing else. */
@@ -18,7 +18,7 @@ export function findOtherLeader(
     kind === leadership.role ? is_permuted : leadership.kinds.includes(kind);
   if (!kinds.every(followsFromLeader)) return null;
   const [expected, actual] = dumps.map((bytes) => {
-    const dump = bytes && readDump(layout, bytes);
+    const dump = bytes && readDumpObject(layout, bytes);
     const leaders = dump ? leadership.leadersIn(dump) : [];
     return leaders.length === 1 ? leaders[0] : undefined;
   });

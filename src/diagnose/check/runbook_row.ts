@@ -4,7 +4,7 @@ import type { Comparison } from "../../dumps/compare/comparator.ts";
 import type { Leaf } from "../../dumps/layout/field_map.ts";
 import { fieldsOf } from "../../dumps/layout/fields.ts";
 import { isIntegerType, readInteger } from "../../dumps/layout/numbers.ts";
-import { readDump } from "../../dumps/layout/read_dump.ts";
+import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
 import type { LabEntry } from "../../labs/lab_entry.ts";
 
@@ -98,8 +98,8 @@ export function findRunbookRows(
 function readDumps({ layout }: Lab, expectedBytes: Uint8Array, actualBytes: Uint8Array | null) {
   if (actualBytes === null) return null;
   if (Math.max(expectedBytes.length, actualBytes.length) > LIMITS.weighed_dump_bytes) return null;
-  const actual = readDump(layout, actualBytes);
-  const expected = actual && readDump(layout, expectedBytes);
+  const actual = readDumpObject(layout, actualBytes);
+  const expected = actual && readDumpObject(layout, expectedBytes);
   return actual && expected && { expected, actual };
 }
 

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { readDump } from "../../dumps/layout/read_dump.ts";
+import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { Lab } from "../../labs/lab.ts";
 
 /** An invariant that a submitted dump breaks. */
@@ -22,7 +22,7 @@ export function findDumpViolations(
   bytes: Uint8Array | null,
 ): readonly Violation[] {
   if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
-  const dump = dump_invariants.length === 0 ? null : readDump(layout, bytes);
+  const dump = dump_invariants.length === 0 ? null : readDumpObject(layout, bytes);
   if (dump === null) return [];
   const violations: Violation[] = [];
   for (const invariant of dump_invariants) {

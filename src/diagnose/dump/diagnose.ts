@@ -22,7 +22,7 @@ import {
   groupIntoClasses,
 } from "../hypotheses/equivalence_classes.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
-import { recognise } from "../recognition/recognise.ts";
+import { recogniseDump } from "../recognition/recognise.ts";
 import {
   LOSSLESS_BUGS,
   POWERSHELL,
@@ -228,7 +228,7 @@ class DumpDiagnoser {
     const magicLab = findLabByMagic(this.registry, this.received);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
     if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
-    const recognition = await recognise(this.received, this.registry, this.runContext);
+    const recognition = await recogniseDump(this.received, this.registry, this.runContext);
     if (recognition === null || !recognition.is_certain || recognition.lab.id === this.lab.id)
       return null;
     const { lab, scenario, is_right } = recognition;

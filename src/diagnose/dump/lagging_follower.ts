@@ -1,5 +1,5 @@
 import type { Comparison } from "../../dumps/compare/comparator.ts";
-import { readDump } from "../../dumps/layout/read_dump.ts";
+import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { Expected } from "../../labs/expected.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { RunbookRow } from "../../labs/lab.ts";
@@ -62,5 +62,5 @@ function readProgress(
   const first = comparison?.first;
   const bytes = new Uint8Array(dump);
   if (first?.leaf?.kind === progress) bytes.set(first.actual, first.field_offset);
-  return Number(readDump(scenario.lab.layout, bytes)?.[progress] ?? 0);
+  return Number(readDumpObject(scenario.lab.layout, bytes)?.[progress] ?? 0);
 }

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
-import { eventForms, type Members, readEvent } from "./read_event.ts";
+import { type EventFields, eventForms, readEvent } from "./read_event.ts";
 
 /**
  * Rewrites a program's event log in the contract's format. Returns `log` itself if it conforms, and null if it has too many lines.
@@ -47,7 +47,7 @@ function conformingLine(lab: Lab): RegExp {
 }
 
 const PLAIN_TEXT = String.raw`"[ !#-[\]-~]*"`;
-const VALUE_PATTERNS: Readonly<Record<Extract<Members[string], string>, string>> = {
+const VALUE_PATTERNS: Readonly<Record<Extract<EventFields[string], string>, string>> = {
   id: String.raw`0|[1-9]\d{0,8}`,
   integer: String.raw`0|-?[1-9]\d{0,14}`,
   flag: "true|false",
@@ -55,13 +55,13 @@ const VALUE_PATTERNS: Readonly<Record<Extract<Members[string], string>, string>>
   "text or null": `${PLAIN_TEXT}|null`,
 };
 
-function patternOf(form: Members | Members[string]): string {
+function patternOf(form: EventFields | EventFields[string]): string {
   if (typeof form === "string") return `(?:${VALUE_PATTERNS[form]})`;
   if (Array.isArray(form)) return `(?:${form.map(literal).join("|")})`;
-  return String.raw`\{${memberPatterns(form as Members).join(",")}\}`;
+  return String.raw`\{${memberPatterns(form as EventFields).join(",")}\}`;
 }
 
-function memberPatterns(members: Members): string[] {
+function memberPatterns(members: EventFields): string[] {
   return Object.entries(members).map(
     ([name, fieldForm]) => `${literal(name)}:${patternOf(fieldForm)}`,
   );

@@ -17,7 +17,7 @@ export class LineParseError extends Error {
   }
 }
 
-export type Members = Readonly<
+export type EventFields = Readonly<
   Record<string, ValueForm | "id" | readonly string[] | "text or null">
 >;
 
@@ -44,7 +44,7 @@ export function readEvent(lab: Lab, line: string): EventRecord {
 }
 
 /** The members of each kind of event that a lab has, and of each type of message. */
-export function eventForms(lab: Lab): Members[] {
+export function eventForms(lab: Lab): EventFields[] {
   const { messages = [], timers = [], events } = lab;
   return [
     ...MESSAGE_EVENT_KINDS.flatMap((kind) => messages.map(({ name }) => ({ kind, type: name }))),
@@ -54,7 +54,7 @@ export function eventForms(lab: Lab): Members[] {
 }
 
 /** The members that an event must have, by its kind and, for a message, its type. */
-function membersOf({ messages = [], timers = [], events }: Lab, value: EventRecord): Members {
+function membersOf({ messages = [], timers = [], events }: Lab, value: EventRecord): EventFields {
   const kind = value["kind"];
   const base = { kind: [kind as string], tick: "id" } as const;
   if (messages.length > 0 && MESSAGE_EVENT_KINDS.includes(kind)) {
@@ -83,7 +83,7 @@ function formOfMember({ name, type, isNullable = false }: EventMember) {
   return [name, isNullable && type === "text" ? "text or null" : type] as const;
 }
 
-function readMembers(members: Members, value: EventRecord, path: string): EventRecord {
+function readMembers(members: EventFields, value: EventRecord, path: string): EventRecord {
   const read: Record<string, unknown> = {};
   for (const [name, form] of Object.entries(members)) {
     if (!Object.hasOwn(value, name))
@@ -99,9 +99,9 @@ function readMembers(members: Members, value: EventRecord, path: string): EventR
   return read;
 }
 
-function readValue(form: Members[string], value: unknown, path: string): unknown {
+function readValue(form: EventFields[string], value: unknown, path: string): unknown {
   if (typeof form === "object" && !Array.isArray(form)) {
-    if (isObject(value)) return readMembers(form as Members, value, `${path}.`);
+    if (isObject(value)) return readMembers(form as EventFields, value, `${path}.`);
   } else if (Array.isArray(form)) {
     if (form.includes(value)) return value;
   } else if (matchesForm(form as string, value)) return value;
@@ -124,7 +124,7 @@ function matchesForm(form: string, value: unknown): boolean {
   }
 }
 
-function describeForm(form: Members[string]): string {
+function describeForm(form: EventFields[string]): string {
   if (Array.isArray(form)) return form.map((choice) => JSON.stringify(choice)).join(" or ");
   switch (form) {
     case "id":

@@ -8,8 +8,8 @@ import {
   coversAllSuites,
   type Evidence,
   hasAllStates,
+  hasWrongHash,
   isFullyObserved,
-  isWrong,
 } from "../program/evidence.ts";
 import { freshScenarios } from "../program/fresh_scenarios.ts";
 import { candidateKey } from "../program/outcome.ts";
@@ -147,7 +147,7 @@ class Confirmation {
    */
   private async completeEvidence(isAll: boolean): Promise<boolean> {
     const rank = (caseEvidence: CaseEvidence): number =>
-      (hasAllStates(caseEvidence) ? 2 : 0) + (isWrong(caseEvidence) ? 0 : 1);
+      (hasAllStates(caseEvidence) ? 2 : 0) + (hasWrongHash(caseEvidence) ? 0 : 1);
     const [first, ...others] = [...this.cases.values()]
       .filter((caseEvidence) => !isFullyObserved(caseEvidence) && caseEvidence.scenario.steps > 0)
       .toSorted((a, b) => rank(a) - rank(b) || a.scenario.steps - b.scenario.steps);

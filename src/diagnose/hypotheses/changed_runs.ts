@@ -18,7 +18,7 @@ import {
   type LayoutBugs,
   layoutChangesOf,
 } from "../../labs/mutations/layout_mutations.ts";
-import type { Bug, BugVariant, Encoding } from "../../labs/parts/bug.ts";
+import type { Bug, BugVariant, WrongEncoding } from "../../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../../labs/parts/events.ts";
 import type { ParameterChange } from "../../labs/parts/parameter_changes.ts";
 import type { TransportBug } from "../transport/transports.ts";
@@ -82,7 +82,7 @@ export class ChangedRuns {
   readonly mutations: Mutations | null;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
   private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
-  private readonly layouts = new Map<string, Encoding | null>();
+  private readonly layouts = new Map<string, WrongEncoding | null>();
   private readonly changesByLayout = new Map<Layout<never>, readonly ByteChange[]>();
 
   private constructor(lab: Lab, mutations: Mutations | null) {
@@ -192,7 +192,7 @@ export class ChangedRuns {
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
-  encodingOf(parts: readonly ProgramChange[]): Encoding | null {
+  encodingOf(parts: readonly ProgramChange[]): WrongEncoding | null {
     const encodingChanges = parts.filter(isEncodingChange);
     const [only, second] = encodingChanges;
     if (only === undefined) return null;
@@ -205,7 +205,7 @@ export class ChangedRuns {
     return made;
   }
 
-  private makeEncoding(parts: readonly ProgramChange[]): Encoding | null {
+  private makeEncoding(parts: readonly ProgramChange[]): WrongEncoding | null {
     this.changesByBug ??= this.mapBugsToChanges();
     const { changesByBug, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
@@ -214,7 +214,7 @@ export class ChangedRuns {
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));
-    let encoding: Encoding | null = ownEncoding(first as ProgramChange);
+    let encoding: WrongEncoding | null = ownEncoding(first as ProgramChange);
     for (const part of others)
       encoding = encoding && this.applyToLayout(this.layoutOf(encoding), part);
     return encoding;
@@ -229,7 +229,7 @@ export class ChangedRuns {
     );
   }
 
-  private layoutOf(encoding: Encoding): Layout<never> {
+  private layoutOf(encoding: WrongEncoding): Layout<never> {
     return "layout" in encoding ? encoding.layout : this.lab.encodedLayout(encoding);
   }
 
@@ -266,7 +266,7 @@ export function isEncodingChange(part: ProgramChange): boolean {
   return part.of === "encoding" || part.of === "layout";
 }
 
-function ownEncoding(part: ProgramChange): Encoding | null {
+function ownEncoding(part: ProgramChange): WrongEncoding | null {
   if (part.of === "layout") return part.change;
   return part.of === "encoding" ? part.bugVariant : null;
 }
@@ -306,9 +306,9 @@ function nameOfPart(part: ProgramChange): string {
 /** A run whose states are written in another encoding. */
 class ReencodedRun implements Run {
   protected readonly run: Run;
-  private readonly encoding: Encoding | undefined;
+  private readonly encoding: WrongEncoding | undefined;
 
-  constructor(run: Run, encoding?: Encoding) {
+  constructor(run: Run, encoding?: WrongEncoding) {
     this.run = run;
     this.encoding = encoding;
   }

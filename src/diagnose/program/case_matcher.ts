@@ -14,7 +14,7 @@ import {
   type ProgramChange,
   scaledLimits,
 } from "../hypotheses/changed_runs.ts";
-import { type CaseEvidence, isWrong } from "./evidence.ts";
+import { type CaseEvidence, hasWrongHash } from "./evidence.ts";
 
 /** The hash of a state that the program printed in a scenario. */
 interface Checkpoint {
@@ -77,7 +77,7 @@ export class CaseMatcher {
   ) {
     const { scenario, states, final, digestsHash } = caseEvidence;
     this.scenario = scenario;
-    this.isWrong = isWrong(caseEvidence);
+    this.isWrong = hasWrongHash(caseEvidence);
     this.work = work;
     const { after, steps } = scenario;
     const end = { step: after ?? steps - 1, of: "dump" as const, isEnd: after === null };

@@ -18,8 +18,8 @@ import {
   type Evidence,
   extentOf,
   hasAllStates,
+  hasWrongHash,
   isDecisive,
-  isWrong,
 } from "./evidence.ts";
 import { countPredictions } from "./fresh_scenarios.ts";
 import type { Candidate } from "./outcome.ts";
@@ -152,7 +152,9 @@ function chooseNextObservation(
   predicted: Predictions | null,
 ): NextObservation | null {
   if (classes.length === 0) return null;
-  if (!evidence.cases.some((caseEvidence) => isWrong(caseEvidence) && hasAllStates(caseEvidence)))
+  if (
+    !evidence.cases.some((caseEvidence) => hasWrongHash(caseEvidence) && hasAllStates(caseEvidence))
+  )
     return { kind: "listing" };
   if (best !== null) return { kind: "scenario", id: best };
   const all = evidence.lab.suites.at(-1);

@@ -82,7 +82,7 @@ export function caseEvidence(
 }
 
 /** Whether any hash of the case is wrong. */
-export function isWrong({ final, digestsHash, states }: CaseEvidence): boolean {
+export function hasWrongHash({ final, digestsHash, states }: CaseEvidence): boolean {
   return (
     final?.agrees === false || digestsHash?.agrees === false || states.some(({ agrees }) => !agrees)
   );
@@ -115,7 +115,7 @@ export function extentOf(evidence: Evidence): EvidenceExtent {
   const states = cases.flatMap((testCase) => testCase.states);
   return {
     scenarios: cases.length,
-    wrong_scenarios: cases.filter(isWrong).length,
+    wrong_scenarios: cases.filter(hasWrongHash).length,
     whole: cases.filter(hasAllStates).length,
     states: states.length,
     wrong_states: states.filter(({ agrees }) => !agrees).length,

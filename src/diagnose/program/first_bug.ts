@@ -5,7 +5,7 @@ import type { Diagnosis, Finding } from "../findings.ts";
 import { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
-import { allRunsOf, type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
+import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
 
 /** A program with several mistakes often shows only the first of them in its shortest failing runs. */
@@ -33,7 +33,7 @@ export async function withFirstBug<D extends Diagnosis>(
     fitted = runs;
     for (const bug of hypothesis.bugs) bugs.add(bug);
   }
-  const failing = fitted.filter(isWrong);
+  const failing = fitted.filter(hasWrongHash);
   const seeds = new Set(failing.map(({ scenario }) => scenario.parameters["seed"]));
   if (seeds.size < MIN_FAILING_SEEDS || search.isSpent) return diagnosis;
   const support = {
@@ -65,7 +65,8 @@ class PrefixSearch {
 
   constructor(evidence: Evidence, runs: ChangedRuns, runContext: RunContext | undefined) {
     this.all = allRunsOf(evidence).sort(
-      (a, b) => a.scenario.steps - b.scenario.steps || Number(isWrong(b)) - Number(isWrong(a)),
+      (a, b) =>
+        a.scenario.steps - b.scenario.steps || Number(hasWrongHash(b)) - Number(hasWrongHash(a)),
     );
     this.runs = runs;
     this.runContext = runContext;
@@ -77,7 +78,7 @@ class PrefixSearch {
 
   /** All runs that are shorter than the shortest that the hypothesis doesn't give; none if they don't include a failing one. */
   async runsGivenBy(hypothesis: Hypothesis): Promise<readonly CaseEvidence[]> {
-    const first = this.all.find(isWrong);
+    const first = this.all.find(hasWrongHash);
     if (first === undefined || !(await this.gives(hypothesis, first))) return [];
     for (const run of this.all) {
       if (await this.gives(hypothesis, run)) continue;

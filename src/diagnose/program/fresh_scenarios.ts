@@ -7,7 +7,7 @@ import type { Parameter } from "../../labs/parts/parameter_types.ts";
 import { type Predictions, REQUIRED_PREDICTIONS } from "../findings.ts";
 import type { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
-import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
+import { type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
 /** The maximum number of scenarios to draw for a candidate. */
@@ -36,7 +36,7 @@ function* drawScenarios(
   candidate: Candidate,
 ): Generator<Scenario | null> {
   const failing = cases.filter(
-    (caseEvidence) => caseEvidence.scenario.listed !== null && isWrong(caseEvidence),
+    (caseEvidence) => caseEvidence.scenario.listed !== null && hasWrongHash(caseEvidence),
   );
   const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
   const known = new Set<string>();
@@ -115,7 +115,7 @@ export async function countPredictions(
     const caseEvidence = scenario === null ? undefined : fresh.get(scenario.flags);
     if (caseEvidence === undefined) continue;
     runs++;
-    if (isWrong(caseEvidence)) wrong++;
+    if (hasWrongHash(caseEvidence)) wrong++;
     if (runs === fresh.size) break;
   }
   return { runs, wrong };
@@ -142,7 +142,7 @@ export async function freshScenarios(
   const [first, ...others] = candidates;
   if (first === undefined) return [];
   // If the bug only shows in long runs, these short scenarios wouldn't show it.
-  const failing = evidence.cases.filter(isWrong);
+  const failing = evidence.cases.filter(hasWrongHash);
   if (failing.every(({ scenario }) => scenario.steps > MAX_STEPS)) return [];
   const predicted = await countPredictions(evidence, first, runContext);
   const missing = (what: keyof Predictions): number =>

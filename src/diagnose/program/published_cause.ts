@@ -6,7 +6,7 @@ import { type Diagnosis, type Finding, isReproducing } from "../findings.ts";
 import { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
-import { allRunsOf, type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
+import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
 
 /**
@@ -28,7 +28,7 @@ export async function weighPublishedHashes(
 ): Promise<Diagnosis> {
   const all = allRunsOf(exam);
   const cases = all.filter(({ scenario }) => scenario.published !== null);
-  const wrong = cases.filter(isWrong);
+  const wrong = cases.filter(hasWrongHash);
   if (wrong.length === 0) return diagnosis;
   const isWholeExam = cases.length === all.length;
   // One final state has few possible values. For example, any mutation that elects another leader may give it.
@@ -76,7 +76,7 @@ function asPartial(
   const support = {
     kind: "published",
     scenarios: cases.length,
-    wrong_scenarios: cases.filter(isWrong).length,
+    wrong_scenarios: cases.filter(hasWrongHash).length,
     missed: missed.flatMap(({ scenario }) => scenario.listed?.id ?? []).sort(),
   } as const;
   return { ...finding, certainty: "consistent", support };
@@ -87,7 +87,7 @@ async function findBugsInPart(
   { lab, cases }: Evidence,
   runContext: RunContext | undefined,
 ): Promise<Finding[]> {
-  const wrong = cases.filter(isWrong).length;
+  const wrong = cases.filter(hasWrongHash).length;
   let maxMissed = wrong - Math.max(MIN_HASHES_IN_PART, Math.floor(wrong / 2) + 1);
   if (maxMissed < 1 || runContext?.diagnosis_work !== undefined) return [];
   const context = {
@@ -109,7 +109,7 @@ async function findBugsInPart(
   const closest = new Map<Bug, readonly CaseEvidence[]>();
   for (const { part, bugs } of (await hypothesesOf(lab)).bugs) {
     const missed: CaseEvidence[] = [];
-    const isRefuted = () => missed.length > maxMissed || !missed.every(isWrong);
+    const isRefuted = () => missed.length > maxMissed || !missed.every(hasWrongHash);
     for (const [caseEvidence, matcher] of matchers) {
       if (!isRefuted() && !(await matcher.reproduces([part]))) missed.push(caseEvidence);
     }

@@ -17,7 +17,7 @@ import {
 } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
 import { type EventsMatch, reproducesEvents } from "./certainty.ts";
-import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
+import { type CaseEvidence, coversAllSuites, type Evidence, hasWrongHash } from "./evidence.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
@@ -241,7 +241,7 @@ class Reproducer {
         // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
         const matchesFailedCase = cases
           .slice(0, matching.cases)
-          .some(({ caseEvidence }) => isWrong(caseEvidence));
+          .some(({ caseEvidence }) => hasWrongHash(caseEvidence));
         const isWorthReporting = matchesFailedCase && 2 * matching.cases >= suites;
         if (reproducing.length > 0 || !isWorthReporting) break;
         this.leftOut.push({ what: "more-observations", why: "work-spent" });
@@ -319,7 +319,7 @@ class Reproducer {
   ): Promise<Pick<Reproduction, "reproducing" | "messages">> {
     const listed = cases.filter(hasEvents);
     if (listed.length === 0 || reproducing.length === 0) return { reproducing, messages: "unseen" };
-    const wrong = listed.filter(({ caseEvidence }) => isWrong(caseEvidence));
+    const wrong = listed.filter(({ caseEvidence }) => hasWrongHash(caseEvidence));
     const matching: Hypothesis[] = [];
     let isSpent = false;
     for (const hypothesis of reproducing) {
@@ -405,7 +405,7 @@ class Reproducer {
       if (isExpensive(costedCase)) return 4;
       return (
         (costedCase.caseEvidence.scenario.listed === null ? 2 : 0) +
-        (isWrong(costedCase.caseEvidence) ? 0 : 1)
+        (hasWrongHash(costedCase.caseEvidence) ? 0 : 1)
       );
     };
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
@@ -482,7 +482,7 @@ class Reproducer {
     if (
       hypothesis.part.of === "simulation" &&
       caseEvidence.scenario.listed === null &&
-      isWrong(caseEvidence)
+      hasWrongHash(caseEvidence)
     ) {
       const before = [this.work, this.bytes] as const;
       if (await matches(unmeasuredLimits(work))) return true;
@@ -500,7 +500,7 @@ class Reproducer {
     let run: Run | null = null;
     try {
       run = hypothesis.start(part.scenario, options);
-      return run === null ? !isWrong(part) : await this.matchesHashes(run, part);
+      return run === null ? !hasWrongHash(part) : await this.matchesHashes(run, part);
     } catch (error) {
       // The simulated run crashed or hung, but the program did neither.
       if (isRunAborted(error)) return false;
@@ -554,7 +554,7 @@ function isContradicted(hypothesis: Hypothesis, caseEvidence: CaseEvidence): boo
   if (known === null) return false;
   const { final, digestsHash, states } = caseEvidence;
   // The hypothesis makes no difference in this scenario.
-  if (known === ".") return isWrong(caseEvidence);
+  if (known === ".") return hasWrongHash(caseEvidence);
   // The run hangs or crashes, so it has neither a final dump nor complete digests.
   if (known === "e" || known === "c")
     return (final !== null && after === null) || digestsHash !== null;

@@ -142,7 +142,7 @@ async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | 
  * Recognises the lab of a dump by its magic, and the scenario by its contents, even if the dump was damaged in transport. Null if it
  * begins like no lab's dump.
  */
-export async function recognise(
+export async function recogniseDump(
   dump: Uint8Array,
   registry: Registry,
   runContext?: RunContext,

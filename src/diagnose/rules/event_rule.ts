@@ -8,14 +8,14 @@ import { isChanging, type SendInterval, sinceLastChange } from "../events/node_a
 import { type Deadline, isUnexplainedTimer, type TimerCause } from "../events/timer_cause.ts";
 import { isTooEarly, wrongEvent } from "../events/wrong_event.ts";
 import {
+  buildRulePath,
   lastRuleOf,
-  pathOf,
   type RulePath,
   upToCall,
   upToCondition,
   withSteps,
 } from "./rule_paths.ts";
-import { ruleOf, ruleStepsOf, rulesInSection } from "./rule_table.ts";
+import { findRule, ruleStepsOf, rulesInSection } from "./rule_table.ts";
 import {
   anyOf,
   pathsToEffect,
@@ -52,9 +52,9 @@ export function ruleOfEvent(
   interval: SendInterval | null = null,
 ): SuspectedRules {
   const { kind, expected, actual, timer, deadline, foundation } = first;
-  if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
+  if (foundation) return { paths: buildRulePath([FOUNDATIONS[foundation.kind]]) };
   if (first.cause.by === "arrival" && first.cause.section === lab.event_rules.loss) {
-    return { paths: pathOf(ruleStepsOf(lab).loop?.deliver ?? []) };
+    return { paths: buildRulePath(ruleStepsOf(lab).loop?.deliver ?? []) };
   }
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
   const isLabEvent = lab.events.some((eventKind) => eventKind.kind === actual?.["kind"]);
@@ -64,7 +64,7 @@ export function ruleOfEvent(
   if (deadline !== undefined) return ruleOfExpiry(lab, first, deadline, event);
   if (timer !== null) return ruleOfTimer(lab, timer, String(event["timer"]));
   const order = stepsOfOrder(lab, first);
-  if (order.length > 0) return { paths: pathOf(order) };
+  if (order.length > 0) return { paths: buildRulePath(order) };
   if (event["kind"] !== "sent") return { paths: pathsOfLabEvent(lab, first, event, member) };
   if (!member?.startsWith("contents.")) return { paths: pathsOfSending(lab, first, event) };
   return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesCorrect, interval);
@@ -114,12 +114,12 @@ function pathsOfLabEvent(
 ): RulePath[] {
   const { events = {}, places = {} } = ruleStepsOf(lab);
   // The message was sent with the correct contents, so they have changed on the way.
-  if (member?.startsWith("contents.")) return pathOf(places["carries"] ?? []);
+  if (member?.startsWith("contents.")) return buildRulePath(places["carries"] ?? []);
   const steps = events[`${kind} ${member}`] ?? events[String(kind)] ?? [];
   const paths = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
   if (member !== undefined) {
     const isReached = paths.some((path) => path.steps.length > 0) || steps.length === 0;
-    return isReached ? paths : pathOf(steps);
+    return isReached ? paths : buildRulePath(steps);
   }
   const isOfEveryCall = lab.events.some(
     (eventKind) => eventKind.kind === kind && eventKind.occursOnEveryCall,
@@ -186,7 +186,7 @@ function ruleOfContents(
   const { column, passed = [] } = contentRule;
   if (column === undefined || interval === null) {
     const others = column === undefined ? [] : (sets[column] ?? []);
-    const paths = pathOf([...contentRule.steps, ...passed, ...others]);
+    const paths = buildRulePath([...contentRule.steps, ...passed, ...others]);
     const sendingIn = (path: RulePath) => steps.filter((id) => ruleOfStep(id) === lastRuleOf(path));
     return { paths: paths.map((path) => withSteps(withInputs(lab, path), sendingIn(path))) };
   }
@@ -213,7 +213,7 @@ export function contentRuleOf(
 
 /** The sections that may have set a hidden value since a message last showed it. */
 export function settersIn({ actions }: SendInterval, { steps }: ContentRule): string[] {
-  const sections = steps.map((id) => ruleOf(id)?.section);
+  const sections = steps.map((id) => findRule(id)?.section);
   const setters = actions.filter(
     (action) => sections.includes(action.cause.section) || isChanging(action),
   );

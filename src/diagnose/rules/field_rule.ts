@@ -3,8 +3,8 @@ import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import type { StateCause } from "../events/state_cause.ts";
 import { comparesDeadline } from "./event_rule.ts";
-import { lastRuleOf, pathOf, type RulePath, upToCondition } from "./rule_paths.ts";
-import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
+import { buildRulePath, lastRuleOf, type RulePath, upToCondition } from "./rule_paths.ts";
+import { findRule, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
 import {
   anyOf,
   pathsToEffect,
@@ -46,7 +46,7 @@ export function ruleOfField(
   const { fields = {}, sets = {}, sends = {} } = ruleStepsOf(lab);
   const fixed = fields[field.replace(/\[[^\]]*\]/g, "[]")] ?? fields[name];
   if (fixed !== undefined)
-    return { paths: pathOf(fixed.filter((id) => !isCleared(lab, id, evidence))) };
+    return { paths: buildRulePath(fixed.filter((id) => !isCleared(lab, id, evidence))) };
   if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
 
   const changing = causes.filter(({ isChanging }) => isChanging);
@@ -84,7 +84,7 @@ export function ruleOfField(
     const [named, entered] = [mentionsField, anyOf(due)].map((effect) =>
       pathsTo(effect).find(({ rules, steps }) => rules[0] === path.rules[0] && steps.length > 0),
     );
-    if (named?.rules.length === 1 && ruleOf(lastRuleOf(named))?.kind === "handler") return named;
+    if (named?.rules.length === 1 && findRule(lastRuleOf(named))?.kind === "handler") return named;
     return entered !== undefined && entered.rules.length > 1 ? entered : path;
   });
   return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
@@ -92,7 +92,7 @@ export function ruleOfField(
 
 /** Whether the output shows that the program follows a step. */
 function isCleared(lab: Lab, id: RuleId, { areEventsRight, isWellFormed }: FieldEvidence): boolean {
-  if (ruleOf(id)?.section === lab.layout_section) return isWellFormed === true;
+  if (findRule(id)?.section === lab.layout_section) return isWellFormed === true;
   return (
     areEventsRight === true &&
     Object.values(ruleStepsOf(lab).events ?? {})
@@ -107,7 +107,7 @@ function proceduresOfOtherRoles(lab: Lab, role: string | undefined): RuleId[] {
   return Object.entries(ruleStepsOf(lab).sets ?? {})
     .filter(([name]) => role !== undefined && name.startsWith(prefix) && name !== prefix + role)
     .flatMap(([, steps]) => steps.map(ruleOfStep))
-    .filter((id) => ruleOf(id)?.kind === "procedure");
+    .filter((id) => findRule(id)?.kind === "procedure");
 }
 
 /** Adds the hidden values from which the sender made the message that the path handles. */
@@ -134,18 +134,18 @@ export function ruleOfLayout(lab: Lab, field: string): SuspectedRules {
     const name = leaf.kind.replace(/^.*\]\./, "").replace(/\..*$/, "");
     return stepsOfChange(lab.id, lab.layout_section ?? "", name);
   });
-  return { paths: pathOf([...new Set(steps)]) };
+  return { paths: buildRulePath([...new Set(steps)]) };
 }
 
 /** The suspected rules for a wrong field that no event changed: the encoding in the first step, later the node's tick. */
 function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): SuspectedRules {
   const deadline = lab.timers?.[0]?.deadline;
   if (isFirst || deadline === undefined) {
-    return { paths: pathOf(stepsOfChange(lab.id, lab.layout_section ?? "", name)) };
+    return { paths: buildRulePath(stepsOfChange(lab.id, lab.layout_section ?? "", name)) };
   }
   const { resigning } = ruleStepsOf(lab);
   const isLeader = role !== undefined && lab.timers?.some((timer) => timer.role === role);
-  if (name === lab.scope.state && isLeader && resigning) return { paths: pathOf(resigning) };
+  if (name === lab.scope.state && isLeader && resigning) return { paths: buildRulePath(resigning) };
   return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparesDeadline(deadline)]) };
 }
 
@@ -155,5 +155,5 @@ export function ruleOfSilentChange(
   name: string,
   { paths }: SuspectedRules,
 ): SuspectedRules {
-  return { paths: pathOf(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
+  return { paths: buildRulePath(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
 }

@@ -1,7 +1,7 @@
 import type { Lab } from "../../labs/lab.ts";
 import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
-import type { Step } from "../../labs/parts/rule_steps.ts";
-import { ruleOf, ruleStepsOf, stepOf, withParents } from "./rule_table.ts";
+import type { RuleStep } from "../../labs/parts/rule_steps.ts";
+import { findRule, ruleStepsOf, stepOf, withParents } from "./rule_table.ts";
 
 /** A call chain in the specification, from a running rule to the rule that has an effect. */
 export interface RulePath {
@@ -21,7 +21,7 @@ const MAX_CALL_DEPTH = 4;
  * Builds one path from steps, or none if there are no steps. It starts at the first step's rule, and includes the second step's rule
  * if the first step calls it.
  */
-export function pathOf(steps: readonly RuleId[]): RulePath[] {
+export function buildRulePath(steps: readonly RuleId[]): RulePath[] {
   const [first, second] = steps.map(ruleOfStep);
   if (first === undefined) return [];
   const isCalled = second !== undefined && stepOf(steps[0] as RuleId)?.calls?.includes(second);
@@ -49,14 +49,17 @@ export function pathsFrom(
   };
   for (const path of paths) {
     for (const { id, calls = [] } of stepsAtEnd(path)) for (const to of calls) add(path, to, [id]);
-    if (ruleOf(lastRuleOf(path))?.kind !== "handler") continue;
+    if (findRule(lastRuleOf(path))?.kind !== "handler") continue;
     for (const step of newer) add(path, ruleOfStep(step), []);
   }
   return paths;
 }
 
 /** Keeps the paths whose last rule has `wanted` steps, and adds those steps to each path. */
-export function pathsTo(paths: readonly RulePath[], wanted: (step: Step) => boolean): RulePath[] {
+export function pathsTo(
+  paths: readonly RulePath[],
+  wanted: (step: RuleStep) => boolean,
+): RulePath[] {
   return paths.flatMap((path) => {
     const wantedSteps = stepsAtEnd(path).filter(wanted);
     return wantedSteps.length === 0 ? [] : [withSteps(path, idsOf(wantedSteps))];
@@ -72,8 +75,8 @@ export function lastRuleOf({ rules }: RulePath): RuleId {
 }
 
 /** The steps of a path's last rule that the node may take. */
-export function stepsAtEnd(path: RulePath): Step[] {
-  const steps = ruleOf(lastRuleOf(path))?.steps ?? [];
+export function stepsAtEnd(path: RulePath): RuleStep[] {
+  const steps = findRule(lastRuleOf(path))?.steps ?? [];
   return steps.filter(
     ({ id }) => !withParents(id).some((stepId) => path.skipped?.includes(stepId)),
   );
@@ -86,7 +89,7 @@ export function upToCondition(path: RulePath): RulePath {
   const isDecided = steps.slice(0, hit + 1).some(({ condition }) => condition !== undefined);
   const caller = path.rules.at(-2);
   // The step before all handlers is a section, and no program has a function for it.
-  if (isDecided || caller === undefined || ruleOf(caller)?.kind === "section") return path;
+  if (isDecided || caller === undefined || findRule(caller)?.kind === "section") return path;
   return upToCall(path);
 }
 
@@ -105,6 +108,6 @@ function skippedBy(lab: Lab, role: string | undefined): RuleId[] {
     : Object.values(ticks).flatMap((all) => all.filter((id) => !roleSteps.includes(id)));
 }
 
-function idsOf(steps: readonly Step[]): RuleId[] {
+function idsOf(steps: readonly RuleStep[]): RuleId[] {
   return steps.map(({ id }) => id);
 }

@@ -1,7 +1,7 @@
 import type { Lab } from "../../labs/lab.ts";
 import { RULE_STEPS, RULES } from "../../labs/mutations/generated/rules.js";
 import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
-import type { Rule, RuleSteps, Step } from "../../labs/parts/rule_steps.ts";
+import type { Rule, RuleStep, RuleSteps } from "../../labs/parts/rule_steps.ts";
 
 /** The specification by id. */
 
@@ -10,11 +10,11 @@ const RULES_BY_ID = new Map(RULES.map((rule) => [rule.id, rule]));
 const STEPS_BY_ID = new Map(STEPS.map((step) => [step.id, step]));
 
 /** A rule, or the rule of a step; undefined if the specification has none. */
-export function ruleOf(id: RuleId): Rule | undefined {
+export function findRule(id: RuleId): Rule | undefined {
   return RULES_BY_ID.get(ruleOfStep(id));
 }
 
-export function stepOf(id: RuleId): Step | undefined {
+export function stepOf(id: RuleId): RuleStep | undefined {
   return STEPS_BY_ID.get(id);
 }
 

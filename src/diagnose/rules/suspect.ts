@@ -1,6 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
-import type { Step } from "../../labs/parts/rule_steps.ts";
+import type { RuleStep } from "../../labs/parts/rule_steps.ts";
 import {
   lastRuleOf,
   pathsFrom,
@@ -9,7 +9,7 @@ import {
   stepsAtEnd,
   withSteps,
 } from "./rule_paths.ts";
-import { ruleOf, ruleStepsOf, stepOf } from "./rule_table.ts";
+import { findRule, ruleStepsOf, stepOf } from "./rule_table.ts";
 
 /** The rules that may have caused a wrong event or field. */
 export interface SuspectedRules {
@@ -22,7 +22,7 @@ export interface SuspectedRules {
 }
 
 /** Selects the specification steps that have a given effect. */
-export type StepPredicate = (step: Step) => boolean;
+export type StepPredicate = (step: RuleStep) => boolean;
 
 /** How many steps of other procedures with the same effect are worth reading. */
 const MAX_OTHERS = 2;
@@ -50,7 +50,7 @@ export function pathsToEffect(
     const reached = [...effects.map((effect) => pathsTo(all, effect)), all.slice(0, 1)];
     const rank = reached.findIndex((paths) => paths.length > 0);
     const [nearest, ...others] = reached[rank] as [RulePath, ...RulePath[]];
-    const isHandler = ruleOf(rule)?.kind === "handler";
+    const isHandler = findRule(rule)?.kind === "handler";
     const same = others
       .slice(0, isHandler ? MAX_OTHERS : 0)
       .flatMap(({ steps }) => steps.slice(-1));
@@ -71,7 +71,7 @@ export function withInputs(lab: Lab, path: RulePath): RulePath {
   const leading = lastRuleSteps.slice(0, lastRuleSteps.findLastIndex(anyOf(path.steps)) + 1);
   const calling = path.steps.filter((id) => ruleOfStep(id) === path.rules.at(-2));
   const steps = [...leading, ...calling.flatMap((id) => stepOf(id) ?? [])];
-  const isReadBy = (name: string, { id, names, condition }: Step): boolean =>
+  const isReadBy = (name: string, { id, names, condition }: RuleStep): boolean =>
     names?.includes(name) === true && (condition !== undefined || !sets[name]?.includes(id));
   return { ...path, inputs: hidden.filter((name) => steps.some((step) => isReadBy(name, step))) };
 }

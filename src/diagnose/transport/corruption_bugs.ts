@@ -48,7 +48,7 @@ export const REENCODED = defineDetectedBug({
   fix: "Keep the dump in a byte array from the writer to the output.",
 });
 
-export const BASE64 = defineDetectedBug({
+export const BASE64_BUG = defineDetectedBug({
   id: "base64-text",
   title: "The dump is base64 text",
   description: "The dump was written as base64.",
@@ -58,7 +58,7 @@ export const BASE64 = defineDetectedBug({
   fix: "Decode it first: base64 -d FILE > dump.bin.",
 });
 
-export const HEX_DUMP = defineDetectedBug({
+export const HEX_DUMP_BUG = defineDetectedBug({
   id: "hex-listing",
   title: "The dump was sent as hex text",
   description: "The dump was written as hex digits for a person, as xxd and hexdump -C do.",
@@ -68,7 +68,7 @@ export const HEX_DUMP = defineDetectedBug({
   fix: "Send the file itself, or turn the text back: xxd -r -p FILE > dump.bin, without -p if it has offsets.",
 });
 
-export const GZIP = defineDetectedBug({
+export const GZIP_BUG = defineDetectedBug({
   id: "gzip",
   title: "The dump is compressed by gzip",
   description: "The dump is compressed, but was sent as raw bytes.",
@@ -161,9 +161,9 @@ export const TEXT_FIELD = defineDetectedBug({
 
 /** The bugs that lose no byte of a dump. */
 export const LOSSLESS_BUGS: readonly Bug[] = [
-  BASE64,
-  HEX_DUMP,
-  GZIP,
+  BASE64_BUG,
+  HEX_DUMP_BUG,
+  GZIP_BUG,
   NUMBER_LIST,
   BYTES_LITERAL,
   STRAY_TEXT,
@@ -173,9 +173,9 @@ export const LOSSLESS_BUGS: readonly Bug[] = [
 export const CORRUPTION_BUGS: readonly Bug[] = [
   POWERSHELL,
   REENCODED,
-  BASE64,
-  HEX_DUMP,
-  GZIP,
+  BASE64_BUG,
+  HEX_DUMP_BUG,
+  GZIP_BUG,
   CURL_FORM_DATA,
   TEXT_MODE,
   NUMBER_LIST,

@@ -4,7 +4,7 @@ import type { ByteNotation } from "../../base/pasted/notation.ts";
 import { detectNotation, readPasted } from "../../base/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../../base/pasted/string_literal.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./corruption_bugs.ts";
+import { BASE64_BUG, BYTES_LITERAL, HEX_DUMP_BUG, NUMBER_LIST } from "./corruption_bugs.ts";
 import { type CorruptedDump, HEX_TEXT } from "./transports.ts";
 
 const PLAIN_HEX = /^[0-9a-f\n]*$/;
@@ -31,6 +31,6 @@ export function* decodePrintedDump(printed: string): Generator<CorruptedDump> {
 function bugOfForm(form: ByteNotation, text: string): Bug {
   if (form === STRING_LITERAL) return BYTES_LITERAL;
   if (form.encodings.includes("numbers")) return NUMBER_LIST;
-  if (form.encodings.includes("base64")) return BASE64;
-  return PLAIN_HEX.test(text) ? HEX_TEXT : HEX_DUMP;
+  if (form.encodings.includes("base64")) return BASE64_BUG;
+  return PLAIN_HEX.test(text) ? HEX_TEXT : HEX_DUMP_BUG;
 }

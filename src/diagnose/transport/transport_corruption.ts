@@ -6,7 +6,7 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
   CURL_FORM_DATA,
-  GZIP,
+  GZIP_BUG,
   POWERSHELL,
   REENCODED,
   STRAY_TEXT,
@@ -57,7 +57,7 @@ export async function possibleCorruptions(
       corruptions.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
     }
   };
-  addRestored(GZIP, await gunzip(received));
+  addRestored(GZIP_BUG, await gunzip(received));
   const isWide = encodingOf(received) !== "utf-8";
   if (!isWide && !hasCharactersBeyondAscii(received) && received.includes(NUL)) return corruptions;
   const { text, isUnicode } = new InputText(received);

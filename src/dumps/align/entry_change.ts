@@ -1,4 +1,4 @@
-import type { Entry, EntryList } from "../layout/entry_lists.ts";
+import type { EntryList, ListEntry } from "../layout/entry_lists.ts";
 
 /** The report's schema describes the members. */
 export interface EntryChange {
@@ -9,7 +9,7 @@ export interface EntryChange {
   readonly count?: number;
 }
 
-type Entries = readonly Entry[];
+type Entries = readonly ListEntry[];
 
 /** The entry that explains why two lists have different lengths, or else the first that differs; null if they are equal. */
 export function compareEntries(
@@ -21,7 +21,7 @@ export function compareEntries(
   // Without a key, a changed entry looks like a lost and an added one.
   const isByIndex = type.by === null && lost.length > 0 && added.length > 0;
   const surplus = (entries: Entries): EntryChange => {
-    const isCopy = ({ identity }: Entry) => identity === entries[0]?.identity;
+    const isCopy = ({ identity }: ListEntry) => identity === entries[0]?.identity;
     const [original, another] = expected.filter(isCopy);
     const count = actual.filter(isCopy).length;
     return original && !another && count > 1
@@ -47,7 +47,7 @@ export function compareEntries(
   }
   if (isLost) return firstOf("missing", lost);
   if (isAdded) return surplus(added);
-  const early = expected.findLast(({ identity }) => identity === wrong.identity) as Entry;
+  const early = expected.findLast(({ identity }) => identity === wrong.identity) as ListEntry;
   return { kind: "moved", id: early.id, other_id: right.id };
 }
 
@@ -58,11 +58,11 @@ export function firstDifferentEntry(expected: Entries, actual: Entries): number 
 }
 
 function firstOf(kind: "missing" | "extra", entries: Entries): EntryChange {
-  return { kind, id: (entries[0] as Entry).id, count: entries.length };
+  return { kind, id: (entries[0] as ListEntry).id, count: entries.length };
 }
 
 /** The entries that are left when each of `others` has taken one with its identity. */
-function unmatched(entries: Entries, others: Entries): Entry[] {
+function unmatched(entries: Entries, others: Entries): ListEntry[] {
   const partners = Map.groupBy(others, ({ identity }) => identity);
   return entries.filter(({ identity }) => partners.get(identity)?.pop() === undefined);
 }

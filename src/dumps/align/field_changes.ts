@@ -1,5 +1,5 @@
 import type { Change } from "../../trees/edit_script.ts";
-import { endOf } from "../../trees/edit_script.ts";
+import { alignedRangeEnd } from "../../trees/edit_script.ts";
 import { isTextType } from "../layout/value.ts";
 import type { FieldTable } from "./field_table.ts";
 import { isNarrowing, isWidening } from "./widths.ts";
@@ -59,7 +59,8 @@ function longerText(
   { kind, expected_offset: offset }: Change,
 ): { first: number; last: number } | null {
   const before = cluster?.parts.at(-1);
-  if (kind !== "inserted" || before?.kind !== "replaced" || endOf(before) !== offset) return null;
+  if (kind !== "inserted" || before?.kind !== "replaced" || alignedRangeEnd(before) !== offset)
+    return null;
   const field = table.fieldAt(offset - 1);
   return isTextType(table.leaf(field).type) ? { first: field, last: field } : null;
 }
@@ -137,7 +138,7 @@ function wholeFields(
   const start = table.start(fields.first);
   const end = table.end(fields.last);
   const actualStart = first.actual_offset - (first.expected_offset - start);
-  const actualEnd = last.actual_offset + last.actual_size + (end - endOf(last));
+  const actualEnd = last.actual_offset + last.actual_size + (end - alignedRangeEnd(last));
   return {
     expected_offset: start,
     actual_offset: actualStart,

@@ -1,10 +1,10 @@
 import { areEqual } from "../../base/bytes.ts";
 import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { diff } from "../../trees/differ.ts";
+import { diffTrees } from "../../trees/differ.ts";
 import type { DiffEvent } from "../../trees/difference.ts";
 import { type Change, ChangeList } from "../../trees/edit_script.ts";
-import { NONE } from "../../trees/tree.ts";
+import { NO_NODE } from "../../trees/tree.ts";
 import { DumpTree } from "../layout/dump_tree.ts";
 import { type FieldSource, UNITS_PER_FIELD } from "../layout/field_source.ts";
 
@@ -34,7 +34,7 @@ export function* pairFields(
 ): Work<PairedFields> {
   const trees = [yield* DumpTree.of(...expected), yield* DumpTree.of(...actual)] as const;
   const pairs = new FieldPartners(...trees);
-  yield* diff(...trees, undefined, {
+  yield* diffTrees(...trees, undefined, {
     listed: 0,
     each: (event) => pairs.take(event),
     // A list of byte changes can't express a reordering.
@@ -67,7 +67,7 @@ class FieldPartners {
 
   take({ what, expected, actual }: DiffEvent): void {
     const { expected: inExpected, actual: inActual, unmatchedDepths } = this;
-    const isPair = expected !== NONE && actual !== NONE;
+    const isPair = expected !== NO_NODE && actual !== NO_NODE;
     const areValues =
       isPair && inExpected.shape(expected) === "value" && inActual.shape(actual) === "value";
     if (what === "respelled" || areValues) return;
@@ -77,8 +77,8 @@ class FieldPartners {
         tree.firstField(node),
         tree.fieldAfter(node),
       );
-    if (expected !== NONE) mark(inExpected, expected, unmatchedDepths[0]);
-    if (actual !== NONE) mark(inActual, actual, unmatchedDepths[1]);
+    if (expected !== NO_NODE) mark(inExpected, expected, unmatchedDepths[0]);
+    if (actual !== NO_NODE) mark(inActual, actual, unmatchedDepths[1]);
   }
 
   *finish(): Work<PairedFields> {

@@ -1,5 +1,5 @@
 import type { Change } from "../../trees/edit_script.ts";
-import { endOf } from "../../trees/edit_script.ts";
+import { alignedRangeEnd } from "../../trees/edit_script.ts";
 import type { Extent, FieldTable } from "./field_table.ts";
 import { areZeros, isExtensible, isWidening, WIDTHS } from "./widths.ts";
 
@@ -88,7 +88,7 @@ export function extentsOf(
     const copied = change.kind === "inserted" ? change.actual_size : 0;
     return {
       from: Math.max(0, change.expected_offset - left - copied),
-      until: Math.min(expected.length, endOf(change) + right + copied),
+      until: Math.min(expected.length, alignedRangeEnd(change) + right + copied),
     };
   });
 }
@@ -129,8 +129,8 @@ function slackOf(
   const bytes = isInserted ? actual : expected;
   const start = isInserted ? change.actual_offset : change.expected_offset;
   const size = change.expected_size + change.actual_size;
-  const maxLeft = change.expected_offset - (before ? endOf(before) : 0);
-  const maxRight = (after?.expected_offset ?? expected.length) - endOf(change);
+  const maxLeft = change.expected_offset - (before ? alignedRangeEnd(before) : 0);
+  const maxRight = (after?.expected_offset ?? expected.length) - alignedRangeEnd(change);
   let left = 0;
   while (left < maxLeft && bytes[start - left - 1] === bytes[start - left - 1 + size]) left++;
   let right = 0;
@@ -205,7 +205,7 @@ export function slideGapsRight(
     if (change.kind === "replaced") return change;
     const { expected_offset, actual_offset } = change;
     // An equal byte stays between two changes.
-    const max = (changes[i + 1]?.expected_offset ?? expected.length) - endOf(change) - 1;
+    const max = (changes[i + 1]?.expected_offset ?? expected.length) - alignedRangeEnd(change) - 1;
     let by = 0;
     while (by < max && expected[expected_offset + by] === actual[actual_offset + by]) by++;
     return { ...change, expected_offset: expected_offset + by, actual_offset: actual_offset + by };

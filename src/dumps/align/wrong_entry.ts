@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { Divergence } from "../compare/comparator.ts";
-import { type Entry, type EntryList, readEntries, readLists } from "../layout/entry_lists.ts";
+import { type EntryList, type ListEntry, readEntries, readLists } from "../layout/entry_lists.ts";
 import { isReadable } from "../layout/fields.ts";
 import { compareEntries, type EntryChange, firstDifferentEntry } from "./entry_change.ts";
 import { type ComparedDumps, findShift, maxSearchedBytes, type Shift } from "./shift.ts";
@@ -124,8 +124,8 @@ class EntrySearch {
 
   private wrongEntry(
     { type, path, countOffset }: EntryList,
-    expected: readonly Entry[],
-    actual: readonly Entry[],
+    expected: readonly ListEntry[],
+    actual: readonly ListEntry[],
   ): WrongEntry | null {
     const change = compareEntries(type, expected, actual);
     if (change === null) return null;
@@ -145,11 +145,14 @@ class EntrySearch {
 const MAX_ID_LENGTH = 40;
 
 /** Whether the longer list has every entry of the shorter one. Padding or a wrong length may read as entries too, but not as these. */
-function differByWholeEntries(expected: readonly Entry[], actual: readonly Entry[]): boolean {
+function differByWholeEntries(
+  expected: readonly ListEntry[],
+  actual: readonly ListEntry[],
+): boolean {
   const [shorter, longer] =
     actual.length < expected.length ? [actual, expected] : [expected, actual];
   const contents = new Set(longer.map(({ fields }) => fields.join()));
-  const isPadding = ({ fields }: Entry) => /^0*$/.test(fields.join(""));
+  const isPadding = ({ fields }: ListEntry) => /^0*$/.test(fields.join(""));
   return (
     shorter.length < longer.length &&
     shorter.every(({ fields }) => contents.has(fields.join())) &&

@@ -21,8 +21,8 @@ import {
   indexesOf,
   LayoutMutations,
   mapFieldValue,
-  numberOf,
   reorderElements,
+  roundedInteger,
   type SiblingFields,
   siblingsOf,
   sortedIndexes,
@@ -305,7 +305,7 @@ function keyOf(
   if (first === undefined) return null;
   const { leaf, path } = first;
   const text = (element: unknown): string =>
-    leaf.kind === "text" ? leaf.value(element) : String(numberOf(leaf, element));
+    leaf.kind === "text" ? leaf.value(element) : String(roundedInteger(leaf, element));
   return { name: path, text };
 }
 

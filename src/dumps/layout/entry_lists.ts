@@ -27,7 +27,7 @@ export interface EntryList {
   end: number;
 }
 
-export interface Entry {
+export interface ListEntry {
   readonly end: number;
   /** Each field, in hex. */
   readonly fields: readonly string[];
@@ -77,10 +77,10 @@ export function* readEntries(
   { type: { walk, idLeaves }, start, end }: EntryList,
   dump: Uint8Array,
   counter: YieldCounter,
-): Work<Entry[]> {
+): Work<ListEntry[]> {
   const bytes = dump.subarray(start, end);
   const cursor = new FieldCursor(walk, bytes);
-  const entries: Entry[] = [];
+  const entries: ListEntry[] = [];
   try {
     while (cursor.offset + cursor.size < bytes.length) {
       if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;

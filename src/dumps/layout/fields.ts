@@ -1,5 +1,5 @@
 import { type FieldMap, LayoutMismatch, type Leaf, TruncatedDump } from "./field_map.ts";
-import { findWrongLength } from "./wrong_length.ts";
+import { findWrongLengthField } from "./wrong_length.ts";
 
 /** A field with its bytes. */
 export interface FieldBytes {
@@ -38,20 +38,20 @@ export function isReadable(map: FieldMap, dump: Uint8Array): boolean {
 
 /** Whether the counts and lengths in `dump` account for its bytes. Unlike in a readable dump, a number may have a wrong length. */
 export function isWellFormed(map: FieldMap, dump: Uint8Array): boolean {
-  return isReadable(map, dump) || findWrongLength(map, dump) !== null;
+  return isReadable(map, dump) || findWrongLengthField(map, dump) !== null;
 }
 
 /** Why bytes can't be read as a dump of this layout; null if they can. */
 export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
   const mismatch = mismatchIn(map, dump);
-  const wrong = mismatch && findWrongLength(map, dump);
+  const wrong = mismatch && findWrongLengthField(map, dump);
   if (wrong) return `${wrong.field} is ${wrong.actual}, expected ${wrong.expected}`;
   return mismatch?.message ?? null;
 }
 
 /** Whether a field reaches beyond the dump. */
 export function endsEarly(map: FieldMap, dump: Uint8Array): boolean {
-  return mismatchIn(map, dump) instanceof TruncatedDump && findWrongLength(map, dump) === null;
+  return mismatchIn(map, dump) instanceof TruncatedDump && findWrongLengthField(map, dump) === null;
 }
 
 function mismatchIn(map: FieldMap, dump: Uint8Array): LayoutMismatch | null {

@@ -115,7 +115,7 @@ export function countFieldOf(field: AnyField): string | null {
 }
 
 /** The value of an integer, rounded beyond 2^53. */
-export function numberOf({ value }: IntegerField<unknown>, from: unknown): number {
+export function roundedInteger({ value }: IntegerField<unknown>, from: unknown): number {
   const whole = value(from);
   return typeof whole === "number" ? whole : whole.hi * 0x1_0000_0000 + whole.lo;
 }

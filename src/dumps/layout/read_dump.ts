@@ -20,7 +20,7 @@ export interface DumpObject {
  * any bytes: its size bounds the work, see {@link fieldsOf}. An enumeration is returned as its number. ASCII text has one
  * character per byte, whatever the byte, so that texts sort like their bytes; UTF-8 is written by {@link utf8Text}.
  */
-export function readDump(layout: Layout<never>, dump: Uint8Array): DumpObject | null {
+export function readDumpObject(layout: Layout<never>, dump: Uint8Array): DumpObject | null {
   const fields = fieldsOf(fieldMapOf(layout), dump);
   return fields && new Reader(fields).object(layout, "");
 }

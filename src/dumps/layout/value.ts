@@ -1,5 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
-import { CHUNK_BYTES, encodeWithTable, hex } from "../../base/hex.ts";
+import { encodeWithTable, HEX_CHUNK_BYTES, hex } from "../../base/hex.ts";
 import type { U64 } from "../../base/u64.ts";
 import { sequenceBytes } from "../../base/utf8_bytes.ts";
 import type { Leaf } from "./field_map.ts";
@@ -105,7 +105,7 @@ export function utf8Text(bytes: Uint8Array): string {
   const chunks: string[] = [];
   for (let i = 0; i < bytes.length; ) {
     const parts: string[] = [];
-    for (const end = Math.min(bytes.length, i + CHUNK_BYTES); i < end; ) {
+    for (const end = Math.min(bytes.length, i + HEX_CHUNK_BYTES); i < end; ) {
       const byte = bytes[i] as number;
       const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
       parts.push(size === 1 ? (ASCII[byte] as string) : showCharacter(bytes.subarray(i, i + size)));

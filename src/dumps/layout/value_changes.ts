@@ -9,8 +9,8 @@ import {
 import {
   countFieldOf,
   type LayoutMutations,
-  numberOf,
   reorderElements,
+  roundedInteger,
   type SiblingFields,
   siblingsOf,
   sortedIndexes,
@@ -66,13 +66,13 @@ function addIntegerChanges(
   const { name, note, type } = field;
   const plus = (more: number) => ({
     ...field,
-    value: (from: unknown) => numberOf(field, from) + more,
+    value: (from: unknown) => roundedInteger(field, from) + more,
   });
   if (field.names !== undefined) {
     changes.at(kind, "ascii-digit", `${kind} is written as an ASCII digit.`, plus(ASCII_ZERO));
   }
   if (type === "u64le" || type === "i64le") {
-    const double = f64le(name, (from) => numberOf(field, from), note);
+    const double = f64le(name, (from) => roundedInteger(field, from), note);
     changes.at(kind, "double", `${kind} is written as a double, f64le.`, double);
   }
   const counted = fields.find((candidate) => countFieldOf(candidate) === name);

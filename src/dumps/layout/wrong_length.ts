@@ -4,7 +4,7 @@ import { type Instruction, NO_REGISTER, type WalkProgram } from "./walk.ts";
 /** A layout may give a field of a fixed size a length too, as `value_len` before a u64 `value`. A program can disagree about both. */
 
 /** A length field, and the size of the field after it. */
-export interface WrongLength {
+export interface WrongLengthField {
   readonly field: string;
   readonly expected: number;
   readonly actual: number;
@@ -13,11 +13,11 @@ export interface WrongLength {
 const LENGTH_SUFFIX = "_len";
 
 /** The first such length that is wrong, if reading by these lengths accounts for the whole dump. Otherwise null. */
-export function findWrongLength(map: FieldMap, dump: Uint8Array): WrongLength | null {
+export function findWrongLengthField(map: FieldMap, dump: Uint8Array): WrongLengthField | null {
   const walk = walkByLengths(map.walk);
   if (walk === null) return null;
   const cursor = new FieldCursor(walk, dump);
-  let first: WrongLength | null = null;
+  let first: WrongLengthField | null = null;
   try {
     while (cursor.next()) {
       const expected = map.leaves[(cursor.leaf as Leaf).index]?.size ?? cursor.size;

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import type { RunContext } from "../../base/run_context.ts";
-import { recognise } from "../../files/diff/binary/recognise.ts";
+import { recogniseBinaryFormat } from "../../files/diff/binary/recognise.ts";
 import { TOP } from "../../files/formats/binary/node_table.ts";
 import { type BinaryRow, matchesExtension } from "../../files/formats/index.ts";
 
@@ -18,7 +18,12 @@ export async function areAlreadyBinary(
   runContext?: RunContext,
 ): Promise<boolean> {
   const readAll = async (all: readonly Uint8Array[]) => {
-    const { read } = await recognise(all, [{ row, sign: "option" }], undefined, runContext);
+    const { read } = await recogniseBinaryFormat(
+      all,
+      [{ row, sign: "option" }],
+      undefined,
+      runContext,
+    );
     return read?.files.every(({ parseError }) => parseError === null) ? read.files : null;
   };
   const parsedFiles = await readAll(files.map(({ bytes }) => bytes));

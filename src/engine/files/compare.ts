@@ -12,7 +12,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, findLabIn, type Registry } from "../../labs/lab_entry.ts";
 import { describeDecoding } from "../../report/files/files_summary.ts";
 import type { Report } from "../../report/schema.ts";
-import { compareBytes } from "./compare_bytes.ts";
+import { compareInMemory } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
 import type { ComparedPair } from "./compared_pair.ts";
@@ -222,7 +222,7 @@ export class Comparer {
         context.assay,
       );
       const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
-      const byteComparison = await compareBytes(files, runContext).catch(rethrowAsOptionError);
+      const byteComparison = await compareInMemory(files, runContext).catch(rethrowAsOptionError);
       await this.only.take(
         byteComparison.report,
         [a],

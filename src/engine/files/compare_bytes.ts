@@ -20,7 +20,7 @@ interface BytesToCompare {
 }
 
 /** Compares two arbitrary files in memory. Throws like {@link compareFiles}. */
-export async function compareBytes(
+export async function compareInMemory(
   { names, dumps, layout, settings, command }: BytesToCompare,
   runContext?: RunContext,
 ) {

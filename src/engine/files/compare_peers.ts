@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { findDumpViolations } from "../../diagnose/check/violations.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
-import { readDump } from "../../files/formats/kaitai/read_dump.ts";
+import { readKaitaiDump } from "../../files/formats/kaitai/read_dump.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
@@ -67,8 +67,8 @@ export async function baselineOfPeers(
 export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint8Array): boolean {
   return (
     layout !== null &&
-    readDump(layout, a).parseError !== null &&
-    readDump(layout, b).parseError === null
+    readKaitaiDump(layout, a).parseError !== null &&
+    readKaitaiDump(layout, b).parseError === null
   );
 }
 

@@ -82,8 +82,8 @@ export async function haveFormat(
   const { rows, binary } = detectFormats(files, parts);
   if (!rows().next().done || binary[0]?.sign === "option") return true;
   if (binary.length === 0) return false;
-  const { recognise } = await import("../../files/diff/binary/recognise.ts");
-  return (await recognise(files, binary, parts.reader, runContext)).read !== null;
+  const { recogniseBinaryFormat } = await import("../../files/diff/binary/recognise.ts");
+  return (await recogniseBinaryFormat(files, binary, parts.reader, runContext)).read !== null;
 }
 
 function toleranceOf(

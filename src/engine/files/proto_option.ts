@@ -10,7 +10,7 @@ import {
 } from "../../files/formats/binary/protobuf/declared_schema.ts";
 import {
   checkSize,
-  importsOf,
+  listProtoImports,
   ProtoError,
   type ProtoFile,
   parseWithImports,
@@ -60,7 +60,7 @@ function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
   }
   const unimported = new Set<ProtoFile | null>(files);
   for (const file of files.length > 1 ? files : []) {
-    for (const path of importsOf(file)) unimported.delete(resolveImport(path, file, files));
+    for (const path of listProtoImports(file)) unimported.delete(resolveImport(path, file, files));
     yield;
   }
   const [main, other] = files.filter((file) => unimported.has(file));

@@ -9,7 +9,7 @@ import type { HashProbe } from "./wrong_length.ts";
 
 /** Several runs tell apart the events that share a wrong step. More than this many add little. */
 const MAX_RUNS = 4;
-/** The {@link sizeOf} of all runs together, unless the first alone is larger. It keeps a job's search short. */
+/** The {@link scenarioSize} of all runs together, unless the first alone is larger. It keeps a job's search short. */
 const MAX_TOTAL_SIZE = 1_500;
 /** How many failing runs lend their faults to similar ones, and the longest that gets a command in each step. */
 const VARIED_RUNS = 3;
@@ -21,21 +21,24 @@ export async function chooseRuns(
   offers: Offers,
   probe: HashProbe,
 ): Promise<Scenario[]> {
-  const sorted = failing.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const sorted = failing.toSorted((a, b) => scenarioSize(a) - scenarioSize(b));
   const chosen: Scenario[] = [];
   let total = 0;
   for (const scenario of sorted) {
-    if (chosen.length === MAX_RUNS || (total > 0 && total + sizeOf(scenario) > MAX_TOTAL_SIZE))
+    if (
+      chosen.length === MAX_RUNS ||
+      (total > 0 && total + scenarioSize(scenario) > MAX_TOTAL_SIZE)
+    )
       break;
     if (!canShorten(scenario, offers)) continue;
     chosen.push(scenario);
-    total += sizeOf(scenario);
+    total += scenarioSize(scenario);
   }
   return chosen.length > 0 ? chosen : findOtherRun(sorted, offers, probe);
 }
 
 /** Steps times nodes: few of both make a step easy to read. */
-export function sizeOf({ steps, parameters }: Scenario): number {
+export function scenarioSize({ steps, parameters }: Scenario): number {
   return steps * Number(parameters["nodes"] ?? 1);
 }
 
@@ -109,7 +112,9 @@ async function candidatesFor(failing: readonly Scenario[], offers: Offers): Prom
     .filter(({ part }) => part === "short" || part === "recovery")
     .filter(({ scenario }) => ownFlagsOf(scenario).every((flag) => offers[flag] === "offered"))
     .map(({ scenario, listed }) => ({ scenario, expected: listed.sha256 }));
-  return [...pinned, ...similar, ...short].sort((a, b) => sizeOf(a.scenario) - sizeOf(b.scenario));
+  return [...pinned, ...similar, ...short].sort(
+    (a, b) => scenarioSize(a.scenario) - scenarioSize(b.scenario),
+  );
 }
 
 /** A run that has healed is wrong if it ends in the step that its digests name. null if the program can't take that run. */

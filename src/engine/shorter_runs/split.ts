@@ -6,25 +6,25 @@ import type { GroupDifference, Split } from "../../report/exam/exam.ts";
 import { describeActions } from "../../report/exam/shorter_run_words.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { chooseRuns } from "./choose_runs.ts";
-import { findWrongLength, type HashProbe } from "./wrong_length.ts";
+import { findWrongRunLength, type HashProbe } from "./wrong_length.ts";
 
 /** Finds the step in which two programs part, by shorter runs. Neither has to follow Assay's specification. */
 
-export interface Peer extends HashProbe {
+export interface PeerProbe extends HashProbe {
   readonly name: string;
   readonly program: string;
 }
 
 /** `differing` are runs in which their final hashes differ. `compare` runs both again, with their dumps. null if no step was found. */
 export async function findSplit(
-  peers: readonly [Peer, Peer],
+  peers: readonly [PeerProbe, PeerProbe],
   differing: readonly Scenario[],
   offers: Offers,
   compare: (scenario: Scenario) => Promise<GroupDifference | null>,
 ): Promise<Split | null> {
   const probe = { ...peers[1], peerHash: peers[0].hash };
   for (const scenario of await chooseRuns(differing, offers, probe)) {
-    const wrongLength = await findWrongLength(scenario, probe);
+    const wrongLength = await findWrongRunLength(scenario, probe);
     const difference = wrongLength && (await compare(wrongLength.wrong));
     if (!wrongLength || !difference) continue;
     const { wrong, right, isFirst } = wrongLength;
@@ -46,7 +46,7 @@ export async function findSplit(
 
 /** Assay's events only say something about a program that has had Assay's state in every step. */
 async function findSpecifiedSide(
-  peers: readonly Peer[],
+  peers: readonly PeerProbe[],
   scenario: Scenario,
   node: number | null,
 ): Promise<Split["specified"]> {
@@ -60,7 +60,7 @@ async function findSpecifiedSide(
   return null;
 }
 
-async function hasEveryState(peer: Peer, scenario: Scenario): Promise<boolean> {
+async function hasEveryState(peer: PeerProbe, scenario: Scenario): Promise<boolean> {
   const run = scenario.start();
   try {
     for (let length = 1; length < scenario.steps; length++) {

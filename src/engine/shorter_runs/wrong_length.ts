@@ -21,7 +21,7 @@ export interface HashProbe {
 }
 
 /** A run with a wrong hash, which is correct if it is one step shorter. */
-export interface WrongLength {
+export interface WrongRunLength {
   readonly wrong: Scenario;
   /** null if even a run without steps is wrong, or wasn't answered. */
   readonly right: Scenario | null;
@@ -36,10 +36,10 @@ const MIN_WINDOW = 24;
 const MAX_SAMPLES = 64;
 
 /** `scenario` must be wrong at its full length. null if the search can't go on, or the program contradicts that. */
-export async function findWrongLength(
+export async function findWrongRunLength(
   scenario: Scenario,
   probe: HashProbe,
-): Promise<WrongLength | null> {
+): Promise<WrongRunLength | null> {
   let [from, until] = [0, scenario.steps];
   for (let max = 2 * MIN_WINDOW; until - from > max; max = MAX_SAMPLES + MIN_WINDOW) {
     const stride = Math.max(MIN_WINDOW / 2, Math.ceil((until - from) / MAX_SAMPLES));

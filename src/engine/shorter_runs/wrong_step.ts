@@ -19,7 +19,7 @@ import { findStateContext } from "../divergence_context.ts";
 import type { ProgramProbe, ReproducibleDivergence } from "../program_probe.ts";
 import { lacks, type Offers } from "../verdict/offers.ts";
 import { chooseRuns } from "./choose_runs.ts";
-import { findWrongLength, type WrongLength } from "./wrong_length.ts";
+import { findWrongRunLength, type WrongRunLength } from "./wrong_length.ts";
 
 /** The step in which each of a few failing runs turns wrong, found by running it shorter. */
 export async function findWrongSteps(
@@ -29,7 +29,7 @@ export async function findWrongSteps(
 ): Promise<Map<Scenario, ReproducibleDivergence>> {
   const runs: WrongRun[] = [];
   for (const scenario of await chooseRuns(failing, offers, probe)) {
-    const wrongLength = await findWrongLength(scenario, probe);
+    const wrongLength = await findWrongRunLength(scenario, probe);
     if (wrongLength === null) continue;
     const printed = lacks(offers, "dump") ? null : await probe.dump(wrongLength.wrong, "--dump");
     runs.push({ ...wrongLength, scenario, printed });
@@ -40,7 +40,7 @@ export async function findWrongSteps(
   return steps;
 }
 
-interface WrongRun extends WrongLength {
+interface WrongRun extends WrongRunLength {
   /** The run at its full length. */
   readonly scenario: Scenario;
   /** The program's dump at the wrong length. */

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
+import type { CheckStage, Findings } from "../../diagnose/check/check_submission.ts";
 import { findDumpViolations, type Violation } from "../../diagnose/check/violations.ts";
 import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
@@ -13,12 +13,17 @@ import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { buildCauseFields, type Cause, chooseCause, type Inquiry } from "../choose_cause.ts";
+import { buildCauseFields, chooseCause, type ExamCause, type Inquiry } from "../choose_cause.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
-import { commandOf, dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
+import {
+  dumpRequest,
+  findDifferingJobRuns,
+  formatExecutionCommand,
+  requestFor,
+} from "./posted_starts.ts";
 import {
   byLength,
   decidingDump,
@@ -55,7 +60,7 @@ export async function explainSuite(
   const first = failed.find(({ result }) => !isDigestsFailure(result)) ?? failed[0];
   if (first === undefined) return diagnoses ? checkDeterminism(sorted, context) : {};
   const others = results.filter((caseResult) => caseResult !== first);
-  const chosenCause: Cause = diagnoses
+  const chosenCause: ExamCause = diagnoses
     ? await chooseCause(lab, [first, ...others], createProgramDriver(sorted, offers, context))
     : {};
   const { diagnosis, divergence } = chosenCause;
@@ -139,7 +144,7 @@ function createProgramDriver(
 ): Inquiry {
   const { posted, runContext } = context;
   return {
-    program: commandOf(posted, { flags: "" }),
+    program: formatExecutionCommand(posted, { flags: "" }),
     runContext,
     required: context.required,
     hashProbe: async () =>
@@ -162,7 +167,7 @@ function requestDump(caseResult: ScenarioResult, { posted }: SimulatedContext): 
 /** Replaces a case's hash-only report with one that identifies the first wrong field. */
 async function locateWrongField(
   caseResult: ScenarioResult,
-  until: Stage,
+  until: CheckStage,
   results: readonly ScenarioResult[],
   context: SimulatedContext,
 ): Promise<void> {
@@ -199,7 +204,7 @@ function checkDeterminism(
       digests: requestFor(caseResult, "digests"),
     };
     const request = requests[caseResult.shownBy];
-    if (mayBeUninitialised(caseResult.result)) return findDifferingRuns(posted, request);
+    if (mayBeUninitialised(caseResult.result)) return findDifferingJobRuns(posted, request);
   }
   return {};
 }

@@ -53,18 +53,18 @@ export function parseNote(word: string): Output | undefined {
 /** A finding is any JSON. The Worker has no schemas to check it by, so a checksum shows damage. */
 export function formatFinding(finding: unknown): string {
   const text = toBase64Url(utf8Bytes(JSON.stringify(finding)));
-  return `${keyOf(text)},${text}`;
+  return `${textKey(text)},${text}`;
 }
 
 export function parseFinding(word: string): unknown {
   const [checksum, text = ""] = word.split(",");
-  const bytes = checksum === keyOf(text) ? fromBase64Url(text) : null;
+  const bytes = checksum === textKey(text) ? fromBase64Url(text) : null;
   if (bytes === null) throw damagedNote();
   return JSON.parse(new TextDecoder().decode(bytes));
 }
 
 /** A short hash of a string, for use in the name of an execution or a note. */
-export function keyOf(text: string): string {
+export function textKey(text: string): string {
   const bytes = utf8Bytes(text);
   return [0, 1].map((seed) => (mixHash(seed, bytes) >>> 0).toString(36)).join("-");
 }

@@ -4,7 +4,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { DivergenceFinder } from "../divergence_finder.ts";
-import { firstEventOf, type ProgramProbe } from "../program_probe.ts";
+import { type ProgramProbe, toFirstEvent } from "../program_probe.ts";
 import { isBinary } from "../verdict/answers.ts";
 import type { Offers } from "../verdict/offers.ts";
 import { lacks } from "../verdict/offers.ts";
@@ -14,8 +14,14 @@ import { verify } from "../verify.ts";
 import { verifyDigests } from "../verify_digests.ts";
 import { verifyEvents } from "../verify_events.ts";
 import { searchedRuns, wrongRunOfCase } from "../wrong_runs.ts";
-import { keyOf } from "./output_note.ts";
-import { asStart, commandOf, dumpRequest, requestFor, startName } from "./posted_starts.ts";
+import { textKey } from "./output_note.ts";
+import {
+  asStart,
+  dumpRequest,
+  formatExecutionCommand,
+  requestFor,
+  startName,
+} from "./posted_starts.ts";
 import type { PostedSuite, StartRequest } from "./posted_suite.ts";
 import { decidingDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
@@ -76,11 +82,11 @@ export function createPostedProbe(
     const [testCase, { flags }] = [numbered(scenario), scenario];
     const request =
       output === "dump" ? dumpRequest(posted, testCase) : requestFor(testCase, output, "");
-    return indexes.has(flags) ? request : { ...request, name: `${keyOf(flags)}.${output}` };
+    return indexes.has(flags) ? request : { ...request, name: `${textKey(flags)}.${output}` };
   };
   const state = lacks(offers, "hash") ? "dump" : "hash";
   return {
-    program: commandOf(posted, { flags: "" }),
+    program: formatExecutionCommand(posted, { flags: "" }),
     origin,
     runContext,
     isPending: () => posted.isPending,
@@ -100,7 +106,7 @@ export function createPostedProbe(
     async remember(key, find) {
       // The runs of a repeated search are evidence for a cause.
       if (runContext.diagnosis_work === undefined) return find();
-      const name = `${keyOf(key)}.found`;
+      const name = `${textKey(key)}.found`;
       const note = posted.note(name) ?? "";
       const remembered = /^\d{1,4}$/.test(note) ? Number(note) : await find();
       if (remembered !== null) posted.keepNote(name, String(remembered));
@@ -123,14 +129,14 @@ export function createPostedProbe(
         const report = await unlessUnreadable(
           verifyEvents(scenario, whole, (push) => push(events), { runContext, diagnoses: false }),
         );
-        return report === null ? "none" : firstEventOf(report);
+        return report === null ? "none" : toFirstEvent(report);
       });
       return firstEvent === undefined ? "none" : firstEvent;
     },
     async dump(scenario, flag) {
       if (flag === "--dump") return outputOf(posted, requestOf(scenario, "dump"));
       const testCase = numbered(scenario);
-      const request = requestFor(testCase, `state${keyOf(`${testCase.flags} ${flag}`)}`, flag);
+      const request = requestFor(testCase, `state${textKey(`${testCase.flags} ${flag}`)}`, flag);
       const postedExecution = posted.start(request);
       // A program that doesn't know the flag prints a message, or the same as without it.
       const plain = posted.find(startName(testCase.index, "hash"))?.output?.sha256;

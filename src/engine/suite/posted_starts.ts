@@ -52,7 +52,10 @@ export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): S
 }
 
 /** A command that the user can paste to repeat an execution. */
-export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, "name">): string {
+export function formatExecutionCommand(
+  { program }: PostedSuite,
+  request: Omit<StartRequest, "name">,
+): string {
   const command =
     `${program.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE)} ${withDumpPath(request)}`.trim();
   return request.input ? withInputFile(command, copyName(request.input)) : command;
@@ -115,7 +118,7 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
  * Has a job repeat an execution with and without perturbed memory. Returns report fields, or none
  * if all runs agree, including the one that failed.
  */
-export function findDifferingRuns(
+export function findDifferingJobRuns(
   posted: PostedSuite,
   request: StartRequest,
 ): Pick<Exam, "differing_runs"> {
@@ -128,7 +131,7 @@ export function findDifferingRuns(
   const answers = reruns.map(hashOf);
   const failed = posted.find(request.name) ?? reruns[0];
   if (answers.every((answer) => answer === hashOf(failed))) return {};
-  const command = commandOf(posted, request);
+  const command = formatExecutionCommand(posted, request);
   const [perturbed, plain] = answers;
   if (
     perturbed !== plain &&

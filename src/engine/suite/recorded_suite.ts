@@ -41,10 +41,10 @@ import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import { hashReport, type KnownDump } from "./hash_report.ts";
 import {
   asStart,
-  commandOf,
   dumpRequest,
   expectedHashIn,
-  findDifferingRuns,
+  findDifferingJobRuns,
+  formatExecutionCommand,
   type NumberedCase,
   plannedRequest,
   requestFor,
@@ -89,7 +89,7 @@ export async function verifyRecordedSuite(
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const differing =
     repeats &&
-    findDifferingRuns(posted, reader.stateRequest(suspect.testCase, stateOf(suspect.testCase)));
+    findDifferingJobRuns(posted, reader.stateRequest(suspect.testCase, stateOf(suspect.testCase)));
   if (posted.isPending) return null;
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
@@ -318,7 +318,7 @@ class CaseReader {
     const { input } = request;
     const download =
       input && `curl -fsS -o ${copyName(input)} '${origin}${inputHref(this.lab.id, input)}' && `;
-    return `${download ?? ""}${commandOf(posted, request)}`;
+    return `${download ?? ""}${formatExecutionCommand(posted, request)}`;
   }
 
   private reproduce(testCase: SuiteCase, output: StateName): Report["reproduce"] {

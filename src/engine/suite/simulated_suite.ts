@@ -32,7 +32,7 @@ import {
 } from "../verdict/decide_suite.ts";
 import { type CaseOutputs, type Output, withReport } from "../verdict/outputs.ts";
 import { hashReport, subjectOfScenario } from "./hash_report.ts";
-import { commandOf } from "./posted_starts.ts";
+import { formatExecutionCommand } from "./posted_starts.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
 import { requireSameSuite, type SimulatedContext } from "./suite_exam.ts";
@@ -103,7 +103,7 @@ async function decideScenarios(
   const results = readCases.map((testCase, i): ScenarioResult => {
     const verdict = verdicts[i] as CaseVerdict;
     const { shownBy } = verdict;
-    const command = commandForVerdict(commandOf(posted, testCase), verdict);
+    const command = commandForVerdict(formatExecutionCommand(posted, testCase), verdict);
     const result = verdictToCase(testCase.name, command, verdict);
     return { ...testCase, outputs: outputs[i] as CaseOutputs, shownBy, result };
   });
@@ -137,7 +137,7 @@ function attachReports(
     versions,
     reproduce: {
       ...buildDumpCommands(scenario, origin),
-      ...programLines(commandOf(posted, testCase), null),
+      ...programLines(formatExecutionCommand(posted, testCase), null),
       expected_dump: null,
     },
   } as const;

@@ -1,7 +1,7 @@
 import { isText } from "../../base/pasted/contents.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
-import { describeEnd, isErrorExit } from "./ending.ts";
+import { describeProcessEnd, isErrorExit } from "./ending.ts";
 import { HEAD_BYTES, type Start, sizeOfOutput } from "./outputs.ts";
 
 /**
@@ -25,7 +25,7 @@ export function isPlainRefusal(start: Start): boolean {
 
 /** Whether a program printed more than a message, such as its usage. */
 export function hasPartOfOutput(start: Start): boolean {
-  return sizeOfOutput(start) !== 0 && (isBinary(start) || !isMessage(headOf(start)));
+  return sizeOfOutput(start) !== 0 && (isBinary(start) || !isProse(outputHead(start)));
 }
 
 /** A hash as programs get it wrong: hex digits of any number, an address, base64, or a list of bytes. */
@@ -33,19 +33,19 @@ const LIKE_A_HASH =
   /\b(0x)?(?=\d{0,32}[a-f])[0-9a-f]{8}|[a-z0-9+]{32}|[\w+/-]{43}=|(\b(0x)?[0-9a-f]{1,3}[ ,:-]{1,3}){12}/i;
 
 /** Whether a text has words for people, and nothing like a hash, digests or events. */
-export function isMessage(text: string): boolean {
+export function isProse(text: string): boolean {
   const hasWords = /[a-z]{2}|[A-Z]{2}:? /.test(text) || text.trim() === "";
   return hasWords && !/^\s*(\d+[\s,]+\S+\s*(\n|$)|\{"kind")/.test(text) && !LIKE_A_HASH.test(text);
 }
 
 export function isBinary(start: Start): boolean {
-  const { length } = headOf(start);
+  const { length } = outputHead(start);
   const hasNul = length < Math.min(sizeOfOutput(start) ?? HEAD_BYTES, HEAD_BYTES);
   return hasNul || !isText(start.stdout?.subarray(0, length) ?? new Uint8Array());
 }
 
 /** The first bytes of the output. They end before a NUL, which a shell can't hold. */
-export function headOf({ stdout }: Start): string {
+export function outputHead({ stdout }: Start): string {
   return stdout ? (latin1Text(stdout.subarray(0, HEAD_BYTES)).split("\0", 1)[0] as string) : "";
 }
 
@@ -53,7 +53,7 @@ export function headOf({ stdout }: Start): string {
 export function isSameOutput(a: Start, b: Start | undefined): boolean {
   if (a.kind !== "output" || b?.kind !== "output") return false;
   if (a.sha256 !== undefined && b.sha256 !== undefined) return a.sha256 === b.sha256;
-  return sizeOfOutput(a) === sizeOfOutput(b) && headOf(a) === headOf(b);
+  return sizeOfOutput(a) === sizeOfOutput(b) && outputHead(a) === outputHead(b);
 }
 
 /**
@@ -71,7 +71,7 @@ export function isSameAnswer(start: Start, flag: string, unknown: Start): boolea
   if (mentions < 0 || !Number.isInteger(mentions)) return false;
   // The two executions may come from different cases, so mask their hashes.
   const [head = "", unknownHead = ""] = [start, unknown].map((compared) =>
-    mask(headOf(compared)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
+    mask(outputHead(compared)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
   );
   if (unknownSize <= HEAD_BYTES) return head === unknownHead;
   // The head may end within a name or a hash, which then isn't masked.
@@ -104,5 +104,5 @@ function describeAnswer(start: Start): string {
   if (start.kind === "output") return "";
   const { ending, trouble } = start;
   const reason = crashIn(trouble.stderr) === null ? "" : errorSummary(trouble.stderr);
-  return `${ending ? describeEnd(ending) : trouble.kind}: ${reason.replace(VARYING, "")}`;
+  return `${ending ? describeProcessEnd(ending) : trouble.kind}: ${reason.replace(VARYING, "")}`;
 }

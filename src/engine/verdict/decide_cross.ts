@@ -1,6 +1,10 @@
 import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { areComparable, compareDigests, describeStepMismatch } from "../../recorded/digest_list.ts";
+import {
+  areDigestsComparable,
+  compareDigests,
+  describeStepMismatch,
+} from "../../recorded/digest_list.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
 import type { Case, Cross } from "../../report/exam/exam.ts";
 import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
@@ -10,7 +14,7 @@ import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
 /** The rule that decides a case in which programs are compared with each other. */
 
 /** A program's outputs in one case. */
-export interface Peer {
+export interface PeerOutputs {
   readonly name: string;
   readonly outputs: CaseOutputs;
   readonly digests: DigestList | null;
@@ -18,14 +22,14 @@ export interface Peer {
   readonly traits: ProgramTraits;
 }
 
-export type DecidedPeer<P extends Peer> = P & {
+export type DecidedPeer<P extends PeerOutputs> = P & {
   readonly verdict: CaseVerdict;
   /** The printed hash, or else that of the dump. */
   readonly sha256: string;
 };
 
 /** A lab supplies these facts and comparisons for one case. */
-export interface CrossRules<P extends Peer> extends Pick<Cross, "flags" | "must_reject"> {
+export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" | "must_reject"> {
   readonly name: string;
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
@@ -45,7 +49,7 @@ export interface CrossVerdict {
 }
 
 /** A case passes if every program passes it alone, and every pair agrees. */
-export async function decideCross<P extends Peer>(
+export async function decideCross<P extends PeerOutputs>(
   peers: readonly P[],
   rules: CrossRules<P>,
 ): Promise<CrossVerdict> {
@@ -93,7 +97,7 @@ function ownFailureOf({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag
   return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
 }
 
-function decidePeer<P extends Peer>(peer: P): DecidedPeer<P> {
+function decidePeer<P extends PeerOutputs>(peer: P): DecidedPeer<P> {
   const { outputs, traits } = peer;
   // Programs that correctly reject an input agree, whatever they print.
   const { sha256 = EMPTY_SHA256 } =
@@ -102,13 +106,13 @@ function decidePeer<P extends Peer>(peer: P): DecidedPeer<P> {
 }
 
 /** Once another program shows that a case has steps, an empty answer to --digests counts. */
-function withEmptyDigests<P extends Peer>(peer: P): P {
+function withEmptyDigests<P extends PeerOutputs>(peer: P): P {
   const { digests = peer.emptyDigests } = peer.outputs;
   return { ...peer, outputs: { ...peer.outputs, digests } };
 }
 
 /** Compares the final states and the digests. Adds a note to `incomparable` if the digests couldn't be compared. */
-async function comparePair<P extends Peer>(
+async function comparePair<P extends PeerOutputs>(
   a: DecidedPeer<P>,
   b: DecidedPeer<P>,
   rules: CrossRules<P>,
@@ -130,7 +134,7 @@ async function comparePair<P extends Peer>(
 export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecified: boolean) {
   const check = await compareDigests(a, b);
   if (check.verdict === "match") return null;
-  if (!isSpecified && !areComparable(a, b, check) && describeStepMismatch(a, b) === null) {
+  if (!isSpecified && !areDigestsComparable(a, b, check) && describeStepMismatch(a, b) === null) {
     return "incomparable";
   }
   return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);

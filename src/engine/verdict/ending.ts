@@ -47,7 +47,10 @@ export function classifyRunFailure(
   const { code } = end;
   // Some sanitizers let the program go on, and end with 0.
   if (crashIn(stderr) === "sanitizer") {
-    return failure("crashed", `a sanitizer reported an error, and the program ${describeEnd(end)}`);
+    return failure(
+      "crashed",
+      `a sanitizer reported an error, and the program ${describeProcessEnd(end)}`,
+    );
   }
   if (code === 0) return null;
   if (code === SHELL.notFound || code === SHELL.notExecutable) {
@@ -67,7 +70,7 @@ export function classifyRunFailure(
   if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
     return failure("bad-output", "the program was stopped because it wrote too much");
   const expected = caseKind.isRejected ? describeRejection(caseKind, stderr) : "exit code 0";
-  return failure("crashed", `the program ${describeEnd(end)}; expected ${expected}`);
+  return failure("crashed", `the program ${describeProcessEnd(end)}; expected ${expected}`);
 }
 
 /** Whether the program itself chose to end with an error, as opposed to a signal, a timeout, a panic or a sanitizer. */
@@ -80,7 +83,7 @@ export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
 }
 
 /** `was killed by SIGSEGV`, or `ended with exit code 3`. */
-export function describeEnd({ code, signal }: ProcessEnd): string {
+export function describeProcessEnd({ code, signal }: ProcessEnd): string {
   if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
   const name =
     signal ??

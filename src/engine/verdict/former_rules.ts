@@ -3,7 +3,7 @@ import type { Manifest } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { formerHashOf, UNDECIDED } from "../../recorded/start_rules.ts";
 import { type CaseOutputs, givenOutput, type Start, uncheckedOutput } from "./outputs.ts";
-import { readDump } from "./read_outputs.ts";
+import { readDumpOutput } from "./read_outputs.ts";
 
 /** Verdicts on cases that 0.8.0 may have recorded. See src/recorded/start_rules.ts. */
 
@@ -25,7 +25,7 @@ export async function withDoubtOnRules(
   const former = formerHashOf(manifest, testCase);
   if (former === null || state?.isExpected !== false) return outputs;
   const start = state.sha256 === former ? undefined : await startWithDumpFlag();
-  const dumpOutput = start ? await readDump(start) : state;
+  const dumpOutput = start ? await readDumpOutput(start) : state;
   if (dumpOutput.kind !== "given" || dumpOutput.sha256 !== former) return outputs;
   return { required: "dump", dump: uncheckedOutput(UNDECIDED) };
 }

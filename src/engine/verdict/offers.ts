@@ -75,13 +75,13 @@ export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
     if (output !== undefined && output.kind !== "skipped")
-      offers = withAnswer(offers, name, isDeclined(output));
+      offers = withFlagResult(offers, name, isDeclined(output));
   }
   return offers;
 }
 
 /** Records whether the program supported a flag in one execution. */
-export function withAnswer(offers: Offers, name: string, isMissing: boolean): Offers {
+export function withFlagResult(offers: Offers, name: string, isMissing: boolean): Offers {
   return withOffer(offers, name, isMissing ? "missing" : "offered");
 }
 

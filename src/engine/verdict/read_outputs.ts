@@ -7,12 +7,12 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
 import {
-  areComparable,
+  areDigestsComparable,
   compareDigests,
   describeStepMismatch,
   readDigests,
 } from "../../recorded/digest_list.ts";
-import { hasPartOfOutput, headOf, isBinary, isMessage, isPlainRefusal } from "./answers.ts";
+import { hasPartOfOutput, isBinary, isPlainRefusal, isProse, outputHead } from "./answers.ts";
 import type { CaseKind } from "./ending.ts";
 import {
   badOutput,
@@ -59,11 +59,11 @@ export async function readHash(
     message += `; ${what} is ${(await isCorrect(intended.sha256)) ? "correct" : "wrong"}`;
   }
   const isOther =
-    intended?.as === "dump" || (!isBinary(start) && isMessage(latin1Text(start.stdout)));
+    intended?.as === "dump" || (!isBinary(start) && isProse(latin1Text(start.stdout)));
   return failedOutput(badOutput(message, start.stderr), isOther);
 }
 
-export async function readDump(start: Start): Promise<GivenOutput | FailedOutput> {
+export async function readDumpOutput(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start);
   const head = start.stdout.subarray(0, HEAD_BYTES);
   const hasWholeHead = !isCut(start) || head.length === HEAD_BYTES;
@@ -93,14 +93,14 @@ export function requireDump<Bytes extends Uint8Array>(
 /** Reads the answer to --dump of a program that may have only a hash. */
 export async function readOptionalDump(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start, "--dump");
-  if (isCut(start)) return readDump(start);
+  if (isCut(start)) return readDumpOutput(start);
   const failed = (what: string) => {
     const message = `with --dump, the program prints ${what}; expected the bytes of its dump`;
     return failedOutput(badOutput(message, start.stderr));
   };
   const head = latin1Text(start.stdout.subarray(0, HEAD_BYTES));
   if (head === "") return failed("nothing");
-  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDump(start);
+  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDumpOutput(start);
 }
 
 /**
@@ -112,11 +112,11 @@ export async function readState(
   output: "hash" | "dump",
   mayChoose: boolean,
 ): Promise<GivenOutput | FailedOutput> {
-  if (output === "dump") return mayChoose ? readOptionalDump(start) : readDump(start);
+  if (output === "dump") return mayChoose ? readOptionalDump(start) : readDumpOutput(start);
   if (!mayChoose || start.kind === "trouble") return readHash(start, null);
   const sha256 = isCut(start) ? null : printedHashOf({ mayPrintHash: true }, start.stdout);
   if (sha256 !== null) return { kind: "given", sha256, isExpected: null, text: sha256 };
-  const printed = isBinary(start) ? "binary data" : JSON.stringify(headOf(start));
+  const printed = isBinary(start) ? "binary data" : JSON.stringify(outputHead(start));
   const message = `the program printed ${printed}; expected a hash of 64 hex digits, or a dump with --dump`;
   return failedOutput(badOutput(message, start.stderr), true);
 }
@@ -175,7 +175,7 @@ export function unreadableDigests(parseError: string, stderr: string): FailedOut
 /** Compares digests in a user's own lab, where no contract says how to compute them. */
 export async function checkDigestList(expected: DigestList, actual: DigestList): Promise<Output> {
   const check = await compareDigests(expected, actual);
-  if (areComparable(expected, actual, check)) return checkedDigests(check);
+  if (areDigestsComparable(expected, actual, check)) return checkedDigests(check);
   const mismatch = describeStepMismatch(expected, actual);
   if (mismatch !== null) return failedOutput(badOutput(mismatch));
   return {

@@ -3,7 +3,7 @@ import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../base/paste
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/input_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { diff } from "../../trees/differ.ts";
+import { diffTrees } from "../../trees/differ.ts";
 import {
   type Diff,
   type DiffEvent,
@@ -11,7 +11,7 @@ import {
   type IgnoredDifference,
   mapPaths,
 } from "../../trees/difference.ts";
-import type { Rule, Selection } from "../../trees/selection.ts";
+import type { Selection, SelectionRule } from "../../trees/selection.ts";
 import { suggestPath } from "../../trees/suggest_path.ts";
 import type { Tree } from "../../trees/tree.ts";
 import { areAllIgnored } from "../../trees/walk/all_ignored.ts";
@@ -225,7 +225,7 @@ function* runDiffPass(
   const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
   const group = isPlain ? "places" : "kinds";
   return {
-    diff: yield* diff(...trees, selection, {
+    diff: yield* diffTrees(...trees, selection, {
       listed,
       group,
       each,
@@ -278,7 +278,7 @@ function* noteUnappliedNames(
 }
 
 /** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */
-function isPath({ text }: Rule, hasLines: boolean): boolean {
+function isPath({ text }: SelectionRule, hasLines: boolean): boolean {
   return !FORMS.includes(text) && !(hasLines && isMaskName(text));
 }
 
@@ -286,7 +286,7 @@ function isPath({ text }: Rule, hasLines: boolean): boolean {
 export function* noteMissingPaths(
   trees: readonly Tree[],
   selection: Selection,
-  uncompared: readonly Rule[],
+  uncompared: readonly SelectionRule[],
   hasLines: boolean,
   counter: YieldCounter,
 ): Work<FormatNote[]> {

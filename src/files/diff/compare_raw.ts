@@ -12,7 +12,7 @@ import {
 import type { AlignmentInput } from "../../dumps/align/interpretation.ts";
 import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
 import { lineAt, RawFields } from "../../dumps/compare/raw_fields.ts";
-import { type Change, endOf, equalEnds } from "../../trees/edit_script.ts";
+import { alignedRangeEnd, type Change, equalEnds } from "../../trees/edit_script.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { CompareSettings, RawFindings, TwoFiles } from "./files_findings.ts";
 import { type FormatDiff, mustCompareAsText } from "./format_diff.ts";
@@ -66,7 +66,8 @@ export async function compareRaw(
     Math.max(line, prefix - MAX_LOOKBACK_BYTES),
     earliest?.expected_offset ?? Infinity,
   );
-  const after = latest === undefined ? suffix : Math.min(suffix, expected.length - endOf(latest));
+  const after =
+    latest === undefined ? suffix : Math.min(suffix, expected.length - alignedRangeEnd(latest));
   const from = begin - SHOWN_BYTES;
   // Rows of bytes begin at multiples of 16.
   const base = Math.max(0, 16 * Math.floor(from / 16));

@@ -5,7 +5,7 @@ import type { Change } from "../../trees/edit_script.ts";
 import {
   KEY_TYPES,
   MEMBER_ORDER,
-  ruleOf,
+  parseSelectionRule,
   Selection,
   VALUE_SPELLING,
 } from "../../trees/selection.ts";
@@ -41,7 +41,11 @@ export interface FormatSettings {
 }
 
 export function selectionOf({ ignoredPaths, only = [], tolerance }: FormatSettings): Selection {
-  return new Selection(ignoredPaths.map(ruleOf), only.map(ruleOf), tolerance);
+  return new Selection(
+    ignoredPaths.map(parseSelectionRule),
+    only.map(parseSelectionRule),
+    tolerance,
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { DiffEvent } from "../../trees/difference.ts";
 import { type Change, ChangeList } from "../../trees/edit_script.ts";
-import { NONE, type Tree } from "../../trees/tree.ts";
+import { NO_NODE, type Tree } from "../../trees/tree.ts";
 import type { TreePair } from "../formats/format.ts";
 
 /** A report shows no more changes than this, and each takes some hundred bytes. */
@@ -31,7 +31,7 @@ export class LineTracker {
   /** How often each grouped part differs. `varying` counts the nodes in which any of them does. */
   readonly counts = new Map<string, number>();
   varying = 0;
-  private lastVarying = NONE;
+  private lastVarying = NO_NODE;
   private readonly trees: TreePair;
   private list: ChangeList | null;
   /** Where the changes so far end in the actual file. */
@@ -95,5 +95,7 @@ export class LineTracker {
 }
 
 function bytesOf(tree: Tree, node: number): Uint8Array {
-  return node === NONE ? new Uint8Array(0) : tree.bytes.subarray(tree.start(node), tree.end(node));
+  return node === NO_NODE
+    ? new Uint8Array(0)
+    : tree.bytes.subarray(tree.start(node), tree.end(node));
 }

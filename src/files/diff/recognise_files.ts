@@ -16,8 +16,8 @@ export async function recogniseFiles(
   const { contents, binary } = kind;
   const [first] = binary;
   if (contents[0].encoding === null || !first || first.row.isText || settings.start) return kind;
-  const { recognise } = await import("./binary/recognise.ts");
-  const { read } = await recognise(files, binary, undefined, runContext);
+  const { recogniseBinaryFormat } = await import("./binary/recognise.ts");
+  const { read } = await recogniseBinaryFormat(files, binary, undefined, runContext);
   if (read === null) return { ...kind, binary: [] };
   return { ...detectFormats(files, { as: "bytes" }), binary };
 }

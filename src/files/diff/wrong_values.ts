@@ -1,6 +1,6 @@
 import type { DiffEvent } from "../../trees/difference.ts";
 import { pathText, wildcardPath } from "../../trees/path.ts";
-import { NONE, type Tree } from "../../trees/tree.ts";
+import { NO_NODE, type Tree } from "../../trees/tree.ts";
 
 /** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
 export interface WrongValue {
@@ -35,7 +35,7 @@ export class WrongValues {
   /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */
   collector(inExpected: Tree, inActual: Tree, areLines = false): (event: DiffEvent) => void {
     const textOf = (tree: Tree, node: number) =>
-      node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
+      node !== NO_NODE && tree.shape(node) === "value" ? tree.show(node) : "";
     return ({ what, expected, actual, ignoredBy, path }) => {
       if (ignoredBy !== null || what === "moved" || what === "respelled") return;
       this.add(() => {

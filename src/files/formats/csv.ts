@@ -4,10 +4,10 @@ import { excerpt } from "../../base/text/excerpt.ts";
 import { countLines } from "../../base/text/input_text.ts";
 import type { Work } from "../../base/work.ts";
 import { writeDecimal } from "../../trees/decimal.ts";
-import { ALL_LINES, ANY, type Path, type Step } from "../../trees/path.ts";
-import { type Rule, VALUE_SPELLING } from "../../trees/selection.ts";
+import { ALL_LINES, ANY, type Path, type PathStep } from "../../trees/path.ts";
+import { type SelectionRule, VALUE_SPELLING } from "../../trees/selection.ts";
 import {
-  NONE,
+  NO_NODE,
   type NodeInfo,
   type NodeSpan,
   type Region,
@@ -70,7 +70,7 @@ export const CSV: Format = {
       yield* treeOf(expectedBytes, expected, treeOptions),
       yield* treeOf(actualBytes, { ...actual, columns }, treeOptions),
     ] as const;
-    const inTable = (rule: Rule) => ({
+    const inTable = (rule: SelectionRule) => ({
       ...rule,
       path:
         pathOf(rule, names)?.map((step) => resolveColumnNumber(step, expected.columns, columns)) ??
@@ -116,7 +116,7 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
 }
 
 /** Header detection is a guess, so `column2` also selects a named second column, if both files give it the same unique name. */
-function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Step {
+function resolveColumnNumber(step: PathStep, ...headers: (readonly string[])[]): PathStep {
   const columnName = "name" in step ? step.name : "key" in step ? step.key : "";
   const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === columnName) ?? -1;
   const name = headers[0]?.[index];
@@ -127,7 +127,7 @@ function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Ste
 }
 
 /** Converts a rule to a path in the table. A column is selected by its literal name, a row by `line[3]` or `[id=7]`. */
-function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
+function pathOf({ text, path }: SelectionRule, columns: readonly string[]): Path | null {
   if (columns.includes(text)) return [ANY, { name: text }];
   const [first, second] = path ?? [];
   if (path === null || first === undefined || !("name" in first)) return path;
@@ -223,7 +223,7 @@ class CsvTree implements Tree {
   partNamed(row: number, name: string): number {
     const column = this.columns.indexOf(name);
     this.read(-3 - row);
-    return column < 0 ? NONE : this.start(row) + column;
+    return column < 0 ? NO_NODE : this.start(row) + column;
   }
 
   isReadAlike(node: number, other: this, otherNode: number): boolean {

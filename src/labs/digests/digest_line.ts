@@ -1,4 +1,4 @@
-import { cellsOf } from "../../base/text/line_cells.ts";
+import { splitLineCells } from "../../base/text/line_cells.ts";
 
 /** A line of digests: a step, and a word that identifies the state after it, such as a hash. */
 export interface DigestLine {
@@ -21,7 +21,7 @@ export function parseDigestLine(text: string): DigestLine | null {
   const [, step, word] = PLAIN.exec(text) ?? [];
   if (step !== undefined && word !== undefined) return { step: Number(step), word };
   if (text.trimStart().startsWith("{")) return parseJsonLine(text);
-  const [number = "", cell = "", ...others] = cellsOf(text);
+  const [number = "", cell = "", ...others] = splitLineCells(text);
   const isRead = /^\d{1,15}$/.test(number) && /^\S+$/.test(cell) && others.length === 0;
   return isRead ? { step: Number(number), word: cell } : null;
 }
@@ -45,14 +45,15 @@ function parseJsonLine(text: string): DigestLine | null {
 export function parseHashLine(
   text: string,
 ): { readonly step: number; readonly sha256: string } | null {
-  const line = parseDigestLine(text) ?? parseDigestLine(cellsOf(text).toReversed().join(" "));
+  const line =
+    parseDigestLine(text) ?? parseDigestLine(splitLineCells(text).toReversed().join(" "));
   const isHash = line !== null && line.step < 1e10 && /^[0-9A-Fa-f]{64}$/.test(line.word);
   return isHash ? { step: line.step, sha256: line.word.toLowerCase() } : null;
 }
 
 /** Whether a line is a spreadsheet's header row, such as `step,sha256`. */
 export function isDigestsHeading(text: string): boolean {
-  const names = cellsOf(text);
+  const names = splitLineCells(text);
   return names.length === 2 && names.some((name) => STEP.test(name)) && names.some(isHashName);
 }
 

@@ -1,5 +1,5 @@
 import type { DumpInvariant } from "../lab.ts";
-import { dumpInvariant, numberIn, quoted } from "../parts/dump_invariant.ts";
+import { dumpInvariant, numberIn, quoteDumpText } from "../parts/dump_invariant.ts";
 
 interface Entry {
   readonly key: string;
@@ -55,14 +55,14 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     function* (entry, before) {
       // Each character of a key is one byte, so comparing strings compares bytes.
       if (before === undefined || before.key < entry.key) return;
-      yield `${quoted(entry.key)} comes after ${quoted(before.key)}`;
+      yield `${quoteDumpText(entry.key)} comes after ${quoteDumpText(before.key)}`;
     },
   ),
   perEntry(
     "key-is-numbered",
     "A key is k and a decimal number without leading zeros.",
     function* ({ key }) {
-      if (numberIn(key, "k") === null) yield `the key is ${quoted(key)}`;
+      if (numberIn(key, "k") === null) yield `the key is ${quoteDumpText(key)}`;
     },
   ),
   perEntry("value-has-eight-bytes", "A value is a u64: value_len is 8.", function* ({ value_len }) {

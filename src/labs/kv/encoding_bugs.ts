@@ -11,14 +11,14 @@ import { bigEndian, constantText, layoutEditor, withType } from "../../dumps/lay
 import type { BugDefinition } from "../parts/bug.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
-import { byInsertion, layoutWithEntries, numberOf } from "./map_orders.ts";
+import { byInsertion, keyNumber, layoutWithEntries } from "./map_orders.ts";
 
 const { changed, at } = layoutEditor(layout);
 
 /** Live keys sorted by the number in their name. Each number is parsed only once. */
 function byNumber(snapshot: Snapshot): Entry[] {
   return allEntries(snapshot)
-    .map((entry) => ({ entry, number: numberOf(entry) }))
+    .map((entry) => ({ entry, number: keyNumber(entry) }))
     .sort((a, b) => a.number - b.number)
     .map(({ entry }) => entry);
 }

@@ -13,7 +13,7 @@ export function layoutWithEntries(
   ]);
 }
 
-export const numberOf = ({ key }: Entry): number => Number(key.slice(1));
+export const keyNumber = ({ key }: Entry): number => Number(key.slice(1));
 
 /** The slots of the live keys in order of insertion, and the largest number of keys so far. */
 interface InsertionOrder {
@@ -36,7 +36,7 @@ function insertionOrderOf({ state, log }: Snapshot): InsertionOrder {
 
 function entriesOf(snapshot: Snapshot, slots: Iterable<number>): Entry[] {
   const bySlot = new Map(
-    allEntries(snapshot).map((entry) => [snapshot.keys.slotOf(numberOf(entry)), entry]),
+    allEntries(snapshot).map((entry) => [snapshot.keys.slotOf(keyNumber(entry)), entry]),
   );
   return [...slots].flatMap((slot) => bySlot.get(slot) ?? []);
 }

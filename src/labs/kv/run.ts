@@ -6,7 +6,7 @@ import type { Work } from "../../base/work.ts";
 import { encode, encodeInSlices } from "../../dumps/layout/encode.ts";
 import type { Layout } from "../../dumps/layout/layout.ts";
 import type { BrokenInvariant, DigestPart, Run, RunOptions, ScopeValue } from "../lab.ts";
-import { type Encoding, layoutOf, misreadingOf, rulesWith } from "../parts/bug.ts";
+import { layoutOf, misreadingOf, rulesWith, type WrongEncoding } from "../parts/bug.ts";
 import type { Observer } from "../parts/events.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import { Cluster } from "./cluster.ts";
@@ -72,7 +72,7 @@ class KvRun implements Run {
     else cluster.step();
   }
 
-  dump(encoding?: Encoding): Uint8Array {
+  dump(encoding?: WrongEncoding): Uint8Array {
     return this.snapshot(this.cluster.replicas[this.parameters.replica] as Replica, encoding);
   }
 
@@ -86,7 +86,7 @@ class KvRun implements Run {
     return yield* encodeInSlices(this.layoutFor(replica), this.snapshotOf(replica));
   }
 
-  digestInput(encoding?: Encoding): Uint8Array {
+  digestInput(encoding?: WrongEncoding): Uint8Array {
     const dumps = this.digestParts(encoding).map(({ dump }) => dump);
     const size = dumps.reduce((sum, { length }) => sum + length, 0);
     if (size > LIMITS.dump_bytes) {
@@ -96,7 +96,7 @@ class KvRun implements Run {
     return concatenated(dumps);
   }
 
-  digestParts(encoding?: Encoding): readonly DigestPart[] {
+  digestParts(encoding?: WrongEncoding): readonly DigestPart[] {
     // Replicas that share a state have the same snapshot. Usually all five do.
     const written = new Map<StateMachine, Uint8Array>();
     return this.cluster.replicas.map((replica) => {
@@ -146,7 +146,7 @@ class KvRun implements Run {
     for (const replica of replicas) replica.release();
   }
 
-  private snapshot(replica: Replica, encoding: Encoding | undefined): Uint8Array {
+  private snapshot(replica: Replica, encoding: WrongEncoding | undefined): Uint8Array {
     const replicaLayout = this.layoutFor(replica);
     return encode(layoutOf(replicaLayout, encodingBugs, encoding), this.snapshotOf(replica));
   }

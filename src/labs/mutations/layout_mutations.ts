@@ -5,7 +5,7 @@ import type { ByteChange } from "../../dumps/layout/layout.ts";
 import { instantiateScenario, listedScenarios } from "../define.ts";
 import { runScenarioSync } from "../expected.ts";
 import type { Lab, Run } from "../lab.ts";
-import { bugsOf, type Encoding, variantsOf } from "../parts/bug.ts";
+import { bugsOf, variantsOf, type WrongEncoding } from "../parts/bug.ts";
 
 const changesByLab = new WeakMap<Lab, readonly ByteChange[]>();
 
@@ -47,8 +47,8 @@ export function findLayoutBugs(lab: Lab): LayoutBugs {
 }
 
 /** Returns a function that dumps a finished run, once for each encoding. */
-function cachedDumps(run: Run): (encoding?: Encoding) => Uint8Array {
-  const dumps = new Map<Encoding | undefined, Uint8Array>();
+function cachedDumps(run: Run): (encoding?: WrongEncoding) => Uint8Array {
+  const dumps = new Map<WrongEncoding | undefined, Uint8Array>();
   return (encoding) => {
     const dump = dumps.get(encoding) ?? run.dump(encoding);
     dumps.set(encoding, dump);

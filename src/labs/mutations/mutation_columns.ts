@@ -13,11 +13,11 @@ export function readColumns<Name extends string>(
 }
 
 /** Delta-encodes a list, which shortens numbers that mostly ascend. */
-export function differencesOf(numbers: readonly number[]): number[] {
+export function deltaEncode(numbers: readonly number[]): number[] {
   return numbers.map((number, i) => number - (numbers[i - 1] ?? 0));
 }
 
-/** The reverse of {@link differencesOf}. */
+/** The reverse of {@link deltaEncode}. */
 export function sumsOf(differences: readonly number[]): number[] {
   let sum = 0;
   return differences.map((difference) => {

@@ -1,7 +1,7 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { BrokenInvariant, DigestPart, Run, RunOptions, Scenario, ScopeValue } from "../lab.ts";
-import type { Encoding } from "../parts/bug.ts";
+import type { WrongEncoding } from "../parts/bug.ts";
 import type { Observer, SendObserver } from "../parts/events.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import type { InstrumentedLab } from "./generated/index.js";
@@ -100,15 +100,15 @@ export class MutantRun implements Run {
     }
   }
 
-  dump(encoding?: Encoding): Uint8Array {
+  dump(encoding?: WrongEncoding): Uint8Array {
     return this.withFuel(this.totalFuel, () => this.run.dump(encoding));
   }
 
-  digestInput(encoding?: Encoding): Uint8Array {
+  digestInput(encoding?: WrongEncoding): Uint8Array {
     return this.withFuel(this.totalFuel, () => this.run.digestInput(encoding));
   }
 
-  digestParts(encoding?: Encoding): readonly DigestPart[] {
+  digestParts(encoding?: WrongEncoding): readonly DigestPart[] {
     return this.withFuel(this.totalFuel, () => this.run.digestParts(encoding));
   }
 

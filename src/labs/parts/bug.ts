@@ -136,13 +136,13 @@ export function rulesWith<R extends object>(
 }
 
 /** A wrong way to write a state: a known bug or a mutation of the layout. */
-export type Encoding = BugVariant | ByteChange;
+export type WrongEncoding = BugVariant | ByteChange;
 
 /** The layout for a wrong encoding, or the correct layout if `encoding` is undefined. */
 export function layoutOf<T>(
   layout: Layout<T>,
   bugs: readonly BugDefinition<Layout<T>>[],
-  encoding: Encoding | undefined,
+  encoding: WrongEncoding | undefined,
 ): Layout<T> {
   if (encoding === undefined) return layout;
   // Layout mutations are derived from this lab's layout, so the cast is safe.

@@ -5,13 +5,13 @@ import { firstSuiteDetecting, type Suite } from "./suite.ts";
 
 /** Where the course's rules end, and only Assay's specification decides. */
 
-export type Difference = Exclude<CourseStance, "forbidden">;
+export type CourseDifference = Exclude<CourseStance, "forbidden">;
 
 /** The course's stance on known bugs that are only differences from Assay's specification; undefined if one is a real bug. */
 export function differenceOf(
   { suites }: { readonly suites: readonly Suite[] },
   ...bugs: readonly Bug[]
-): Difference | undefined {
+): CourseDifference | undefined {
   const isBug = (bug: Bug) =>
     bug.course === "forbidden" || firstSuiteDetecting(suites, bug)?.is_published;
   if (bugs.length === 0 || bugs.some(isBug)) return undefined;

@@ -30,7 +30,7 @@ export function numberIn(text: string, prefix: string): number | null {
 const MAX_QUOTED_LENGTH = 40;
 
 /** Quotes a text from a dump. Other characters than printable ASCII become `\xNN`. */
-export function quoted(text: string): string {
+export function quoteDumpText(text: string): string {
   const bytes = Uint8Array.from(text.slice(0, MAX_QUOTED_LENGTH), (character) =>
     character.charCodeAt(0),
   );

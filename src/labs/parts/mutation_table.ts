@@ -2,7 +2,7 @@ import type { BugVariant } from "./bug.ts";
 
 /**
  * The contents of data/<lab>/changes.json: the results of `node scripts/mutants/main.ts classify` for all mutations of a lab's simulation
- * (src/labs/mutations). Each mutation has a short key, see {@link keyOf}; keys are joined without a separator. A missing mutation is
+ * (src/labs/mutations). Each mutation has a short key, see {@link mutationKey}; keys are joined without a separator. A missing mutation is
  * newer than the file. Mutations with the same dumps and digests in all listed scenarios form a class.
  */
 export interface MutationData {
@@ -96,7 +96,7 @@ const KEY_LENGTH = 5;
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_";
 
 /** The short key of a mutation: a hash of its id. `classify` checks that a lab's keys are unique. */
-export function keyOf(id: string): string {
+export function mutationKey(id: string): string {
   const hash = textHash(id);
   let key = "";
   for (let i = 0; i < KEY_LENGTH; i++) key += DIGITS[(hash >>> (6 * i)) & 63];

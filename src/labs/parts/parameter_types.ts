@@ -199,7 +199,7 @@ function unknownParameter(declaration: ParameterDeclarations, name: string): Pro
   const known = Object.keys(declaration).join(", ");
   return {
     parameter: name,
-    detail: `${quoted(name)} is not a parameter of this lab; expected one of ${known}`,
+    detail: `${quoteInput(name)} is not a parameter of this lab; expected one of ${known}`,
   };
 }
 
@@ -210,7 +210,7 @@ export function missingParameter(name: string, expected: string): ProblemItem {
 
 /** The error for an invalid text. */
 export function invalidParameter(name: string, text: string, expected: string): ProblemItem {
-  return { parameter: name, detail: `${name} is ${quoted(text)}; expected ${expected}` };
+  return { parameter: name, detail: `${name} is ${quoteInput(text)}; expected ${expected}` };
 }
 
 /** Adds the article: `a tick`, `an operation`. */
@@ -219,6 +219,6 @@ export function withArticle(word: string): string {
 }
 
 /** Quotes a text from a caller. Long texts are cut to fit a log line. */
-export function quoted(text: string): string {
+export function quoteInput(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);
 }

@@ -50,7 +50,7 @@ export function stepsIn(page: string) {
 }
 
 /** A paragraph, an item of a list, a row of a table or a block of code. */
-export interface Step {
+export interface RuleStep {
   readonly id: RuleId;
   /** The text in the specification, with its number and line breaks, but without links. */
   readonly text: string;
@@ -75,5 +75,5 @@ export interface Rule {
   readonly kind: "section" | "sequence" | "procedure" | "handler";
   /** For a handler: the introduction that explains its message. */
   readonly lead?: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly RuleStep[];
 }

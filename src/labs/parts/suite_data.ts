@@ -66,7 +66,7 @@ export function suitesOf(
   ): Suite => ({
     ...definition,
     is_published: definition.id === "published",
-    kills: columnsOf(kills, from, from + definition.scenarios.length),
+    kills: sliceKills(kills, from, from + definition.scenarios.length),
     ambiguous: ambiguous
       .split(" ")
       .filter((id) => definition.scenarios.some((scenario) => scenario.id === id)),
@@ -121,7 +121,7 @@ function basicSuiteOf({ version, kills, ambiguous, mutation, ...data }: BasicSui
     version,
     title: "Scenarios with only the published flags, chosen to detect bugs by the final hash",
     is_published: false,
-    kills: columnsOf(kills, 0, definition.scenarios.length),
+    kills: sliceKills(kills, 0, definition.scenarios.length),
     ambiguous: ambiguous === "" ? [] : ambiguous.split(" "),
     mutation: mutation && scoreOf(mutation, definition),
   };
@@ -143,7 +143,7 @@ export function parseQueryPairs(query: string): [name: string, value: string][] 
   return query.split("&").map((pair) => pair.split("=") as [string, string]);
 }
 
-export function columnsOf(kills: SuiteData["kills"], from: number, until: number): Kills {
+export function sliceKills(kills: SuiteData["kills"], from: number, until: number): Kills {
   return Object.fromEntries(
     Object.entries(kills).map(([bug, rows]) => [
       bug,

@@ -1,6 +1,6 @@
 import { nodeInvariants, quorumOf } from "../cluster/node_invariants.ts";
 import type { DumpInvariant } from "../lab.ts";
-import { numberIn, quoted } from "../parts/dump_invariant.ts";
+import { numberIn, quoteDumpText } from "../parts/dump_invariant.ts";
 import { invariants } from "./invariants.ts";
 import { FOLLOWER, LEADER, ROLE_NAMES } from "./node.ts";
 
@@ -42,7 +42,7 @@ function formatBallot({ round, proposer }: Ballot): string {
 }
 
 function formatValue(value: string): string {
-  return value === NO_OP ? "the no-op" : quoted(value);
+  return value === NO_OP ? "the no-op" : quoteDumpText(value);
 }
 
 const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
@@ -203,7 +203,7 @@ function* findValuesInTwoSlots(nodes: readonly Node[]): Iterable<string> {
       const other = slots.get(value);
       if (other === undefined) slots.set(value, slot);
       else if (other !== slot) {
-        yield `node ${index}: ${quoted(value)} is in slot ${slot}, and also in slot ${other}`;
+        yield `node ${index}: ${quoteDumpText(value)} is in slot ${slot}, and also in slot ${other}`;
       }
     }
   }
@@ -272,7 +272,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       ] as const) {
         for (const [index, { value }] of slots.entries()) {
           if (value === NO_OP || numberIn(value, "val-") !== null) continue;
-          yield `${name}[${index}] has the value ${quoted(value)}`;
+          yield `${name}[${index}] has the value ${quoteDumpText(value)}`;
         }
       }
     },

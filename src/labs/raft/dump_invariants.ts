@@ -5,7 +5,7 @@ import {
   quorumOf,
 } from "../cluster/node_invariants.ts";
 import type { DumpInvariant } from "../lab.ts";
-import { numberIn, quoted } from "../parts/dump_invariant.ts";
+import { numberIn, quoteDumpText } from "../parts/dump_invariant.ts";
 import { invariants } from "./invariants.ts";
 import { FOLLOWER, LEADER, ROLE_NAMES } from "./node.ts";
 
@@ -117,7 +117,7 @@ function* findLogMismatches(nodes: readonly Node[]): Iterable<string> {
       }
       const otherEntry = nodes[other.node]?.log[place];
       if (!isSame(otherEntry, entry)) {
-        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} is ${quoted(otherEntry?.payload ?? "")} and ${quoted(entry.payload)}`;
+        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} is ${quoteDumpText(otherEntry?.payload ?? "")} and ${quoteDumpText(entry.payload)}`;
       } else if (other.before !== before) {
         yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} comes after different terms`;
       }
@@ -209,7 +209,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     function* ({ log }) {
       for (const [index, { payload }] of log.entries()) {
         if (payload === "" || numberIn(payload, "cmd-") !== null) continue;
-        yield `log[${index}] has the payload ${quoted(payload)}`;
+        yield `log[${index}] has the payload ${quoteDumpText(payload)}`;
       }
     },
   ),

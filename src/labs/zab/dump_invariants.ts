@@ -5,7 +5,7 @@ import {
   quorumOf,
 } from "../cluster/node_invariants.ts";
 import type { DumpInvariant } from "../lab.ts";
-import { numberIn, quoted } from "../parts/dump_invariant.ts";
+import { numberIn, quoteDumpText } from "../parts/dump_invariant.ts";
 import { invariants } from "./invariants.ts";
 import { LEADING, ROLE_NAMES } from "./node.ts";
 
@@ -119,7 +119,7 @@ function* findConflictingPayloads(nodes: readonly Node[]): Iterable<string> {
       const other = known.get(formatZxid(zxid));
       if (other === undefined) known.set(formatZxid(zxid), { payload, index });
       else if (other.payload !== payload) {
-        yield `nodes ${other.index} and ${index}: ${formatZxid(zxid)} is ${quoted(other.payload)} and ${quoted(payload)}`;
+        yield `nodes ${other.index} and ${index}: ${formatZxid(zxid)} is ${quoteDumpText(other.payload)} and ${quoteDumpText(payload)}`;
       }
     }
   }
@@ -196,7 +196,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     function* ({ history }) {
       for (const [index, { payload }] of history.entries()) {
         if (numberIn(payload, "zab-") === null)
-          yield `history[${index}] has the payload ${quoted(payload)}`;
+          yield `history[${index}] has the payload ${quoteDumpText(payload)}`;
       }
     },
   ),

@@ -3,7 +3,7 @@ import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import type { Block } from "../words/block.ts";
-import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { InvariantFinding } from "./broken_invariant.ts";
 import type { FailureClass } from "./failure_class.ts";
 import type { LeadKind, LeadLayout } from "./leads.ts";
 import type { Pattern } from "./pattern.ts";
@@ -44,7 +44,7 @@ export interface Answer {
   readonly details: ReportSummary;
   /** Whether causes are reported per case, because none was found for the exam as a whole. */
   readonly hasOwnCause: boolean;
-  readonly broken: BrokenInvariant | null;
+  readonly broken: InvariantFinding | null;
   /** null unless this is a cross exam. */
   readonly cross: CrossAnswer | null;
   readonly next: readonly Block[];

@@ -4,7 +4,7 @@ import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /** An invariant that the program breaks, and that also holds under the course's rules. */
-export interface BrokenInvariant {
+export interface InvariantFinding {
   readonly invariant: string;
   readonly sentence: string;
   /**
@@ -20,7 +20,7 @@ export interface BrokenInvariant {
  * Finds a dump that breaks an invariant. Prefers the run that the log would show anyway: the
  * `published` case with a wrong hash, or else the run with the first divergence.
  */
-export function findBrokenDump(exam: Exam, published?: Case): BrokenInvariant | null {
+export function findBrokenDump(exam: Exam, published?: Case): InvariantFinding | null {
   const { cases, conclusion } = exam;
   const { shorter_runs: shorterRuns, case: divergingCase } = conclusion?.first_fault ?? {};
   const findInCase = (testCase: Case) =>
@@ -43,8 +43,8 @@ export function findBrokenDump(exam: Exam, published?: Case): BrokenInvariant | 
 function findInReport(
   report: Case["report"],
   name: string,
-  run: Pick<BrokenInvariant, "command" | "case">,
-): BrokenInvariant | null {
+  run: Pick<InvariantFinding, "command" | "case">,
+): InvariantFinding | null {
   const violation = report && unexcusedViolation(report);
   if (!violation) return null;
   const {
@@ -59,7 +59,7 @@ function findInReport(
 }
 
 /** Returns the invariant violation, possibly mid-run, that the divergence search came across. */
-export function findViolationInSearch({ broken }: RunDivergence): BrokenInvariant | null {
+export function findViolationInSearch({ broken }: RunDivergence): InvariantFinding | null {
   if (broken === undefined) return null;
   const { invariant, state, detail, command } = broken;
   return { invariant, sentence: describeBrokenDump(state, invariant, detail), command };

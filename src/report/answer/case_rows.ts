@@ -8,9 +8,9 @@ import {
   caseSummary,
   isBad,
   isDigestsFailure,
+  reportSummaryOf,
   type SummarizedCase,
   shownCommand,
-  summaryOf,
 } from "../exam/summary.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
@@ -41,7 +41,7 @@ function passedCase(name: string, command: string): Case {
 function listLoggedCauses({ exam, lead, failure, hasOwnCause }: Findings): Cause[] {
   const isPrintedInFull =
     isSingleReport(exam) || (failure?.report?.files !== undefined && hasOwnCause);
-  return [...lead.causes, ...(failure && isPrintedInFull ? summaryOf(failure).causes : [])];
+  return [...lead.causes, ...(failure && isPrintedInFull ? reportSummaryOf(failure).causes : [])];
 }
 
 function buildRow(
@@ -50,7 +50,7 @@ function buildRow(
   answer: Findings,
 ): CaseRow {
   const { exam, layout, hasOwnCause, leadKind } = answer;
-  const fullSummary = summaryOf(testCase);
+  const fullSummary = reportSummaryOf(testCase);
   // All causes from a file comparison have the id "files", so tell those apart by title.
   const isLogged = ({ id, title }: Cause) =>
     loggedCauses.some((other) => other.id === id && (id !== "files" || other.title === title));

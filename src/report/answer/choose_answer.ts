@@ -7,9 +7,9 @@ import { decideExamStatus, listExamFailures } from "../exam/exam_status.ts";
 import {
   isBad,
   isDigestsFailure,
+  reportSummaryOf,
   type SummarizedCase,
   summarizeCase,
-  summaryOf,
 } from "../exam/summary.ts";
 import {
   EMPTY_SUMMARY,
@@ -36,7 +36,7 @@ export function chooseAnswer(exam: Exam, name = ""): Answer {
 function choosePlainAnswer(exam: Exam, name: string): Answer {
   const [topFailure] = rankFailures(exam.cases, exam);
   const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
-  const caseCauses = topFailure ? summaryOf(topFailure).causes : [];
+  const caseCauses = topFailure ? reportSummaryOf(topFailure).causes : [];
   const findings = collectFindings(exam, topFailure);
   const { summary, doubtful, hasOwnCause } = findings;
   const brokenDump = findBrokenDump(exam, publishedFailure);
@@ -111,7 +111,7 @@ function addCaseCause(
   summary: ReportSummary,
   failure: SummarizedCase | undefined,
 ): [ReportSummary, ReportSummary] {
-  const caseSummary = failure ? summaryOf(failure) : EMPTY_SUMMARY;
+  const caseSummary = failure ? reportSummaryOf(failure) : EMPTY_SUMMARY;
   if (caseSummary.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
   if (failure?.report?.files) return [{ ...summary, searchTarget: null }, EMPTY_SUMMARY];
   const isLead =

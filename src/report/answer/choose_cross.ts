@@ -2,7 +2,7 @@ import type { Case, Exam, GroupDifference } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { EMPTY_SUMMARY, isExplained } from "../report_summary.ts";
 import type { Answer, OddAnswer } from "./answer.ts";
-import { type BrokenInvariant, describeBrokenDump } from "./broken_invariant.ts";
+import { describeBrokenDump, type InvariantFinding } from "./broken_invariant.ts";
 import { chooseLead, ranksAtLeast } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
 
@@ -82,7 +82,7 @@ function concernsPair(
 }
 
 /** Finds an invariant that one program breaks and another preserves in the same case. */
-function findBrokenPort(exam: Exam): BrokenInvariant | null {
+function findBrokenPort(exam: Exam): InvariantFinding | null {
   for (const testCase of exam.cases) {
     const { broken } = testCase.cross?.differences.find((difference) => difference.broken) ?? {};
     if (broken === undefined) continue;

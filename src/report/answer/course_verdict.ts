@@ -2,7 +2,7 @@ import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
 import { mayFollowCourse, type Observations, unexcusedHarm } from "../course/whose_rule.ts";
 import type { Exam } from "../exam/exam.ts";
-import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
 /** Collects the facts about an exam that {@link mayFollowCourse} needs. */
@@ -36,7 +36,7 @@ function deriveCourseMarks({ cases }: Exam): CourseMarks {
 export function findDecidingHarm(
   courseFacts: Observations,
   causes: readonly Cause[],
-): BrokenInvariant | null {
+): InvariantFinding | null {
   const harm = unexcusedHarm(courseFacts, causes);
   if (harm === undefined || !mayFollowCourse({ ...courseFacts, failures: 0 }, causes)) return null;
   const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;

@@ -2,8 +2,8 @@ import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import { describeIgnoringPorts } from "../exam/advice.ts";
 import { baselineBlocks, groupBlock } from "../exam/cross_conclusion.ts";
 import {
-  describeDifference,
   describeDifferingRuns,
+  describeGroupDifference,
   describeGroups,
   describeLogs,
   differenceBlocks,
@@ -126,7 +126,7 @@ function splitBlocks(
   return [
     block(
       "split",
-      `${when}, ${name} differs from ${from}${describeDifference(difference)}.`,
+      `${when}, ${name} differs from ${from}${describeGroupDifference(difference)}.`,
       is_first || hasDifferingLogs ? null : caveat,
     ),
     ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead)),
@@ -166,7 +166,7 @@ function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptio
     block("rerun", ...commands),
   ];
   const lines = [
-    visible(describeGroups(cross, describeDifference)),
+    visible(describeGroups(cross, describeGroupDifference)),
     ...indented(renderBlocks(blocks, look)),
   ];
   return renderTitledCase(failure, answer, look, lines);

@@ -1,5 +1,5 @@
 import type { Cause } from "../cause.ts";
-import { describeDifference } from "../course/course_words.ts";
+import { describeCourseDifference } from "../course/course_words.ts";
 import { hasMoved } from "../diagnosis/shift_words.ts";
 import { OWN_FAILURES } from "../exam/cross_words.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -82,7 +82,9 @@ export function classifyFailure(
     const [finding] = first.findings;
     const name = finding?.with ? `${finding.bug}+${finding.with}` : stableIdOf(first);
     const advice =
-      first.difference && report.beyond_course ? describeDifference(first.difference) : first.fix;
+      first.difference && report.beyond_course
+        ? describeCourseDifference(first.difference)
+        : first.fix;
     return {
       id: `${lab}/${kind}/${name}`,
       short: first.bug === null ? `Likely cause: ${first.title}` : first.title,

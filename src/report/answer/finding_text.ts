@@ -1,7 +1,7 @@
 import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
-import { caseLines, isDigestsFailure, summaryOf } from "../exam/summary.ts";
+import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
@@ -58,7 +58,7 @@ function buildLeadParts(answer: Answer, look: RenderOptions): Record<LeadPart, B
 function observationBlocks({ exam, lead, failure, hasOwnCause }: Answer): Block[] {
   if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
   const { message, command } = exam.differing_runs;
-  const { causes } = hasOwnCause && failure ? summaryOf(failure) : lead;
+  const { causes } = hasOwnCause && failure ? reportSummaryOf(failure) : lead;
   return [
     causes.length > 0
       ? block("wrong", message)

@@ -2,7 +2,7 @@ import { isEncodingOrTransport, isSure } from "../cause.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { FOUNDATIONS } from "../runs/event_cause_words.ts";
-import type { BrokenInvariant } from "./broken_invariant.ts";
+import type { InvariantFinding } from "./broken_invariant.ts";
 import type { Pattern, Patterns } from "./pattern.ts";
 
 /**
@@ -40,7 +40,7 @@ export interface LeadFacts {
    * begins.
    */
   readonly isBelowProtocol?: boolean | undefined;
-  readonly broken?: BrokenInvariant | null;
+  readonly broken?: InvariantFinding | null;
   /** The name of the case that the log shows, if it has a wrong published hash. */
   readonly publishedCase?: string | undefined;
   readonly cross?: Readonly<Record<"hasOddLead" | "hasDifferingLogs" | "hasSplit", boolean>>;

@@ -1,5 +1,5 @@
 import type { CourseStance } from "../../labs/parts/bug.ts";
-import type { Difference } from "../../labs/parts/course.ts";
+import type { CourseDifference } from "../../labs/parts/course.ts";
 
 /** The sentences that tell the course's rules from those of Assay's specification. */
 
@@ -20,13 +20,13 @@ const STANCE_WORDS: Readonly<Record<CourseStance, string>> = {
 };
 
 /** Completes "The course" for the rule that a cause names. */
-export const RULE_STANCE_WORDS: Readonly<Record<Difference, string>> = {
+export const RULE_STANCE_WORDS: Readonly<Record<CourseDifference, string>> = {
   taught: "teaches this rule",
   open: "leaves this rule open",
 };
 
 /** {@link BEYOND_COURSE}, and what the course says about the cause. */
-export function describeBeyondCourse(difference: Difference | undefined): string {
+export function describeBeyondCourse(difference: CourseDifference | undefined): string {
   if (difference === undefined) return BEYOND_COURSE;
   return `${BEYOND_COURSE} The course ${RULE_STANCE_WORDS[difference]}.`;
 }
@@ -34,12 +34,15 @@ export function describeBeyondCourse(difference: Difference | undefined): string
 export const STANCE_CAVEAT =
   "What the course says is model-labelled, from the few pages that we have seen.";
 
-export function describeDifference(difference: Difference): string {
+export function describeCourseDifference(difference: CourseDifference): string {
   return `This is a difference from Assay's specification: the course ${STANCE_WORDS[difference]}.`;
 }
 
 /** Completes "The course" for a known bug. */
-export function describeStance(course: CourseStance, difference: Difference | undefined): string {
+export function describeStance(
+  course: CourseStance,
+  difference: CourseDifference | undefined,
+): string {
   const isRefuted = course !== "forbidden" && difference === undefined;
   return `${STANCE_WORDS[course]}${isRefuted ? ", but a published hash refutes it" : ""}`;
 }

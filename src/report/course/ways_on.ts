@@ -1,5 +1,5 @@
 import { AUTO } from "../../labs/parts/auto_data.ts";
-import type { Difference } from "../../labs/parts/course.ts";
+import type { CourseDifference } from "../../labs/parts/course.ts";
 import { examCommand, type ProgramUnderTest } from "../next_step.ts";
 import { type Block, block } from "../words/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_words.ts";
@@ -28,7 +28,7 @@ export interface Excuse {
   /** The programs, as the subject of a sentence. */
   readonly who: string;
   /** What the course says about their cause. */
-  readonly difference: Difference | undefined;
+  readonly difference: CourseDifference | undefined;
   /** Whether all their final states are correct. */
   readonly isOnlyDigests?: boolean;
 }

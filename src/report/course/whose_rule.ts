@@ -2,14 +2,14 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
-import { WRONG_STEP } from "../diagnosis/findings.ts";
+import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { Report } from "../schema.ts";
 
 /** Decides for every command whether a failing program may be correct by the course. A command only says what it has seen. */
 
 /** Another rule can end in the correct state of another run by chance. */
-export const OTHER_RUNS = [WRONG_STEP, "wrong-scenario"];
+export const OTHER_RUNS = [WRONG_STEP_ID, "wrong-scenario"];
 
 /** A command reports these facts about a failing program. */
 export interface Observations extends CourseMarks {
@@ -67,12 +67,12 @@ export function isMalformed({ verdict, first_divergence: first, diagnosis }: Rep
   );
 }
 
-export type Violation = Report["violations"][number];
+export type ReportedViolation = Report["violations"][number];
 
 /** The first invariant that a dump breaks and that the course's rules keep too. */
 export function unexcusedViolation({
   violations,
-}: Pick<Report, "violations">): Violation | undefined {
+}: Pick<Report, "violations">): ReportedViolation | undefined {
   return violations.find(({ course_may_break }) => !course_may_break);
 }
 

@@ -11,7 +11,7 @@ import {
   nameOfSuiteDetecting,
   withBasicLast,
 } from "../../labs/parts/suite.ts";
-import { describeDifference, describeStance, STANCE_CAVEAT } from "../course/course_words.ts";
+import { describeCourseDifference, describeStance, STANCE_CAVEAT } from "../course/course_words.ts";
 import { courseDifferenceSchema } from "../schema.ts";
 import { columnLines } from "../words/labelled.ts";
 
@@ -114,7 +114,7 @@ export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
   const difference = lab ? differenceOf(lab, bug) : undefined;
   const stance = difference
-    ? describeDifference(difference)
+    ? describeCourseDifference(difference)
     : `The course ${describeStance(bug.course, difference)}.`;
   const variantsNote = variants > 1 ? ` It has ${variants} variants; each is tried.` : "";
   return [

@@ -4,7 +4,7 @@ import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 /** Questions about the findings of a diagnosis. */
 
 /** The bug id for a correct dump of another step. Neighbouring steps are tried first, and others only if none of them fits. */
-export const WRONG_STEP = "wrong-step";
+export const WRONG_STEP_ID = "wrong-step";
 const NEIGHBOURS = 3;
 
 /** Whether a known bug or a mutation explains everything that was seen. */
@@ -23,7 +23,7 @@ export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): F
  */
 export function isOnlyCause({ findings, shared, tried }: DiagnosisDocument): boolean {
   // A state of a distant step may match by chance. Only an off-by-one error is likely.
-  if (findings[0]?.bug === WRONG_STEP && tried.steps > NEIGHBOURS) return false;
+  if (findings[0]?.bug === WRONG_STEP_ID && tried.steps > NEIGHBOURS) return false;
   return shared.classes <= 1 && (tried.changes > 0 || findings[0]?.kind !== "protocol");
 }
 

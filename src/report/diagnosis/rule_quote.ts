@@ -1,6 +1,11 @@
-import { lastRuleOf, pathOf, type RulePath, stepsAtEnd } from "../../diagnose/rules/rule_paths.ts";
 import {
-  ruleOf,
+  buildRulePath,
+  lastRuleOf,
+  type RulePath,
+  stepsAtEnd,
+} from "../../diagnose/rules/rule_paths.ts";
+import {
+  findRule,
   ruleStepsOf,
   rulesInSection,
   stepOf,
@@ -9,7 +14,7 @@ import {
   withParents,
 } from "../../diagnose/rules/rule_table.ts";
 import { type RuleId, readReference, ruleOfStep } from "../../labs/parts/rule_id.ts";
-import type { Rule, Step } from "../../labs/parts/rule_steps.ts";
+import type { Rule, RuleStep } from "../../labs/parts/rule_steps.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { wrapped } from "../words/labelled.ts";
 
@@ -40,7 +45,7 @@ export function pathOfCause(
   const steps =
     marked.length > 0 ? marked : stepsOfChange(lab, change?.section ?? "", change?.word ?? "");
   const firstRuleSteps = steps.filter((id) => ruleOfStep(id) === ruleOfStep(steps[0] as RuleId));
-  return pathOf(firstRuleSteps)[0] ?? null;
+  return buildRulePath(firstRuleSteps)[0] ?? null;
 }
 
 export function quoteOfCause(lab: string, cause: QuotableCause): QuotedRule | null {
@@ -52,12 +57,12 @@ export function quoteOf(
   path: RulePath | null | undefined,
   max = CAUSE_LINES + SPARE_LINES,
 ): QuotedRule | null {
-  const rules = path?.rules.flatMap((id) => ruleOf(id) ?? []) ?? [];
+  const rules = path?.rules.flatMap((id) => findRule(id) ?? []) ?? [];
   const [first, last] = [rules[0], rules.at(-1)];
   if (!path || first === undefined || last === undefined) return null;
   const names = rules.filter((rule, i) => i > 0 || rule.kind === "procedure").map(nameOf);
   const calling = callingSteps(path);
-  const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as Step)));
+  const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as RuleStep)));
   const mainSteps = shownSteps(path, Math.max(max - before.length, CAUSE_LINES));
   const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
   const unseen = inputsOf(path, [...calling, ...mainSteps.map(({ id }) => id), ...others]);
@@ -82,9 +87,9 @@ export function quoteOfSection(section: string): string[] {
  * Selects the relevant steps of a path's last rule, with their conditions and substeps. Adds surrounding steps while they fit in
  * `max` lines.
  */
-export function shownSteps(path: RulePath, max: number): Step[] {
+export function shownSteps(path: RulePath, max: number): RuleStep[] {
   const all = stepsAtEnd(path);
-  const { kind } = ruleOf(lastRuleOf(path)) as Rule;
+  const { kind } = findRule(lastRuleOf(path)) as Rule;
   const marked = all.filter(({ id }) => path.steps.includes(id));
   const [hit] = marked.length > 0 ? marked : all;
   if (hit === undefined) return [];
@@ -93,19 +98,19 @@ export function shownSteps(path: RulePath, max: number): Step[] {
     all.slice(all.indexOf(hit)),
   ];
   const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
-  const withParts = ({ id }: Step): Step[] =>
+  const withParts = ({ id }: RuleStep): RuleStep[] =>
     all.filter((step) => withParents(step.id).includes(id));
   // Without the items that it is listed under, a step would seem to belong to the one before.
-  const withHeadings = (steps: readonly Step[]): Step[] =>
+  const withHeadings = (steps: readonly RuleStep[]): RuleStep[] =>
     all.filter(({ id }) => steps.some((step) => withParents(step.id).includes(id)));
   const selected = new Set(withHeadings([hit]));
-  const take = (groups: readonly Step[][], maxLines: number): void => {
+  const take = (groups: readonly RuleStep[][], maxLines: number): void => {
     for (const group of groups.map(withHeadings)) {
       if ([...new Set([...selected, ...group])].flatMap(linesOf).length > maxLines) return;
       for (const step of group) selected.add(step);
     }
   };
-  const each = (steps: readonly Step[]): Step[][] => steps.map((step) => [step]);
+  const each = (steps: readonly RuleStep[]): RuleStep[][] => steps.map((step) => [step]);
   const isAlone = kind === "section" && marked.length > 0;
   take(each(marked), max);
   if (!isAlone) take(each(kind === "procedure" ? all.slice(0, 1) : []), max);
@@ -121,10 +126,10 @@ export function shownSteps(path: RulePath, max: number): Step[] {
 
 /** The step that calls a path's last rule, with the conditions on which it runs. */
 function callingSteps({ rules, steps }: RulePath): RuleId[] {
-  const caller = ruleOf(rules.at(-2) ?? "#");
+  const caller = findRule(rules.at(-2) ?? "#");
   const call = steps.find((id) => ruleOfStep(id) === caller?.id);
   if (caller === undefined || call === undefined) return [];
-  const matters = ({ id, condition }: Step, i: number): boolean =>
+  const matters = ({ id, condition }: RuleStep, i: number): boolean =>
     id === call ||
     (withParents(call).includes(id) ? condition !== undefined : condition === "stop" && i === 0);
   return caller.steps.filter(matters).map(({ id }) => id);
@@ -148,7 +153,7 @@ function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
 
 /** The names of the rules with these steps, each once. */
 export function namesOfRules(steps: readonly RuleId[]): string[] {
-  return [...new Set(steps.map((id) => nameOf(ruleOf(id) as Rule)))];
+  return [...new Set(steps.map((id) => nameOf(findRule(id) as Rule)))];
 }
 
 /** Quotes single steps, each prefixed with the rules that contain it: `Ack, HeartbeatAck: Add f to heard.` */
@@ -156,7 +161,7 @@ function namedLines(steps: readonly RuleId[]): string[] {
   const textOf = (id: RuleId): string =>
     oneLine(stepOf(id)?.text ?? "").replace(/^\s*(\d+\.|-) |^\*\*`[^`]*`\*\*:? /, "");
   return [...Map.groupBy(new Set(steps), textOf)].flatMap(([text, ids]) => {
-    const names = ids.map((id) => nameOf(ruleOf(id) as Rule));
+    const names = ids.map((id) => nameOf(findRule(id) as Rule));
     return shortened(wrapped(`${names.join(", ")}: ${text}`, WIDTH));
   });
 }
@@ -167,7 +172,7 @@ function nameOf({ id, kind, section }: Rule): string {
   return (isNamed ? id.split("#")[1] : readReference(section)?.section) ?? "";
 }
 
-function linesOf({ text, isCode }: Step): string[] {
+function linesOf({ text, isCode }: RuleStep): string[] {
   return isCode ? text.split("\n").filter((line) => line !== "") : wrapped(oneLine(text), WIDTH);
 }
 

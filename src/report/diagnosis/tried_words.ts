@@ -27,7 +27,7 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
   return [
     ...(isFound ? counts : [`${joinList(counts) || "nothing"}: none fits`]),
     ...(foretold === undefined ? [] : [describePredictions(foretold)]),
-    ...(left_out.length === 0 ? [] : [`not tried: ${describeLeftOut(diagnosis)}`]),
+    ...(left_out.length === 0 ? [] : [`not tried: ${describeSkippedCandidates(diagnosis)}`]),
   ].join("; ");
 }
 
@@ -36,7 +36,7 @@ export function describePredictions({ runs, wrong }: PredictionsDocument): strin
   return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
 }
 
-export function describeLeftOut({ left_out }: DiagnosisDocument): string {
+export function describeSkippedCandidates({ left_out }: DiagnosisDocument): string {
   const [first] = left_out;
   if (first === undefined) return "nothing";
   return `${first.what} (${first.why})${left_out.length > 1 ? ` and ${left_out.length - 1} more` : ""}`;

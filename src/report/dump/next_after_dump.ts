@@ -2,7 +2,12 @@ import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_words.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
-import { commandOf, type ProgramUnderTest, suggestExplain, textStep } from "../next_step.ts";
+import {
+  formatAssayCommand,
+  type ProgramUnderTest,
+  suggestExplain,
+  textStep,
+} from "../next_step.ts";
 import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { givenParameters } from "../words/local_commands.ts";
@@ -82,6 +87,6 @@ function suggestDefaultExam({ lab, reproduce }: Report, { isWeb }: Reader): Sugg
     const command = `ORACLE=${origin} LAB=${lab} PROGRAM=${YOUR_PROGRAM} bash post_dumps.sh`;
     return { text: `Run the curl job from ${origin}/post_dumps.sh. ${benefit}`, command, note };
   }
-  const command = commandOf("exam", { assay, lab, program: YOUR_PROGRAM }, []);
+  const command = formatAssayCommand("exam", { assay, lab, program: YOUR_PROGRAM }, []);
   return { text: `Run an exam. ${benefit}`, command, note };
 }

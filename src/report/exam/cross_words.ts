@@ -27,7 +27,7 @@ export const OWN_FAILURES = {
 /** `rust and go agree; cpp differs at 0x19: …`, then which programs match the lab's dump. One sentence per line. */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
-  return [describeGroups(cross, describeDifference), ...overlaps, ...describeBaseline(cross)];
+  return [describeGroups(cross, describeGroupDifference), ...overlaps, ...describeBaseline(cross)];
 }
 
 /** Says which programs agree, differ or gave no output. `describePlace` supplies the text after "differs". */
@@ -82,11 +82,11 @@ export function sidesOfDifference({ name, from, is_swapped }: GroupDifference): 
 export function describeSwapped(difference: GroupDifference): string | null {
   const { name, from, is_swapped } = difference;
   return is_swapped
-    ? visible(`${name} differs from ${from}${describeDifference(difference)}`)
+    ? visible(`${name} differs from ${from}${describeGroupDifference(difference)}`)
     : null;
 }
 
-export function describeDifference(difference: GroupDifference): string {
+export function describeGroupDifference(difference: GroupDifference): string {
   const { report, is_swapped, digests } = difference;
   if (digests?.has_equal_end) {
     return ` in ${digests.step_name} ${digests.first_step}, though the final dumps agree`;

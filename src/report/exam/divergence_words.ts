@@ -29,8 +29,8 @@ import {
 import { describeEventBriefly } from "../runs/event_words.ts";
 import {
   type EventDifferenceDocument,
+  findBrokenSection,
   openDeadline,
-  ruleOf,
   wrongEventBlocks,
 } from "../runs/events_report.ts";
 import type { Report } from "../schema.ts";
@@ -86,7 +86,7 @@ export function eventDivergence(
 ): DivergenceDescription {
   const rows = wrongEventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
-  const section = ruleOf(first);
+  const section = findBrokenSection(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
   const shown = { section, rule, lines: storedLines(rows.wrong), around: storedLines(rows.around) };
   if (foundation !== null) {

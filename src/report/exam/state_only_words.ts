@@ -2,7 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { Deadline } from "../../diagnose/events/timer_cause.ts";
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
-import { ruleOf, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
+import { findRule, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
@@ -52,7 +52,7 @@ export function describeStateOnly(
   { path, others, origin }: Suspected,
 ): NonNullable<RunDivergence["state_only"]> {
   const quoted = isGuessed ? null : quoteOf(path);
-  const rule = quoted && path && ruleOf(lastRuleOf(path));
+  const rule = quoted && path && findRule(lastRuleOf(path));
   const rivals = namesOfRules(
     others.flatMap(({ rules: [first] }) => (first === path?.rules[0] ? [] : (first ?? []))),
   );
@@ -81,7 +81,7 @@ export function describeStateOnly(
 
 export function sectionOfProcedure(lab: Lab, { name }: SilentProcedure): string | undefined {
   const [step] = ruleStepsOf(lab).events?.[name] ?? [];
-  return step && ruleOf(step)?.section;
+  return step && findRule(step)?.section;
 }
 
 /** `heal or truncate_and_replay (kv.md, "Operations")` */

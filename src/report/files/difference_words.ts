@@ -4,7 +4,7 @@ import { isMaskName } from "../../files/formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
 import type { Diff, Difference, FloatSummary, OrderDifference } from "../../trees/difference.ts";
-import { ALL_LINES, type Path, pathText, type Step, wildcardPath } from "../../trees/path.ts";
+import { ALL_LINES, type Path, type PathStep, pathText, wildcardPath } from "../../trees/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../trees/selection.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
@@ -221,7 +221,7 @@ function firstPhrases(texts: readonly [string, string]): [string, string] {
   return [shown(partsA), shown(partsB)];
 }
 
-function isEntry(step: Step | undefined): boolean {
+function isEntry(step: PathStep | undefined): boolean {
   return step !== undefined && "isEntry" in step;
 }
 

@@ -23,14 +23,14 @@ const ORDERS: Readonly<Record<OrderName, string>> = {
 export function causeOfFiles({ files }: Pick<Report, "files">): string | null {
   const { cause, other_order: fields } = files ?? {};
   if (cause) return cause.description;
-  return fields ? describeCause({ kind: "byte-order", fields }) : null;
+  return fields ? describeFilesCause({ kind: "byte-order", fields }) : null;
 }
 
 /** The maximum number of fields named in a sentence. The report's `fields` has all of them. */
 const SHOWN_FIELDS = 4;
 
 /** Describes a single mistake that reproduces the actual file exactly. */
-export function describeCause(cause: FilesCause): string {
+export function describeFilesCause(cause: FilesCause): string {
   const shown = cause.fields.slice(0, SHOWN_FIELDS).join(", ");
   const hidden = cause.fields.length - SHOWN_FIELDS;
   const fields = hidden > 0 ? `${shown} and ${plural(hidden, "other field")}` : shown;
@@ -98,7 +98,7 @@ export function widthsDocument({
   return first === written ? { finding: written, ...rest } : rest;
 }
 
-export function describeDifference({
+export function describeLayoutDifference({
   what,
   path,
   expected,

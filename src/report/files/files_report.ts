@@ -8,7 +8,11 @@ import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../words/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import { binaryDocument, binaryNotes } from "./binary_words.ts";
-import { describeCause, describeDifference, widthsDocument } from "./files_cause_words.ts";
+import {
+  describeFilesCause,
+  describeLayoutDifference,
+  widthsDocument,
+} from "./files_cause_words.ts";
 import { encodingPlace, formatPlace } from "./format_place.ts";
 import { describeNote, formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
@@ -82,7 +86,7 @@ export function reportOfFiles(
       cause: cause && {
         kind: cause.kind,
         fields: [...cause.fields],
-        description: describeCause(cause) + (has_ignored ? ", apart from ignored ones" : ""),
+        description: describeFilesCause(cause) + (has_ignored ? ", apart from ignored ones" : ""),
       },
       elements: findings.layout && elementsOf(findings.layout, first),
       order: orderDocument(findings),
@@ -162,7 +166,7 @@ function elementsOf(
     first: first && firstKeyedPath(keyed, first),
     differences: keyed.differences.map((difference) => {
       const { what, path, expected, actual } = difference;
-      return { what, path, expected, actual, description: describeDifference(difference) };
+      return { what, path, expected, actual, description: describeLayoutDifference(difference) };
     }),
     reordered: [...keyed.reordered],
   };

@@ -52,7 +52,7 @@ export function describeMatchingFolders(count: number, partly: readonly PartlyEq
 }
 
 /** Names the files that `--ignore` or `--only` leaves out, if there are any. */
-export function describeLeftOut(names: readonly string[]): string[] {
+export function describeExcludedFiles(names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`ignored: ${listNames(names)}`];
 }
 

@@ -8,9 +8,9 @@ import type { OpenedFile } from "../../files/diff/binary/opened_file.ts";
 import type { BinaryTree } from "../../files/formats/binary/binary_tree.ts";
 import { DecodeError } from "../../files/formats/binary/decode_error.ts";
 import { CONTENT } from "../../files/formats/binary/node_type.ts";
-import { type Path, pathText, type Step } from "../../trees/path.ts";
+import { type Path, type PathStep, pathText } from "../../trees/path.ts";
 import { memberOf } from "../../trees/selection.ts";
-import { NONE } from "../../trees/tree.ts";
+import { NO_NODE } from "../../trees/tree.ts";
 import { visible } from "../words/visible.ts";
 
 /** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */
@@ -81,7 +81,7 @@ function* rowsOfNode(
     const wrapped =
       node === tree.root && wrappedContentKind([tree]) !== null
         ? memberOf(tree, node, CONTENT)
-        : NONE;
+        : NO_NODE;
     for (const [i, part] of parts.entries()) {
       const step =
         shape === "list"
@@ -93,13 +93,13 @@ function* rowsOfNode(
   }
 }
 
-function stepToElement(tree: BinaryTree, list: number, part: number, index: number): Step {
+function stepToElement(tree: BinaryTree, list: number, part: number, index: number): PathStep {
   const { key } = tree.about(list);
-  const member = key === undefined ? NONE : memberOf(tree, part, key);
-  return key === undefined || member === NONE ? { index } : { key, value: tree.show(member) };
+  const member = key === undefined ? NO_NODE : memberOf(tree, part, key);
+  return key === undefined || member === NO_NODE ? { index } : { key, value: tree.show(member) };
 }
 
-function stepToMember(name: string, nameCounts: Map<string, number>): Step {
+function stepToMember(name: string, nameCounts: Map<string, number>): PathStep {
   const repeat = nameCounts.get(name) ?? 0;
   nameCounts.set(name, repeat + 1);
   return { name, repeat };

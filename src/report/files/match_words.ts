@@ -1,4 +1,4 @@
-import type { Guess } from "../../files/diff/binary/binary_diff.ts";
+import type { ProtobufGuess } from "../../files/diff/binary/binary_diff.ts";
 import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
 
@@ -7,7 +7,7 @@ const NAMED_GUESSES = 3;
 /** The first line of a match that says less than it seems to. Empty for any other match. */
 export function caveatDocument(
   isAllIgnored: boolean,
-  guesses: readonly Guess[] = [],
+  guesses: readonly ProtobufGuess[] = [],
 ): Pick<NonNullable<Report["files"]>, "finding" | "caveat"> {
   if (isAllIgnored)
     return { caveat: "all-ignored", finding: "nothing was compared: every value is ignored" };
@@ -20,7 +20,7 @@ export function caveatDocument(
   };
 }
 
-function describeGuess({ is, path }: Guess): string {
+function describeGuess({ is, path }: ProtobufGuess): string {
   const name = pathText(path);
   if (is === "protobuf") return `${name || "the format"} is protobuf`;
   return is === "default"

@@ -3,7 +3,7 @@ import type { FilesCause } from "../../files/diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { describeOrder, HASH_MAP_ADVICE, SORT_RULE_ADVICE } from "./difference_words.ts";
-import { describeDifference } from "./files_cause_words.ts";
+import { describeLayoutDifference } from "./files_cause_words.ts";
 import { formatOrder } from "./format_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
@@ -40,7 +40,7 @@ export function orderDocument(
         difference.path.endsWith(`].${sortedBy}`),
       );
       if (wrong !== undefined) {
-        const description = `${describeDifference(wrong)}, which changes the order of ${path}`;
+        const description = `${describeLayoutDifference(wrong)}, which changes the order of ${path}`;
         return { of: path, count, wrong: wrong.path, description };
       }
       const mayBeTuple = key === null && count <= MAX_TUPLE_LENGTH;

@@ -5,18 +5,18 @@ import { withExamAnswer } from "../exam/with_exam_answer.ts";
 import { renderGithub } from "./github.ts";
 import { renderJunit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
-import { type FormatName, MEDIA_TYPES } from "./media_types.ts";
+import { MEDIA_TYPES, type ReportFormatName } from "./media_types.ts";
 import { renderSarif } from "./sarif.ts";
 import { renderTap } from "./tap.ts";
 
-export interface Format {
+export interface ReportFormat {
   readonly mediaType: string;
   /** The exam as text that ends with a newline. */
   render(exam: Exam): string;
 }
 
 /** Every format of an exam by the name that selects it. */
-export const FORMATS = {
+export const REPORT_FORMATS = {
   text: { mediaType: MEDIA_TYPES.text, render: renderExamText },
   json: {
     mediaType: MEDIA_TYPES.json,
@@ -30,4 +30,4 @@ export const FORMATS = {
   sarif: { mediaType: MEDIA_TYPES.sarif, render: (exam) => renderSarif([chooseAnswer(exam)]) },
   github: { mediaType: MEDIA_TYPES.github, render: (exam) => renderGithub([chooseAnswer(exam)]) },
   tap: { mediaType: MEDIA_TYPES.tap, render: (exam) => renderTap([chooseAnswer(exam)]) },
-} as const satisfies Readonly<Record<FormatName, Format>>;
+} as const satisfies Readonly<Record<ReportFormatName, ReportFormat>>;

@@ -12,5 +12,5 @@ export const MEDIA_TYPES = {
   tap: "text/plain",
 } as const;
 
-export type FormatName = keyof typeof MEDIA_TYPES;
-export const FORMAT_NAMES = Object.keys(MEDIA_TYPES) as readonly FormatName[];
+export type ReportFormatName = keyof typeof MEDIA_TYPES;
+export const REPORT_FORMAT_NAMES = Object.keys(MEDIA_TYPES) as readonly ReportFormatName[];

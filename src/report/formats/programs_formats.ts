@@ -4,7 +4,7 @@ import { withExamAnswer } from "../exam/with_exam_answer.ts";
 import { renderGithub } from "./github.ts";
 import { renderJunit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
-import type { FormatName } from "./media_types.ts";
+import type { ReportFormatName } from "./media_types.ts";
 import { renderProgramsHtml } from "./programs_html.ts";
 import { renderProgramsText } from "./programs_text.ts";
 import { renderSarif } from "./sarif.ts";
@@ -12,7 +12,7 @@ import { renderTap } from "./tap.ts";
 
 /** Renderers for an exam of several programs, in the same formats as for one program. */
 export const PROGRAMS_FORMATS: Readonly<
-  Record<FormatName | "html", (value: ProgramsExam) => string>
+  Record<ReportFormatName | "html", (value: ProgramsExam) => string>
 > = {
   text: (value) => renderProgramsText(value),
   json(value) {

@@ -283,7 +283,7 @@ function placeBlocks(
   const again = agrees_again === null ? "" : `; ${step_name} ${agrees_again} is correct again`;
   const where = `the first wrong ${step_name} is one of ${(before ?? -1) + 1} .. ${at}: send all their lines to see which`;
   return [
-    block("shifted", shift && describeShift(shift, step_name)),
+    block("shifted", shift && describeDigestShift(shift, step_name)),
     block("where", first.is_exact ? null : where),
     block("wrong", `${differing_lines} of ${plural(listing.lines, "line")}${again}`),
     ...asDetails([block("expected", first.expected_sha256), block("actual", first.actual_sha256)]),
@@ -291,7 +291,7 @@ function placeBlocks(
 }
 
 /** Describes digests that match the previous or the next step. */
-export function describeShift(
+export function describeDigestShift(
   { steps, cause }: { readonly steps: -1 | 1; readonly cause: ShiftCause },
   stepName: string,
 ): string {

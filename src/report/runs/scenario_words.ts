@@ -5,7 +5,7 @@ import type { HealedState } from "../../diagnose/recognition/healed_state.ts";
 import type { InferredParameter } from "../../diagnose/recognition/inferred_parameters.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { WRONG_STEP } from "../diagnosis/findings.ts";
+import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
 import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
@@ -30,9 +30,9 @@ export function describeAmbiguity(id: string): string {
 }
 
 /** For a guessed scenario: the other candidates, and the healed state if the dump matches it. */
-export type Guess = NonNullable<Report["guess"]> & Pick<Recognition, "healed">;
+export type ScenarioGuess = NonNullable<Report["guess"]> & Pick<Recognition, "healed">;
 
-export function guessOf({ others = [], healed }: Recognition): Guess {
+export function guessOf({ others = [], healed }: Recognition): ScenarioGuess {
   return { others: others.map(({ id }) => id), ...(healed && { healed }) };
 }
 
@@ -77,7 +77,7 @@ export function isGuessExplained(report: Report): boolean {
       isReproducing(finding) &&
       (isImpossible || finding.bug !== null) &&
       // A correct state of another step could equally come from another run.
-      finding.bug !== WRONG_STEP,
+      finding.bug !== WRONG_STEP_ID,
   );
 }
 

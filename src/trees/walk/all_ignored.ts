@@ -1,5 +1,5 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { FULL_SCOPE, type Scope } from "../selection.ts";
+import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import { Members } from "./members.ts";
 import { ignoreReason } from "./node_hashes.ts";
@@ -7,12 +7,12 @@ import { ignoreReason } from "./node_hashes.ts";
 /** Whether the scope leaves no value of any tree to compare. `top` gives the node that has this scope. */
 export function* areAllIgnored(
   trees: readonly Tree[],
-  scope: Scope,
+  scope: SelectionScope,
   counter: YieldCounter,
   top = (tree: Tree) => tree.root,
 ): Work<boolean> {
   let hasIgnored = false;
-  function* hasCompared(tree: Tree, node: number, at: Scope): Work<boolean> {
+  function* hasCompared(tree: Tree, node: number, at: SelectionScope): Work<boolean> {
     if (ignoreReason(tree, node, at) !== null) {
       hasIgnored = true;
       return false;

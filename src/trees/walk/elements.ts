@@ -1,5 +1,5 @@
 import { binarySearch } from "../../base/search.ts";
-import type { Scope } from "../selection.ts";
+import type { SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { NodeHashes } from "./node_hashes.ts";
@@ -25,7 +25,7 @@ export function elementAt({ parts, from }: ListSlice, i: number): number {
   return parts[from + i] as number;
 }
 
-export function scopeAt(list: ListSlice, i: number, around: Scope): Scope {
+export function scopeAt(list: ListSlice, i: number, around: SelectionScope): SelectionScope {
   const index = list.indexes?.[list.from + i] ?? list.from + i;
   return around.element(list.tree, list.list, index, elementAt(list, i));
 }

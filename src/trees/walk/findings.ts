@@ -6,19 +6,19 @@ import {
   type Difference,
   type DifferenceKind,
   type DifferenceSide,
-  type DiffOptions,
   type FloatSummary,
   type IgnoredDifference,
   mapPaths,
   type OrderDifference,
+  type TreeDiffOptions,
 } from "../difference.ts";
 import { type Path, pathText, wildcardPath } from "../path.ts";
-import type { Rule } from "../selection.ts";
+import type { SelectionRule } from "../selection.ts";
 import { type Distance, maxDistance } from "../tolerance.ts";
-import { NONE, type Span, type Tree } from "../tree.ts";
+import { NO_NODE, type Span, type Tree } from "../tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { Tally } from "./ignored_ends.ts";
-import { pathOf, type TreePosition } from "./tree_position.ts";
+import { buildTreePath, type TreePosition } from "./tree_position.ts";
 
 /** One occurrence of a difference, before grouping. */
 export interface DiffFinding {
@@ -70,10 +70,10 @@ export class FindingCollector {
   private readonly expected: Tree;
   private readonly actual: Tree;
   private readonly bytes: EqualBytes;
-  private readonly options: DiffOptions;
+  private readonly options: TreeDiffOptions;
   private readonly listed: number;
 
-  constructor(expected: Tree, actual: Tree, bytes: EqualBytes, options: DiffOptions) {
+  constructor(expected: Tree, actual: Tree, bytes: EqualBytes, options: TreeDiffOptions) {
     this.expected = expected;
     this.actual = actual;
     this.bytes = bytes;
@@ -97,13 +97,14 @@ export class FindingCollector {
     if (known == null) return;
     known.count++;
     if (what === "missing" || what === "added") {
-      if (place.isElement && known.others.length < this.listed) known.others.push(pathOf(place));
+      if (place.isElement && known.others.length < this.listed)
+        known.others.push(buildTreePath(place));
     } else known.isUniform &&= this.hasSameBytes(known, finding);
   }
 
   /** Adds the diff of two packed files, which begin at `offsets`. */
   include(packedDiff: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
-    const above = pathOf(place);
+    const above = buildTreePath(place);
     const inner = mapPaths(packedDiff, (path) => [...above, ...path]);
     this.total += inner.total;
     this.wrong += inner.wrong;
@@ -127,7 +128,7 @@ export class FindingCollector {
   }
 
   /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
-  ignore(finding: DiffFinding, reason: string, rule: Rule | string | null): void {
+  ignore(finding: DiffFinding, reason: string, rule: SelectionRule | string | null): void {
     this.emit(finding, reason);
     this.countIgnored(finding.place, reason, rule, 1);
   }
@@ -136,31 +137,31 @@ export class FindingCollector {
   addTally({ reason, rule, count, floats, max }: Tally, place: TreePosition): void {
     this.hasSkippedEvents = true;
     this.countIgnored(place, reason, rule, count);
-    if (max !== null) this.addFloats("tolerated", floats, max, () => pathOf(place));
+    if (max !== null) this.addFloats("tolerated", floats, max, () => buildTreePath(place));
   }
 
   private countIgnored(
     place: TreePosition,
     reason: string,
-    rule: Rule | string | null,
+    rule: SelectionRule | string | null,
     count: number,
   ): void {
     const key = rule ?? place.kind;
     let known = this.ignored.get(key);
     if (known === undefined) {
       if (this.ignored.size >= LIMITS.listed_ignored) return;
-      const name = typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(place)));
+      const name = typeof rule === "string" ? rule : (rule?.text ?? pathText(buildTreePath(place)));
       known = { name, reason, count: 0 };
       this.ignored.set(key, known);
     }
     const isNowSeveral = known.count < 2 && known.count + count >= 2;
-    if (isNowSeveral && rule === null) known.name = pathText(wildcardPath(pathOf(place)));
+    if (isNowSeveral && rule === null) known.name = pathText(wildcardPath(buildTreePath(place)));
     known.count += count;
   }
 
   measure(distance: Distance, place: TreePosition, which: "floats" | "tolerated"): void {
     if (!Number.isFinite(distance.absolute)) return;
-    this.addFloats(which, 1, distance, () => pathOf(place));
+    this.addFloats(which, 1, distance, () => buildTreePath(place));
   }
 
   private addFloats(
@@ -176,7 +177,7 @@ export class FindingCollector {
     summary.max = maxDistance(summary.max, distance);
   }
 
-  result(isRestSame: boolean, rules: readonly Rule[]): Diff {
+  result(isRestSame: boolean, rules: readonly SelectionRule[]): Diff {
     const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep, hasOtherPadding } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
@@ -228,7 +229,9 @@ export class FindingCollector {
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const region = finding.region ?? (isStyled ? ("style" as const) : null);
     const about =
-      expectedNode === NONE ? this.actual.about?.(actualNode) : this.expected.about?.(expectedNode);
+      expectedNode === NO_NODE
+        ? this.actual.about?.(actualNode)
+        : this.expected.about?.(expectedNode);
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
@@ -241,7 +244,7 @@ export class FindingCollector {
       otherInterpretation === this.actual.about?.(actualNode).alternativeValue;
     const group = {
       what,
-      path: pathOf(place),
+      path: buildTreePath(place),
       expected,
       actual,
       offsets: this.offsetsOf(finding),
@@ -293,8 +296,8 @@ export class FindingCollector {
   private sidesOf(finding: DiffFinding): readonly [DifferenceSide | null, DifferenceSide | null] {
     const { expectedNode, actualNode, spans } = finding;
     const { expected, actual } = this;
-    if (expectedNode === NONE) return [null, this.sideOf(actual, actualNode)];
-    if (actualNode === NONE) return [this.sideOf(expected, expectedNode), null];
+    if (expectedNode === NO_NODE) return [null, this.sideOf(actual, actualNode)];
+    if (actualNode === NO_NODE) return [this.sideOf(expected, expectedNode), null];
     if (spans !== undefined) {
       const [expectedSpan, actualSpan] = spans;
       const { texts } = excerpts(
@@ -331,8 +334,8 @@ export class FindingCollector {
   }: DiffFinding): Difference["offsets"] {
     if (spans !== undefined) return [spans[0].start, spans[1].start];
     return [
-      Math.floor(expectedNode === NONE ? at : this.expected.start(expectedNode)),
-      Math.floor(actualNode === NONE ? at : this.actual.start(actualNode)),
+      Math.floor(expectedNode === NO_NODE ? at : this.expected.start(expectedNode)),
+      Math.floor(actualNode === NO_NODE ? at : this.actual.start(actualNode)),
     ];
   }
 
@@ -373,9 +376,9 @@ export class FindingCollector {
       partners,
       from,
       key: finding.key ?? null,
-      beside: finding.beside ?? [NONE, NONE],
+      beside: finding.beside ?? [NO_NODE, NO_NODE],
       place,
-      path: () => pathOf(place),
+      path: () => buildTreePath(place),
     });
   }
 }

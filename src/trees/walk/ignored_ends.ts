@@ -1,5 +1,10 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { type Rule, type Scope, type Selection, VALUE_SPELLING } from "../selection.ts";
+import {
+  type Selection,
+  type SelectionRule,
+  type SelectionScope,
+  VALUE_SPELLING,
+} from "../selection.ts";
 import { type Distance, isWithinTolerance, maxDistance } from "../tolerance.ts";
 import type { Tree } from "../tree.ts";
 import { elementAt, type ListSlice, type TwoLists } from "./elements.ts";
@@ -12,7 +17,7 @@ const UNITS_PER_DIFFERENCE = 8;
 export interface Tally {
   readonly reason: string;
   /** A rule, the name of a form, or null for a tolerance. */
-  readonly rule: Rule | string | null;
+  readonly rule: SelectionRule | string | null;
   /** null for whole lines. */
   readonly column: string | null;
   /** The index in the actual list of the row with the furthest float, or else of any of these rows. */
@@ -31,13 +36,18 @@ export class IgnoredEnds {
   private readonly expected: Tree;
   private readonly actual: Tree;
   private readonly selection: Selection;
-  private readonly rowScope: Scope;
+  private readonly rowScope: SelectionScope;
   private readonly values: ValueComparer;
   private readonly tallies: Tally[] = [];
   /** The tallies of the current block, by form or column. */
   private readonly block = new Map<string, Tally>();
 
-  constructor(lists: TwoLists, selection: Selection, rowScope: Scope, values: ValueComparer) {
+  constructor(
+    lists: TwoLists,
+    selection: Selection,
+    rowScope: SelectionScope,
+    values: ValueComparer,
+  ) {
     this.lists = lists;
     this.expected = lists[0].tree;
     this.actual = lists[1].tree;

@@ -1,6 +1,6 @@
 import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { FULL_SCOPE, type Scope } from "../selection.ts";
+import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import { Hash, ignoreReason } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
@@ -44,13 +44,17 @@ export class Members {
     return this.repeats.before[i] as number;
   }
 
-  scope(i: number, around: Scope): Scope {
+  scope(i: number, around: SelectionScope): SelectionScope {
     if (around === FULL_SCOPE) return around;
     return around.member(this.name(i), around.namesRepeats ? this.repeat(i) : 0);
   }
 
   /** A copy of `partners` with -1 for ignored members, whose order doesn't count. */
-  *withoutIgnored(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
+  *withoutIgnored(
+    partners: Int32Array,
+    around: SelectionScope,
+    counter: YieldCounter,
+  ): Work<Int32Array> {
     const counted = partners.slice();
     for (let i = 0; i < counted.length; i++) {
       if (ignoreReason(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)

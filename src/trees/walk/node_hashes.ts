@@ -1,5 +1,5 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { FULL_SCOPE, type Scope } from "../selection.ts";
+import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
 import type { NumberType, Tree, ValueSink } from "../tree.ts";
 
 /** Hashes of nodes of at least this size are cached, because every enclosing list needs them again. */
@@ -72,7 +72,7 @@ interface StackFrame {
   readonly node: number;
   readonly isRecord: boolean;
   readonly parts: ArrayLike<number>;
-  readonly scope: Scope;
+  readonly scope: SelectionScope;
   /** The part that is being hashed, and its name. */
   index: number;
   name: string;
@@ -111,7 +111,7 @@ export class NodeHashes {
    * Starts hashing a node. Returns true if it is time to yield; the caller must then run {@link finish}. Most nodes are small, and a
    * generator for each would be slow.
    */
-  begin(node: number, scope: Scope, isCounted: MemberFilter | null = null): boolean {
+  begin(node: number, scope: SelectionScope, isCounted: MemberFilter | null = null): boolean {
     this.isCounted = isCounted;
     if (this.isLeftOut(node, scope)) this.setHash(1, 1);
     else if (this.enter(node, scope)) return this.run();
@@ -150,7 +150,7 @@ export class NodeHashes {
     return false;
   }
 
-  private isLeftOut(node: number, scope: Scope): boolean {
+  private isLeftOut(node: number, scope: SelectionScope): boolean {
     const { tree } = this;
     const about = tree.about?.(node);
     // A float within the tolerance of zero may be absent.
@@ -159,7 +159,7 @@ export class NodeHashes {
   }
 
   /** Pushes a record or list on the stack and returns true. For a value or a cached node, sets the hash and returns false. */
-  private enter(node: number, nodeScope: Scope): boolean {
+  private enter(node: number, nodeScope: SelectionScope): boolean {
     const { tree, hash } = this;
     const shape = tree.shape(node);
     if (shape === "value") {
@@ -234,7 +234,11 @@ export class NodeHashes {
 }
 
 /** Why a node may differ: "--ignore", "--only", or a reason from its tree. null if any part of it is compared. */
-export function ignoreReason(tree: Tree, node: number, { leftOutBy }: Scope): string | null {
+export function ignoreReason(
+  tree: Tree,
+  node: number,
+  { leftOutBy }: SelectionScope,
+): string | null {
   const about = tree.about?.(node);
   if (about?.mayDiffer !== undefined) return about.mayDiffer;
   if (leftOutBy === null) return null;

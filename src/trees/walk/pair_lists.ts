@@ -1,7 +1,7 @@
 import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { FULL_SCOPE, memberOf, type Scope } from "../selection.ts";
-import { NONE } from "../tree.ts";
+import { FULL_SCOPE, memberOf, type SelectionScope } from "../selection.ts";
+import { NO_NODE } from "../tree.ts";
 import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { Hash, ignoreReason, type MemberFilter } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
@@ -45,7 +45,7 @@ export function* areKeysAbsent(
   const hash = new Hash();
   const keyOf = ({ tree }: ListSlice, element: number) => {
     const part = memberOf(tree, element, key);
-    if (part === NONE || tree.shape(part) !== "value") return null;
+    if (part === NO_NODE || tree.shape(part) !== "value") return null;
     hash.hashValue(tree, part, false);
     return hash.high * 2 ** 20 + (hash.low >>> 12);
   };
@@ -74,14 +74,19 @@ export function* areKeysAbsent(
 /** Pairs the elements of two lists: by key, by content or by index. */
 export class ListPairer {
   private readonly lists: TwoLists;
-  private readonly scope: Scope;
+  private readonly scope: SelectionScope;
   private readonly hasTolerance: boolean;
   private readonly counter: YieldCounter;
   /** The members that are hashed; null for all. */
   private agreeing: ReadonlySet<string> | null = null;
   private byContent: NumberedLists | null = null;
 
-  constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, counter: YieldCounter) {
+  constructor(
+    lists: TwoLists,
+    scope: SelectionScope,
+    hasTolerance: boolean,
+    counter: YieldCounter,
+  ) {
     this.lists = lists;
     this.scope = scope;
     this.hasTolerance = hasTolerance;
@@ -132,7 +137,7 @@ export class ListPairer {
       if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
     }
     const [, actual] = this.lists;
-    return names.filter((name) => memberOf(actual.tree, elementAt(actual, 0), name) !== NONE);
+    return names.filter((name) => memberOf(actual.tree, elementAt(actual, 0), name) !== NO_NODE);
   }
 
   /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */
@@ -143,7 +148,7 @@ export class ListPairer {
     const read = (list: ListSlice, i: number, hash: Hash): boolean => {
       const { tree } = list;
       const part = memberOf(tree, elementAt(list, i), name);
-      if (part === NONE || tree.shape(part) !== "value") return false;
+      if (part === NO_NODE || tree.shape(part) !== "value") return false;
       hash.hashValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
       return !hash.hasFloat;
     };
@@ -173,8 +178,8 @@ export class ListPairer {
       for (let i = 0; i < size; i++) {
         if (this.counter.shouldYieldAfter(4)) yield;
         const part = memberOf(tree, elementAt(list, i), name);
-        const isValue = part !== NONE && tree.shape(part) === "value";
-        if (part === NONE || !(isValue || mayHaveParts)) return null;
+        const isValue = part !== NO_NODE && tree.shape(part) === "value";
+        if (part === NO_NODE || !(isValue || mayHaveParts)) return null;
         const hasTolerance = this.hasTolerance || tree.about?.(part).tolerance !== undefined;
         if (isValue) hash.hashValue(tree, part, hasTolerance);
         else if (list.hashes.begin(part, FULL_SCOPE)) yield* list.hashes.finish();

@@ -1,6 +1,6 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { ANY } from "../path.ts";
-import type { Scope } from "../selection.ts";
+import type { SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { ignoreReason } from "./node_hashes.ts";
@@ -8,7 +8,7 @@ import type { ListPairing } from "./pair_lists.ts";
 import { isIncreasing } from "./pairing.ts";
 
 /** Whether a file may lack a node that the other one has. */
-export function mayBeAbsent(tree: Tree, node: number, scope: Scope): boolean {
+export function mayBeAbsent(tree: Tree, node: number, scope: SelectionScope): boolean {
   const reason = ignoreReason(tree, node, scope);
   if (reason !== "--ignore") return reason !== null;
   const about = tree.about?.(node);
@@ -43,7 +43,7 @@ const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
  */
 export function* pairSelected(
   lists: TwoLists,
-  scope: Scope,
+  scope: SelectionScope,
   tools: PairingTools,
 ): Work<ListPairing> {
   const expected = yield* markOptional(lists[0], scope, tools.counter);
@@ -67,7 +67,11 @@ export function* pairSelected(
   return { ...pairing, isMoved: !isIncreasing(partners), ordered };
 }
 
-function* markOptional(list: ListSlice, scope: Scope, counter: YieldCounter): Work<MarkedList> {
+function* markOptional(
+  list: ListSlice,
+  scope: SelectionScope,
+  counter: YieldCounter,
+): Work<MarkedList> {
   const isOptional = new Uint8Array(list.size);
   for (let i = 0; i < list.size; i++) {
     if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
@@ -109,7 +113,7 @@ function withoutOptional(list: MarkedList) {
 function* findMatchingPairing(
   expected: MarkedList,
   actual: MarkedList,
-  scope: Scope,
+  scope: SelectionScope,
   { agree, counter }: PairingTools,
 ): Work<Int32Array | null> {
   const nextRequired = ({ isOptional, size }: MarkedList, from: number) => {

@@ -1,6 +1,6 @@
 import { byCodePoints } from "../../base/text/code_points.ts";
 import { memberOf } from "../selection.ts";
-import { NONE, type Tree } from "../tree.ts";
+import { NO_NODE, type Tree } from "../tree.ts";
 
 /** Whether key `a` may precede key `b`. */
 type SortRule = (a: string, b: string) => boolean;
@@ -52,8 +52,8 @@ export function looksSorted(
   if (!isRecord && parts.length <= 2) return false;
   const keyOf = (part: number): string => {
     if (isRecord) return tree.name(part);
-    const member = key === null ? NONE : memberOf(tree, part, key);
-    return tree.show(member === NONE ? part : member).replace(/^"|"$/g, "");
+    const member = key === null ? NO_NODE : memberOf(tree, part, key);
+    return tree.show(member === NO_NODE ? part : member).replace(/^"|"$/g, "");
   };
   const mayHaveHeader = !isRecord && moved > 0 && parts.length > MIN_KEYS_FOR_RARE_RULES;
   const from = Math.max(mayHaveHeader ? 1 : 0, moved - MAX_NEIGHBOURS);

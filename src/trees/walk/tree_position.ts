@@ -1,4 +1,4 @@
-import type { Path, Step } from "../path.ts";
+import type { Path, PathStep } from "../path.ts";
 
 /** The number of paired elements in a list, and whether the actual list has others too. */
 export interface ListSize {
@@ -54,7 +54,7 @@ export interface TreePosition {
   readonly key: string | null;
   /** Whether it is an element of a list that is longer than `maxPaired`. */
   readonly isTooLong: boolean;
-  step(): Step;
+  step(): PathStep;
 }
 
 /** The position of a member. `repeat` counts the earlier members of the same name. */
@@ -78,8 +78,8 @@ export function memberPosition(
   };
 }
 
-export function pathOf(place: TreePosition): Path {
-  const steps: Step[] = [];
+export function buildTreePath(place: TreePosition): Path {
+  const steps: PathStep[] = [];
   for (let at = place; at.above !== null; at = at.above) steps.push(at.step());
   return steps.reverse();
 }

@@ -4,14 +4,14 @@ import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
-import { labOf } from "./subject.ts";
+import { loadLabById } from "./subject.ts";
 
 /** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
 export async function recogniseDumpSet(input: {
   readonly lab: string;
   readonly files: readonly InputFile[];
 }): Promise<SetDump[] | null> {
-  const lab = await labOf(input.lab);
+  const lab = await loadLabById(input.lab);
   const listed = offeredScenarios(lab);
   const dumps: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {

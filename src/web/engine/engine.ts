@@ -1,5 +1,5 @@
 import { countDifferences } from "../../base/bytes.ts";
-import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
+import type { CheckStage, Findings } from "../../diagnose/check/check_submission.ts";
 import { expected as expectedDump } from "../../engine/expected.ts";
 import { type Expected, runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
@@ -11,17 +11,17 @@ import { describeRun } from "../../report/runs/scenario_words.ts";
 import type { Report } from "../../report/schema.ts";
 import type {
   BugRunInput,
-  DumpOrHash,
   ExplainResult,
   ProgressCallback,
   RunInput,
+  SubmittedInput,
   VerifyResult,
 } from "./protocol.ts";
-import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
+import { loadLabById, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
 interface VerifyInput extends RunInput {
-  readonly submission: DumpOrHash;
+  readonly submission: SubmittedInput;
   /** The oracle's URL, for commands and links; null on localhost. */
   readonly origin: string | null;
 }
@@ -46,7 +46,7 @@ let lastFindings: Findings | null = null;
 
 async function verifyUntil(
   { subject, submission: { dump, sha256 }, origin }: VerifyInput,
-  until: Stage,
+  until: CheckStage,
 ) {
   const { verifyWithFindings } = await import("../../engine/verify.ts");
   const expected = await expectedOf(subject);
@@ -72,7 +72,7 @@ function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCa
 
 /** The engine's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
 export const HANDLERS = {
-  lab: async ({ lab }: { readonly lab: string }) => labSummary(await labOf(lab)),
+  lab: async ({ lab }: { readonly lab: string }) => labSummary(await loadLabById(lab)),
 
   hash_of_run: lazyHandler(async () => (await import("./run_hash.ts")).hashOfRun),
 
@@ -139,7 +139,7 @@ export const HANDLERS = {
     return isFirst ? run({ bugs: [{ bug, variant: 0 }] }) : wrongDumpOf(scenario.lab, dump, run);
   },
 
-  compare: lazyHandler(async () => (await import("./compare_files.ts")).compareFiles),
+  compare: lazyHandler(async () => (await import("./compare_files.ts")).compareDroppedFiles),
 
   group: lazyHandler(async () => (await import("./group_files.ts")).groupFiles),
 
@@ -214,7 +214,7 @@ export const HANDLERS = {
   },
 
   async suites({ lab: id }: { readonly lab: string }) {
-    const lab = await labOf(id);
+    const lab = await loadLabById(id);
     return Promise.all(lab.suites.map((suite) => suiteSummary(lab, suite)));
   },
 };

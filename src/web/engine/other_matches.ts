@@ -1,7 +1,7 @@
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import { nameOfScenario } from "../../diagnose/effects/other_scenario.ts";
 import type { Finding } from "../../diagnose/findings.ts";
-import { recognise } from "../../diagnose/recognition/recognise.ts";
+import { recogniseDump } from "../../diagnose/recognition/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
@@ -34,7 +34,7 @@ export async function findOtherMatches(
     ({ support }) => support.kind === "shape" && support.shape.kind === "other-parameter",
   );
   if (matches.length > 0 || dump === null || !hasOtherParameters) return matches;
-  const closest = await recognise(dump, REGISTRY);
+  const closest = await recogniseDump(dump, REGISTRY);
   if (closest === null || closest.scenario === null || closest.scenario.id === scenario.listed?.id)
     return [];
   return [listedMatch(closest.lab, closest.scenario, null)];

@@ -1,17 +1,17 @@
 import { fitsParameters } from "../../diagnose/recognition/inferred_parameters.ts";
 import {
   type Recognition,
-  recognise,
+  recogniseDump,
   recogniseHash,
 } from "../../diagnose/recognition/recognise.ts";
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
-import type { DumpOrHash, RecognisedSubject, RunLogFile } from "./protocol.ts";
+import type { RecognisedSubject, RunLogFile, SubmittedInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
-interface RecogniseInput extends DumpOrHash {
+interface RecogniseInput extends SubmittedInput {
   readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
   /** The run shown before, because digests and event logs are often from the same run. */
   readonly likely: Subject | null;
@@ -48,7 +48,7 @@ async function recogniseSubmission({
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
     return recogniseRunLog(runLog.runLog, runLog.of, REGISTRY, before);
   }
-  if (dump !== null) return recognise(dump, REGISTRY);
+  if (dump !== null) return recogniseDump(dump, REGISTRY);
   const correct = await recogniseHash(sha256 ?? "", REGISTRY);
   if (correct !== null) return correct;
   const { recogniseWrongHash } = await import("../../diagnose/check/recognise_wrong_hash.ts");

@@ -7,7 +7,7 @@ import type { ServedPreview } from "../../report/exam/lab_previews.ts";
 import { describeRun } from "../../report/runs/scenario_words.ts";
 import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
 import type { RunHash, RunInput } from "./protocol.ts";
-import { labOf, scenarioOfSubject } from "./subject.ts";
+import { loadLabById, scenarioOfSubject } from "./subject.ts";
 import { labSummary } from "./summaries.ts";
 
 /** The expected hash of a run, and the command that writes its dump. */
@@ -34,12 +34,13 @@ export async function hashOfFlags({
   readonly text: string;
 }): Promise<RunHash> {
   if (typeof lab !== "string") return recordedHash(lab, text);
-  const parse = async (id: string) => parseRunCommand(text, await labSummary(await labOf(id)));
+  const parse = async (id: string) =>
+    parseRunCommand(text, await labSummary(await loadLabById(id)));
   const command = await parse(lab);
   if (command === null) throw new Error(NO_FLAGS);
   const { errors, ...run } = command;
   if (errors.length === 0) {
-    if (run.scenario === null) requireFlags(await labOf(lab), run.parameters);
+    if (run.scenario === null) requireFlags(await loadLabById(lab), run.parameters);
     return hashOfRun({ subject: { lab, ...run } });
   }
   const fitting: string[] = [];

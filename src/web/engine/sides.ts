@@ -10,8 +10,14 @@ import { LayoutFields } from "../../files/formats/kaitai/layout/layout_fields.ts
 import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import { withEqualRanges } from "../../trees/edit_script.ts";
 import { bitFieldsOf } from "../model/bit_fields.ts";
-import { cellOf, columnsByOffset, columnsOf, sliceColumns, wrongBytes } from "../model/columns.ts";
-import { differencesOf } from "../model/differences.ts";
+import {
+  cellOf,
+  columnsByOffset,
+  layOutColumns,
+  sliceColumns,
+  wrongBytes,
+} from "../model/columns.ts";
+import { listMarkedDifferences } from "../model/differences.ts";
 import { fieldsOfDump } from "../model/dump_fields.ts";
 import { cacheValues } from "../model/field_values.ts";
 import { fieldsByLayout, sidesWithoutLayout } from "../model/file_fields.ts";
@@ -67,7 +73,7 @@ export function sidesOfFiles(
     parsedActual,
     fields: fieldsByLayout(divided, read, options),
   };
-  const differing = new Set(differencesOf(sides).map(({ field }) => field));
+  const differing = new Set(listMarkedDifferences(sides).map(({ field }) => field));
   const bits = bitFieldsOf(read, sides, differing);
   return { ...sides, values: { ...cacheValues(source.leaves, sides, differing), bits } };
 }
@@ -96,7 +102,7 @@ function isTooLarge(expected: Uint8Array, actual: Uint8Array | null): boolean {
 
 /** Puts inserted and lost bytes beside gaps. Without changes, bytes are compared by offset. */
 function alignColumns(...[expected, actual, changes]: AlignedDumps) {
-  if (changes !== null) return columnsOf(withEqualRanges(changes, expected.length));
+  if (changes !== null) return layOutColumns(withEqualRanges(changes, expected.length));
   return columnsByOffset(expected.length, (actual ?? expected).length);
 }
 

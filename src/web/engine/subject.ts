@@ -6,14 +6,14 @@ import type { Subject } from "../../report/page_url.ts";
 import type { BugRunInput } from "./protocol.ts";
 
 /** Loads a lab by its id. For an unknown id, throws a Problem that lists the labs. */
-export async function labOf(id: string): Promise<Lab> {
+export async function loadLabById(id: string): Promise<Lab> {
   return findLabIn(REGISTRY, id).load();
 }
 
 /** Throws a Problem if the lab, scenario, parameters or step are invalid. */
 export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   const { scenario, parameters, after } = subject;
-  const lab = await labOf(subject.lab);
+  const lab = await loadLabById(subject.lab);
   return resolveScenario(lab, { scenario, parameters: Object.entries(parameters), after });
 }
 

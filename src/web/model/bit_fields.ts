@@ -2,7 +2,7 @@ import { leafAtBit } from "../../files/formats/kaitai/layout/field_kinds.ts";
 import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
-import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
+import { type BitField, fieldAt, fieldEnd } from "./dump_fields.ts";
 
 /** A dump may have millions of bit fields. This limit on decoded ones applies separately to equal and to differing bytes. */
 const MAX_BIT_FIELDS = 50_000;
@@ -27,7 +27,7 @@ export function bitFieldsOf(
     const actualBytes =
       actual === null || side === "same"
         ? null
-        : actualBytesBeside(columns, actual, bit >>> 3, endOf(fields, field));
+        : actualBytesBeside(columns, actual, bit >>> 3, fieldEnd(fields, field));
     const other = actualBytes && leafAtBit(leaf, bit & 7).shown?.(actualBytes);
     if (isUnused && (other ?? expected) === expected) continue;
     const all = bitsByField.get(field) ?? [];

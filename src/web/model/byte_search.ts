@@ -2,7 +2,7 @@ import { bytesOfHex } from "../../base/hex.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { decodeValue, isNumberType, isTextType } from "../../dumps/layout/value.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { cellOf, cellsOf, runAt, spanOf } from "./columns.ts";
+import { cellOf, coveredOffsets, runAt, sliceCells } from "./columns.ts";
 import { cellsOfField } from "./differences.ts";
 import { fieldAt, fieldCount, leafOf } from "./dump_fields.ts";
 import { bytesOf } from "./field_values.ts";
@@ -87,7 +87,7 @@ function findBytes(
 ): Hit | null {
   const bytes = sides[side];
   if (bytes === null) return null;
-  const [first, end] = spanOf(sides.columns, side);
+  const [first, end] = coveredOffsets(sides.columns, side);
   let at = offsetNear(sides, side, cell);
   for (let left = end - first; left > 0; left--) {
     at += direction;
@@ -128,7 +128,7 @@ function findValue(
       const value = String(decodeValue(leaf, bytes, size));
       if (isTextType(leaf.type) ? !value.includes(wanted) : value !== wanted) continue;
       const { from, until } = cellsOfField(sides, field);
-      const offset = cellsOf(columns, from, until).find((offsets) => offsets[side] !== null)?.[
+      const offset = sliceCells(columns, from, until).find((offsets) => offsets[side] !== null)?.[
         side
       ];
       if (offset != null) return { cell: from, side, offset };

@@ -37,18 +37,18 @@ export function columnsByOffset(expectedSize: number, actualSize: number): Colum
     expected_size,
     actual_size,
   });
-  return columnsOf([
+  return layOutColumns([
     segment(0, common, common),
     segment(common, expectedSize - common, actualSize - common),
   ]);
 }
 
 /** Lays out the segments of an edit script. Adjacent segments that have equal sizes on both sides merge into one run. */
-export function columnsOf(segments: readonly Segment[]): Columns {
+export function layOutColumns(segments: readonly Segment[]): Columns {
   const runs: ColumnRun[] = [];
   let cell = 0;
   for (const segment of segments) {
-    const size = sizeOf(segment);
+    const size = segmentSize(segment);
     if (size === 0) continue;
     const last = runs.at(-1);
     if (last !== undefined && isPaired(last) && isPaired(segment)) {
@@ -76,18 +76,18 @@ function lastRun(runs: readonly ColumnRun[], isBefore: (run: ColumnRun) => boole
   return lastWhere(runs.length, (i) => isBefore(runs[i] as ColumnRun));
 }
 
-export function sizeOf({ expected_size, actual_size }: Segment): number {
+export function segmentSize({ expected_size, actual_size }: Segment): number {
   return Math.max(expected_size, actual_size);
 }
 
 /** The cells from `from` up to, but not including, `until`; fewer at the end. */
-export function cellsOf(columns: Columns, from: number, until: number): Cell[] {
+export function sliceCells(columns: Columns, from: number, until: number): Cell[] {
   const cells: Cell[] = [];
   const end = Math.min(until, columns.size);
   let number = runAt(columns, from);
   for (let cell = from; cell < end; cell++) {
     let run = columns.runs[number] as ColumnRun;
-    if (cell >= run.cell + sizeOf(run)) run = columns.runs[++number] as ColumnRun;
+    if (cell >= run.cell + segmentSize(run)) run = columns.runs[++number] as ColumnRun;
     const at = cell - run.cell;
     cells.push({
       expected: at < run.expected_size ? run.expected_offset + at : null,
@@ -115,7 +115,7 @@ export function actualBytesBeside(
     cellOf(columns, "expected", from) ?? 0,
     cellOf(columns, "expected", until - 1) ?? -1,
   ];
-  const cells = until > from ? cellsOf(columns, first, last + 1) : [];
+  const cells = until > from ? sliceCells(columns, first, last + 1) : [];
   return Uint8Array.from(cells.flatMap((cell) => actual[cell.actual ?? -1] ?? []));
 }
 
@@ -136,7 +136,7 @@ export function wrongBytes(
 }
 
 /** The offsets of a dump that the columns cover. */
-export function spanOf({ runs }: Columns, side: keyof Cell): [from: number, until: number] {
+export function coveredOffsets({ runs }: Columns, side: keyof Cell): [from: number, until: number] {
   const [first, last] = [runs[0], runs.at(-1)];
   if (first === undefined || last === undefined) return [0, 0];
   return [first[`${side}_offset`], last[`${side}_offset`] + last[`${side}_size`]];
@@ -155,5 +155,5 @@ export function sliceColumns({ runs }: Columns, from: number, until: number): Co
       };
     },
   );
-  return columnsOf(segments);
+  return layOutColumns(segments);
 }

@@ -1,7 +1,7 @@
 import { PAIRED, UNNAMED } from "../../dumps/align/field_partners.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { actualBytesBeside, cellOf, cellsOf, wrongBytes } from "./columns.ts";
-import { endOf, fieldAt, fieldCount, sizeOfField, startOf } from "./dump_fields.ts";
+import { actualBytesBeside, cellOf, sliceCells, wrongBytes } from "./columns.ts";
+import { fieldAt, fieldCount, fieldEnd, sizeOfField, startOf } from "./dump_fields.ts";
 
 /** A difference: a field, or extra bytes that belong to no field of the expected dump. */
 export interface MarkedDifference {
@@ -22,7 +22,7 @@ export interface MarkedDifference {
 export function cellsOfField({ columns, fields, parsedActual }: Sides, field: number) {
   const ends = (side: "expected" | "actual", of = fields, at = -1) => {
     if (at < 0 || sizeOfField(of, at) === 0) return [];
-    return [startOf(of, at), endOf(of, at) - 1].map((byte) => cellOf(columns, side, byte) ?? 0);
+    return [startOf(of, at), fieldEnd(of, at) - 1].map((byte) => cellOf(columns, side, byte) ?? 0);
   };
   const all = ends("expected", fields, field).concat(
     ends("actual", parsedActual?.fields, parsedActual?.partners[field]),
@@ -31,20 +31,20 @@ export function cellsOfField({ columns, fields, parsedActual }: Sides, field: nu
 }
 
 /** All differences in order: one for each wrong, missing or added field, and one for each range of other extra bytes. */
-export function differencesOf(sides: Sides): MarkedDifference[] {
+export function listMarkedDifferences(sides: Sides): MarkedDifference[] {
   const { columns, fields, expected, actual, parsedActual } = sides;
   if (actual === null) return [];
   const isWrong = wrongBytes(columns, expected, actual);
   const differences = findExtraBytes(sides);
   for (let field = 0; field < fieldCount(fields); field++) {
-    const [start, end] = [startOf(fields, field), endOf(fields, field)];
+    const [start, end] = [startOf(fields, field), fieldEnd(fields, field)];
     const partner = parsedActual?.partners[field] ?? -1;
     let isSame =
       !parsedActual || partner < 0 || sizeOfField(parsedActual.fields, partner) === end - start;
     for (let at = start; isSame && at < end; at++) isSame = !isWrong(at);
     if (isSame || fields.ignored.has(field)) continue;
     const { from, until } = cellsOfField(sides, field);
-    const isGap = partner < 0 && cellsOf(columns, from, from + 1)[0]?.actual === null;
+    const isGap = partner < 0 && sliceCells(columns, from, from + 1)[0]?.actual === null;
     const is_missing = isGap && actualBytesBeside(columns, actual, start, end).length === 0;
     differences.push({ from, until, field, near: field, is_missing });
   }
@@ -60,7 +60,7 @@ function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDiffere
     for (let from = cell, until = from; from < end; from = until) {
       const field = (parsedActual && fieldAt(parsedActual.fields, from + shift)) ?? -1;
       const depth = parsedActual?.depths[field] ?? UNNAMED;
-      until = parsedActual ? Math.min(end, endOf(parsedActual.fields, field) - shift) : end;
+      until = parsedActual ? Math.min(end, fieldEnd(parsedActual.fields, field) - shift) : end;
       if (depth === PAIRED || parsedActual?.fields.ignored.has(field)) continue;
       const [extra, last] = [
         { from, until, field: null, near, is_missing: false },
@@ -83,7 +83,7 @@ export function firstWrongCell(
   { from, until }: MarkedDifference,
 ): number {
   for (let start = from; start < until; start += CELLS_PER_CHUNK) {
-    const index = cellsOf(columns, start, Math.min(until, start + CELLS_PER_CHUNK)).findIndex(
+    const index = sliceCells(columns, start, Math.min(until, start + CELLS_PER_CHUNK)).findIndex(
       (cell) => expected[cell.expected ?? -1] !== actual?.[cell.actual ?? -1],
     );
     if (index >= 0) return start + index;

@@ -214,7 +214,7 @@ export function describeLog({ entries, dropped, last }: DrawnLog, word?: string)
 }
 
 /** Where a log ends and how far it is committed: `37, term 1` and `24 committed`. Empty for an empty log. */
-export function describeEnd(
+export function describeLogEnd(
   { last, committed }: DrawnLog,
   word?: string,
   done = "committed",

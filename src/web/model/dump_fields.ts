@@ -82,12 +82,12 @@ export function startOf({ starts }: Fields, field: number): number {
   return starts[field] as number;
 }
 
-export function endOf({ starts }: Fields, field: number): number {
+export function fieldEnd({ starts }: Fields, field: number): number {
   return starts[field + 1] as number;
 }
 
 export function sizeOfField(fields: Fields, field: number): number {
-  return endOf(fields, field) - startOf(fields, field);
+  return fieldEnd(fields, field) - startOf(fields, field);
 }
 
 export function leafOf({ leaves, leaf_indexes }: Fields, field: number): CloneableLeaf {
@@ -100,7 +100,7 @@ export function indexOf({ indexes, depth }: Fields, field: number, at: number): 
 }
 
 /** The path of a field, such as `nodes[2].history[4].zxid.counter`. */
-export function pathOf(fields: Fields, field: number): string {
+export function formatFieldPath(fields: Fields, field: number): string {
   let at = 0;
   const { kind, is_part, repeats } = leafOf(fields, field);
   if (isUnnamed(kind)) return unnamedPath(startOf(fields, field));
@@ -113,7 +113,7 @@ export function pathOf(fields: Fields, field: number): string {
 
 /** A path that names elements by their keys, as reports do: `units[id=7].hp`. */
 export function keyedPathOf(fields: Fields, field: number): string {
-  const path = pathOf(fields, field);
+  const path = formatFieldPath(fields, field);
   const keyAt = (end: number) => fields.keys?.get(path.slice(0, end));
   return path.replace(/\[(\d+)\]/g, (all, index, at) => `[${keyAt(at + all.length) ?? index}]`);
 }

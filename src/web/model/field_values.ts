@@ -9,10 +9,10 @@ import { shownValue } from "../../report/words/shown_value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import type { MarkedDifference } from "./differences.ts";
-import { endOf, fieldCount, keyedPathOf, leafOf, sizeOfField, startOf } from "./dump_fields.ts";
+import { fieldCount, fieldEnd, keyedPathOf, leafOf, sizeOfField, startOf } from "./dump_fields.ts";
 
 /** How many bytes are shown of a value that is neither text nor a number. */
-export const SHOWN_BYTES = 32;
+export const MAX_VALUE_BYTES = 32;
 
 /** Collects the display texts that differ from the plain decoded values. `leaves` must still have their formatting functions. */
 export function cacheValues(
@@ -42,7 +42,7 @@ function reportedBits({ values }: Sides, field: number) {
   return wrong.length > 0 ? wrong : all;
 }
 
-/** The path of a field. If it holds several bit fields, names the ones that {@link describeValue} shows. */
+/** The path of a field. If it holds several bit fields, names the ones that {@link describeFieldValue} shows. */
 export function describePath(sides: Sides, field: number): string {
   const path = keyedPathOf(sides.fields, field);
   const names = reportedBits(sides, field).map(({ name }) => name);
@@ -62,7 +62,7 @@ export function bytesOf(sides: Sides, side: Side, field: number): Uint8Array {
   const { expected, actual, fields, columns } = sides;
   const [start, end, actualField] = [
     startOf(fields, field),
-    endOf(fields, field),
+    fieldEnd(fields, field),
     actualFieldOf(sides, field),
   ];
   if (side === "expected") return expected.subarray(start, end);
@@ -79,12 +79,12 @@ export function describeActualPath(sides: Sides, field: number): string {
 }
 
 /** The value of a field for people to read. */
-export function describeValue(sides: Sides, side: Side, field: number): string {
+export function describeFieldValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
   const bits = reportedBits(sides, field);
   if (bits.length > 0) return bits.map((bitField) => bitField[side]).join(", ");
   const actualField = side === "actual" ? actualFieldOf(sides, field) : null;
-  if (actualField !== null) return describeValue(...actualField);
+  if (actualField !== null) return describeFieldValue(...actualField);
   const [leaf, expectedBytes] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
   const size = expectedBytes.length;
   if (bytes.length > 0 && bytes.length < size) {
@@ -93,8 +93,8 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
     return whole === null ? part : `${decodeValue(leaf, whole, size)} (${part})`;
   }
   const cached = values?.[areEqual(bytes, expectedBytes) ? "expected" : side].get(field);
-  if (leaf.type === "hex" && bytes.length > SHOWN_BYTES) {
-    return `${hex(bytes.subarray(0, SHOWN_BYTES))}… (${bytes.length} bytes)`;
+  if (leaf.type === "hex" && bytes.length > MAX_VALUE_BYTES) {
+    return `${hex(bytes.subarray(0, MAX_VALUE_BYTES))}… (${bytes.length} bytes)`;
   }
   // The magic number at the start of a dump is usually a word.
   const text = leaf.type === "hex" && !isUnnamed(leaf.kind) ? String.fromCharCode(...bytes) : "";
@@ -113,12 +113,12 @@ function zeroExtend(type: string, bytes: Uint8Array, size: number): Uint8Array |
 }
 
 /** A difference as a row of a table. */
-export function describeDifference(
+export function buildDifferenceRow(
   { field, near, from, until, is_missing, added }: MarkedDifference,
   sides: Sides,
 ): { readonly field: string; readonly expected: string; readonly actual: string } {
   if (added && sides.parsedActual) {
-    const actual = describeValue(sides.parsedActual, "expected", added.field);
+    const actual = describeFieldValue(sides.parsedActual, "expected", added.field);
     return {
       field: describePath(sides.parsedActual, added.field),
       expected: "(no such value)",
@@ -129,7 +129,10 @@ export function describeDifference(
     const place = near < 0 ? "at the start" : `near ${describePath(sides, near)}`;
     return { field: place, expected: "", actual: `${plural(until - from, "byte")} too many` };
   }
-  const [path, expected] = [describePath(sides, field), describeValue(sides, "expected", field)];
-  const actual = describeValue(sides, "actual", field) + describeActualPath(sides, field);
+  const [path, expected] = [
+    describePath(sides, field),
+    describeFieldValue(sides, "expected", field),
+  ];
+  const actual = describeFieldValue(sides, "actual", field) + describeActualPath(sides, field);
   return { field: path, expected, actual: is_missing ? "missing" : actual };
 }

@@ -4,8 +4,8 @@ import type { Leaf } from "../../dumps/layout/walk.ts";
 import { keyInPath } from "../../files/diff/layout/field_paths.ts";
 import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { type Columns, spanOf, wrongBytes } from "./columns.ts";
-import { type CloneableLeaf, type Fields, fieldsOfDump, pathOf } from "./dump_fields.ts";
+import { type Columns, coveredOffsets, wrongBytes } from "./columns.ts";
+import { type CloneableLeaf, type Fields, fieldsOfDump, formatFieldPath } from "./dump_fields.ts";
 
 /** Leaves out the functions, which can't be sent between threads. */
 function toCloneableLeaf({ whole, ...leaf }: Leaf): CloneableLeaf {
@@ -29,7 +29,7 @@ export function fieldsByLayout(
   const ignored = new Set<number>();
   for (const [field, index] of options.ignored.size > 0 ? fields.leaf_indexes.entries() : []) {
     const isIgnored = index > 0 && ignoredLeaves.has(source.leaves[index]?.whole?.index ?? index);
-    if (isIgnored || options.ignored.has(pathOf(fields, field))) ignored.add(field);
+    if (isIgnored || options.ignored.has(formatFieldPath(fields, field))) ignored.add(field);
   }
   const keys = options.hasKeys ? keysOf(read) : undefined;
   return { ...fields, leaves: fields.leaves.map(toCloneableLeaf), ignored, keys };
@@ -55,7 +55,7 @@ export function sidesWithoutLayout(
   columns: Columns,
 ): Sides {
   const isWrong = wrongBytes(columns, expected, actual);
-  const [from, until] = spanOf(columns, "expected");
+  const [from, until] = coveredOffsets(columns, "expected");
   const starts: number[] = [];
   for (let at = from, end = from; at < until; at++) {
     if (at < end && isWrong(at) === isWrong(at - 1)) continue;

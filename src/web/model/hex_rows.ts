@@ -50,7 +50,7 @@ export function rowsAround(
   return { ranges, lines: line };
 }
 
-export function lineAt({ ranges }: HexRows, line: number): Line {
+export function hexLineAt({ ranges }: HexRows, line: number): Line {
   const range = findLastRange(ranges, (candidate) => candidate.line <= line);
   return range.is_hidden ? { hidden: range.rows } : { row: range.row + line - range.line };
 }

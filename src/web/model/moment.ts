@@ -1,4 +1,4 @@
-import type { Span, Timeline } from "./timeline.ts";
+import type { StepSpan, Timeline } from "./timeline.ts";
 
 /** The selected step of a run, and the index of the selected event within that step. */
 export interface Moment {
@@ -13,12 +13,12 @@ export function momentOf(steps: number, step: number, event: number | null): Mom
 }
 
 /** The step that a click on a span selects. Skips the idle steps before `first`, the run's first active step. */
-export function openingStep({ from, until }: Span, first: number): number {
+export function openingStep({ from, until }: StepSpan, first: number): number {
   return from < first && first < until ? first : from;
 }
 
 /** The span to highlight at `tick`: the clicked span if it opens there, else the last span that contains `tick`. */
-export function highlightedSpan<T extends Span>(
+export function highlightedSpan<T extends StepSpan>(
   spans: T[],
   tick: number,
   first: number,

@@ -1,5 +1,5 @@
 import { Problem } from "../../base/errors.ts";
-import { expandScenario, type FormatName, type LabNames } from "../../labs/expand_scenario.ts";
+import { expandScenario, type LabNames, type NameFormatter } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { Subject } from "../../report/page_url.ts";
 import type { LabSummary } from "../engine/protocol.ts";
@@ -23,7 +23,7 @@ type Run = Pick<Subject, "scenario" | "parameters">;
 export function expandRun(
   lab: SummaryNames,
   { scenario, parameters }: Run,
-  formatName?: FormatName,
+  formatName?: NameFormatter,
 ): Run & { readonly errors: readonly string[] } {
   if (scenario === null) return { scenario, parameters, errors: [] };
   const scenarios = [...lab.scenarios, ...lab.unlisted];

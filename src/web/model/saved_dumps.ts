@@ -1,11 +1,11 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { SavedDumps } from "../../report/formats/html.ts";
 import type { InputFile, Sides } from "../engine/protocol.ts";
-import { cellsOf } from "./columns.ts";
-import { differencesOf, type MarkedDifference } from "./differences.ts";
+import { sliceCells } from "./columns.ts";
+import { listMarkedDifferences, type MarkedDifference } from "./differences.ts";
 import { hasNames } from "./dump_fields.ts";
-import { describeDifference } from "./field_values.ts";
-import { lineAt, rowsAround } from "./hex_rows.ts";
+import { buildDifferenceRow } from "./field_values.ts";
+import { hexLineAt, rowsAround } from "./hex_rows.ts";
 
 const BYTES_PER_ROW = 8;
 /** Applies to both bytes and fields. Nobody reads more, and the report also embeds the files. */
@@ -20,11 +20,11 @@ export function savedDumps(
   const small = files.filter(({ bytes }) => bytes.length <= LIMITS.shown_dump_bytes);
   const common = { notes, files: small };
   if (sides?.actual == null) return { ...common, fields: [], more_fields: 0, rows: [] };
-  const places = differencesOf(sides);
+  const places = listMarkedDifferences(sides);
   const shown = hasNames(sides.fields) ? places.slice(0, MAX_ROWS) : [];
   return {
     ...common,
-    fields: shown.map((place) => describeDifference(place, sides)),
+    fields: shown.map((place) => buildDifferenceRow(place, sides)),
     more_fields: places.length - shown.length,
     rows: rowsOf(places, sides),
   };
@@ -33,8 +33,8 @@ export function savedDumps(
 function rowsOf(places: readonly MarkedDifference[], { columns }: Sides): SavedDumps["rows"] {
   const rows = rowsAround(places, Math.ceil(columns.size / BYTES_PER_ROW), BYTES_PER_ROW);
   return Array.from({ length: Math.min(rows.lines, MAX_ROWS) }, (_, i) => {
-    const line = lineAt(rows, i);
+    const line = hexLineAt(rows, i);
     if ("hidden" in line) return { equal_bytes: line.hidden * BYTES_PER_ROW };
-    return { cells: cellsOf(columns, line.row * BYTES_PER_ROW, (line.row + 1) * BYTES_PER_ROW) };
+    return { cells: sliceCells(columns, line.row * BYTES_PER_ROW, (line.row + 1) * BYTES_PER_ROW) };
   });
 }

@@ -1,5 +1,5 @@
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
-import { ruleOf } from "../../diagnose/rules/rule_table.ts";
+import { findRule } from "../../diagnose/rules/rule_table.ts";
 import type { RuleId } from "../../labs/parts/rule_id.ts";
 import {
   oneLine,
@@ -23,7 +23,7 @@ const MAX_LINES = 12;
 
 /** The last rule of a path, with the path's steps marked. */
 export function shownRule(path: RulePath): ShownRule | null {
-  const rule = ruleOf(lastRuleOf(path));
+  const rule = findRule(lastRuleOf(path));
   if (rule === undefined) return null;
   const steps = shownSteps(path, MAX_LINES);
   const paragraphs = steps.map(({ id, text }) => ({

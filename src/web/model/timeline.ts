@@ -12,7 +12,7 @@ export interface Track {
 }
 
 /** A range of steps; `until` is exclusive. */
-export interface Span {
+export interface StepSpan {
   readonly from: number;
   readonly until: number;
 }

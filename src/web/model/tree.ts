@@ -1,5 +1,12 @@
 import type { MarkedDifference } from "./differences.ts";
-import { type BitField, type Fields, fieldCount, indexOf, leafOf, pathOf } from "./dump_fields.ts";
+import {
+  type BitField,
+  type Fields,
+  fieldCount,
+  formatFieldPath,
+  indexOf,
+  leafOf,
+} from "./dump_fields.ts";
 import { lastWhere } from "./last_where.ts";
 
 /** An element of a list with its fields: `nodes[2]`, `nodes[2].history[4]`. */
@@ -34,7 +41,7 @@ export function groupsOf(fields: Fields, differences: readonly MarkedDifference[
       if (current?.kind === kind && current.index === index) continue;
       open.length = depth;
       const parent = open[depth - 1]?.group ?? root;
-      const steps = fields.keys && pathOf(fields, field).split("]", depth + 1);
+      const steps = fields.keys && formatFieldPath(fields, field).split("]", depth + 1);
       const key = fields.keys?.get(`${steps?.join("]")}]`);
       const group = newGroup(`${kind.replace(/^\./, "")}[${key ?? index}]`, field);
       parent.children.push(group);
@@ -69,7 +76,7 @@ export type TreeRow = {
  * The visible rows if the groups in `open` are expanded. Levels count from 1. Each of the sorted `extras` gets a row after the field
  * that precedes or contains it. An added element goes after the preceding element.
  */
-export function rowsOf(
+export function listVisibleRows(
   root: FieldGroup,
   open: ReadonlySet<FieldGroup>,
   isShown: (field: number) => boolean,
@@ -118,5 +125,5 @@ export function groupsAround({ children }: FieldGroup, field: number): FieldGrou
 
 /** The name of a field inside its group: `zxid.counter`, `scores[4]`. */
 export function nameInGroup(fields: Fields, field: number): string {
-  return pathOf(fields, field).replace(/^.*\]\./, "");
+  return formatFieldPath(fields, field).replace(/^.*\]\./, "");
 }

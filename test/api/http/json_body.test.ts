@@ -1,7 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseJson } from "../../../src/api/http/json_body.ts";
-import { anything, type BodyShape, integer, membersOf } from "../../../src/api/http/json_shape.ts";
+import {
+  anything,
+  type BodyShape,
+  integer,
+  objectShape,
+} from "../../../src/api/http/json_shape.ts";
 import { Problem, type ProblemItem } from "../../../src/base/errors.ts";
 
 function refusals(text: string, shape: BodyShape<unknown> = anything): readonly ProblemItem[] {
@@ -71,7 +76,7 @@ test.each([
   const nested = (levels: number): string => `${opening.repeat(levels)}0${closing.repeat(levels)}`;
   expect(refusals(nested(16))).toEqual([]);
   for (const levels of [17, 5_000]) {
-    expect(refusals(nested(levels), membersOf({}))[0]?.detail).toContain(
+    expect(refusals(nested(levels), objectShape({}))[0]?.detail).toContain(
       "is more than 16 levels deep; expected something else",
     );
   }
@@ -110,7 +115,7 @@ test("reads any JSON like JSON.parse, and rejects it with a duplicate member", a
 });
 
 test("doesn't repeat an integer that JSON.parse has rounded", () => {
-  const shape = membersOf({ seed: integer() });
+  const shape = objectShape({ seed: integer() });
   expect(refusals('{"seed":9007199254740993}', shape)).toEqual([
     { pointer: "/seed", detail: "seed is an integer beyond 2^53 - 1; expected something else" },
   ]);

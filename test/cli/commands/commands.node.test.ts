@@ -9,7 +9,7 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 import { type Exam, examSchema } from "../../../src/report/exam/exam.ts";
-import { FORMATS } from "../../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { RECOGNISED_SCENARIO } from "../../../src/report/sentence.ts";
 import { testRows } from "../../support/deep.ts";
 import {
@@ -313,7 +313,10 @@ describe("a report made without a server", () => {
 
   test("names no server in any format", async () => {
     const cwd = temporaryFolder();
-    const files = Object.keys(FORMATS).map((format) => ({ format, path: join(cwd, format) }));
+    const files = Object.keys(REPORT_FORMATS).map((format) => ({
+      format,
+      path: join(cwd, format),
+    }));
     const outputs = files.map(({ format, path }) => `--format ${format} --output ${path}`);
     await exam(HALF_WRONG, `--scenario B ${outputs.join(" ")}`);
     for (const { path } of files) {
@@ -669,7 +672,7 @@ describe("formats", () => {
   const masked = (text: string): string => text.replace(/"seconds": [\d.]+|time="[\d.]+"/g, "TIME");
 
   test("are all tested here", () => {
-    expect(Object.keys(STARTS)).toEqual(Object.keys(FORMATS));
+    expect(Object.keys(STARTS)).toEqual(Object.keys(REPORT_FORMATS));
   });
 
   test("go to standard output one at a time, or all to files from one run", async () => {

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { explain } from "../../../src/diagnose/explain/explain.ts";
+import { explainRunOutputs } from "../../../src/diagnose/explain/explain.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
@@ -277,7 +277,7 @@ describe("assay explain", () => {
 
     test("sends everything it saw, and prints the answer", async () => {
       const lab = findLab("kv");
-      const found = await explain(lab, []);
+      const found = await explainRunOutputs(lab, []);
       const answer = explainResponse({ ...found, next: null }, await computeVersions(lab), null);
       const { code, stdout } = await ask({ ...answer, more: "than this version knows" });
       expect(asked.at(-1)).toEqual(["POST", "/v1/labs/kv/explain", { observations: [] }]);

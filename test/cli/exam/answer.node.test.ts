@@ -6,7 +6,7 @@ import { PORTS } from "../../../scripts/exam/ports.ts";
 import { asKind } from "../../../scripts/exam/program_kinds.ts";
 import { deployedSettings } from "../../../scripts/support/deployment.ts";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -14,7 +14,7 @@ import { linesAt, routesOf } from "./routes.ts";
 
 /** Real programs on each route. test/report/answer/ holds the laws for drawn ones. */
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 let splitBrain: string;
 beforeAll(async () => {
   const go = PORTS.find(({ name }) => name === "go");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
 import { BEYOND_COURSE } from "../../../src/report/course/course_words.ts";
 import { examSchema } from "../../../src/report/exam/exam.ts";
-import { FORMATS } from "../../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
 import { testRows } from "../../support/deep.ts";
@@ -26,7 +26,7 @@ const LARGER = ["--suite", "thorough", "--skip", "T*"];
 test("a rule of the course is no bug in any format, and gets one line after the answer", async () => {
   const exam = await examWith("no-noop", ...LARGER);
   expect(exam.conclusion).toMatchObject({ beyond_course: true, has_published_hashes: true });
-  const [count, answer, ...rest] = FORMATS.text.render(exam).split("\n");
+  const [count, answer, ...rest] = REPORT_FORMATS.text.render(exam).split("\n");
   expect(count).toMatch(/ failed: .*; the published hashes match$/);
   expect(answer).toMatch(/^cause .*\(no-noop\)$/);
   expect(rest.filter((line) => /course/.test(line))).toEqual([
@@ -34,7 +34,7 @@ test("a rule of the course is no bug in any format, and gets one line after the 
   ]);
 
   const programs = ["a", "b"].map((name) => ({ name, exam }));
-  const { json: _one, ...ofOne } = FORMATS;
+  const { json: _one, ...ofOne } = REPORT_FORMATS;
   const { json: _several, ...ofSeveral } = PROGRAMS_FORMATS;
   const logs = [
     ...[HTML, ...Object.values(ofOne)].map(({ render }) => render(exam)),
@@ -49,7 +49,7 @@ test("a rule of the course is no bug in any format, and gets one line after the 
 testRows(0, ["vote-ignores-log", "payload-two-digits"])("%s stays a bug", async (bug: string) => {
   const exam = await examWith(bug, "--suite", "thorough");
   expect(chooseAnswer(exam).lead.mayFollowCourse).toBe(false);
-  expect(FORMATS.text.render(exam)).toMatch(/^fix /m);
+  expect(REPORT_FORMATS.text.render(exam)).toMatch(/^fix /m);
 });
 
 testRows(1, [["bisect", "--scenario", "B35"], ["random", "--count", "30"], ["explain"]])(
@@ -63,6 +63,6 @@ testRows(1, [["bisect", "--scenario", "B35"], ["random", "--count", "30"], ["exp
 );
 
 test("a pass of the published suite names both ways on", async () => {
-  const log = FORMATS.text.render(await examWith("none"));
+  const log = REPORT_FORMATS.text.render(await examWith("none"));
   expect(log).toMatch(/^next .* --suite auto --cross\n .* --suite auto$/m);
 });

@@ -3,7 +3,7 @@ import { buildBroken } from "../../../scripts/exam/broken_ports.ts";
 import { PORTS } from "../../../scripts/exam/ports.ts";
 import { asKind } from "../../../scripts/exam/program_kinds.ts";
 import { deployedSettings } from "../../../scripts/support/deployment.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { testRows } from "../../support/deep.ts";
 import { script, temporaryFolder } from "../support.ts";
@@ -44,7 +44,7 @@ function programIn(name: keyof typeof EDITS): Promise<string> {
   return built.get(name);
 }
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle(deployedSettings());
 });

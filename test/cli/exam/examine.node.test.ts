@@ -3,7 +3,11 @@ import { WorkLimitError } from "../../../src/base/errors.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { FULL_EFFORT } from "../../../src/cli/effort.ts";
 import { examineAll, planProgram } from "../../../src/cli/exam/examine.ts";
-import { commandOf, examine, examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
+import {
+  examine,
+  examinerOf,
+  formatScenarioCommand,
+} from "../../../src/cli/exam/examine_scenario.ts";
 import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { shrink } from "../../../src/cli/exam/shrink.ts";
 import { inParallel } from "../../../src/cli/in_parallel.ts";
@@ -194,7 +198,7 @@ test.each([
 });
 
 test("a case's command is the program's command followed by the scenario's flags", () => {
-  expect(commandOf("./zabctl -v", published("D"))).toBe(
+  expect(formatScenarioCommand("./zabctl -v", published("D"))).toBe(
     "./zabctl -v --seed 1 --nodes 1 --rounds 200 --proposals 5",
   );
 });

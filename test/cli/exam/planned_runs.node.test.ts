@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { build, PORTS, programOf } from "../../../scripts/exam/ports.ts";
 import { asKind } from "../../../scripts/exam/program_kinds.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { BRIEF } from "../efforts.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
@@ -14,7 +14,7 @@ const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");
 const PLAIN = asKind(zab, FULL, "hash");
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   expect(await build(go)).toBeNull();
   oracle = await startOracle();

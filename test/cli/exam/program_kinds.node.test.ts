@@ -4,7 +4,7 @@ import { PORTS } from "../../../scripts/exam/ports.ts";
 import { asKind, PROGRAM_KINDS } from "../../../scripts/exam/program_kinds.ts";
 import { deployedSettings } from "../../../scripts/support/deployment.ts";
 import { splitWords } from "../../../src/base/text/split_words.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { BRIEF } from "../efforts.ts";
 import { BIN_COMMAND, mutantProgram, run, runCli, script, temporaryFolder } from "../support.ts";
@@ -20,7 +20,7 @@ const EDIT = {
 };
 
 const cwd = temporaryFolder();
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 let right: string;
 let wrong: string;
 beforeAll(async () => {

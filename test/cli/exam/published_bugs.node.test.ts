@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { diagnosisBlocks } from "../../../src/report/blocks.ts";
@@ -21,7 +21,7 @@ import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
 
 /** Checks that every way of using Assay names every published bug. */
 
-let oracle: Promise<Oracle> | undefined;
+let oracle: Promise<MiniflareOracle> | undefined;
 afterAll(async () => (await oracle)?.stop());
 
 /** Starts the oracle on first use. */

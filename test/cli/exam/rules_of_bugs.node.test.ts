@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
-import { ruleOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
+import { findRule, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
 import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -31,7 +31,7 @@ async function placeOf(lab: Lab, bug: string): Promise<string | null> {
 /** Whether the specification mentions a bug at the rule that the place names. */
 function isMarkedAt(place: string, lab: Lab, bug: string): boolean {
   return stepsOfBug(lab.id, bug)
-    .flatMap((step) => ruleOf(step) ?? [])
+    .flatMap((step) => findRule(step) ?? [])
     .some(({ id, kind, section }) =>
       kind === "procedure" ? place.includes(id.split("#")[1] as string) : place.startsWith(section),
     );

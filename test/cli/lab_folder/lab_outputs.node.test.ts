@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { OUTPUT_ADVICE } from "../../../src/recorded/case_output.ts";
 import { examSchema } from "../../../src/report/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -40,7 +40,7 @@ const assay = (command: string, lab: string, program: string, ...words: string[]
   runCli([command, "--lab", lab, "--program", program, ...words]);
 const codeOf = async (...words: Parameters<typeof assay>) => (await assay(...words)).code;
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   rmSync(join(LABS.table, "lab.yaml"));
   await assay("record", LABS.recorded, programOf("both", "new"));

@@ -6,7 +6,7 @@ import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { BIN, runCli, script, temporaryFolder } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
@@ -38,7 +38,7 @@ const printing = (word: string) =>
     `case $2 in --dump) echo ${word} $1 ;; --digests) echo 0 a; echo 1 ${word}$1 ;; *) exit 2 ;; esac`,
   );
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   await runCli(["record", "--lab", FOLDERS.flags, "--program", printing("right")]);
   const labs = await serveLabFolders(Object.values(FOLDERS));

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CRASH_LINES } from "../../../src/base/text/error_output.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { ErrorExcerpt } from "../../../src/cli/program/error_excerpt.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -49,7 +49,7 @@ int main(int count, char** args) {
 }`,
 };
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle();
 });

@@ -5,7 +5,7 @@ import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { BatchOracle } from "../../../src/cli/oracles/batch_oracle.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import type { Exam } from "../../../src/report/exam/exam.ts";
 import type { Verdicts } from "../../../src/report/verdicts_schema.ts";
 import {
@@ -24,7 +24,7 @@ import {
 
 /** Tests `exam --endpoint` with the real oracle, behind a proxy that counts requests and may change the answers to batches. */
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle({ hasPage: false });
 });

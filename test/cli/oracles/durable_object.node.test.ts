@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { deployedSettings } from "../../../scripts/support/deployment.ts";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { writeLab } from "../lab_folder/input_lab.ts";
 import { standIn } from "../mock_oracle.ts";
 import { flip, mutantProgram, program, published, ROOT, run, temporaryFolder } from "../support.ts";
@@ -31,8 +31,8 @@ function inputLab(name: string, length: number): string {
   return writeLab(config, Object.fromEntries(files.flat()), name);
 }
 
-let deployed: Oracle;
-let local: Oracle;
+let deployed: MiniflareOracle;
+let local: MiniflareOracle;
 let reads = 0;
 beforeAll(async () => {
   const labs = await serveLabFolders([inputLab("some", 60), inputLab("many", 700)]);
@@ -45,7 +45,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([deployed.stop(), local.stop()]));
 
-async function job({ url }: Pick<Oracle, "url">, env: object, ...reports: string[]) {
+async function job({ url }: Pick<MiniflareOracle, "url">, env: object, ...reports: string[]) {
   const { code, stdout } = await run(
     "bash",
     [join(ROOT, "conformance/examples/post_dumps.sh"), ...reports],

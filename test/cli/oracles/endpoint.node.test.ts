@@ -8,7 +8,7 @@ import { Retrier, TransientError } from "../../../src/cli/oracles/retry.ts";
 import { extractUserHeaders } from "../../../src/cli/oracles/user_headers.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
-import { explain } from "../../../src/diagnose/explain/explain.ts";
+import { explainRunOutputs } from "../../../src/diagnose/explain/explain.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
@@ -99,7 +99,7 @@ async function vacant(): Promise<string> {
 
 test("an older oracle gets no hashes of events once it has refused them", async () => {
   const text = JSON.stringify(
-    explainResponse(await explain(zab, []), await computeVersions(zab), null),
+    explainResponse(await explainRunOutputs(zab, []), await computeVersions(zab), null),
   );
   const bodies: string[] = [];
   const { url } = await serve((_, body, response) => {

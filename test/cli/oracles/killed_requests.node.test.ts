@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
 /**
  * Kills requests in workerd, as the CPU limit does, and compares later responses with those of an undisturbed oracle.
@@ -13,8 +13,8 @@ const [seed] = await fc.sample(fc.noBias(fc.nat()), { seed: SEED, numRuns: 1 });
 const SMALL = `seed=${seed}&nodes=3&rounds=1000&proposals=5`;
 const LARGE = `seed=${seed}&nodes=5&rounds=100000&proposals=5`;
 
-let disturbed: Oracle;
-let calm: Oracle;
+let disturbed: MiniflareOracle;
+let calm: MiniflareOracle;
 
 beforeAll(async () => {
   const settings = { main: "test/support/killable_worker.ts", bindings: { DIAGNOSIS_WORK: 8_000 } };
@@ -41,7 +41,7 @@ test.each([
   ["wrong digests", `/v1/labs/raft/digests/verify?${SMALL}`, `999 ${"0".repeat(64)}\n`],
   ["two files", "/v1/diff?format=json", twoFiles()],
 ])("a request with %s can be killed in each of its turns", async (_, path, body) => {
-  const ask = async ({ url }: Oracle, turn: number, headers = {}) => {
+  const ask = async ({ url }: MiniflareOracle, turn: number, headers = {}) => {
     // Use a new seed for each turn, because a cached run would skip its pauses.
     const address = url + path.replace(`seed=${seed}`, `seed=${seed + turn}`);
     const response = await fetch(address, {

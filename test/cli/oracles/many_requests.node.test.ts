@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
 /** The scheduler in workerd as it is deployed, over real connections. */
 
 const longRun = (seed: number, ops = 1_000_000) =>
   `/v1/labs/kv/digests?seed=${seed}&ops=${ops}&keys=9&workload=default&from=${ops - 1_000}`;
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   oracle = await startOracle({ hasPage: false });
 });

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
 /** The local server's refusals reach a client that writes its whole body before it reads. */
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 beforeAll(async () => {
   const RATE_LIMIT = { namespace_id: "1", simple: { limit: 1, period: 60 } } as const;
   oracle = await startOracle({ hasPage: false, platform: { ratelimits: { RATE_LIMIT } } });

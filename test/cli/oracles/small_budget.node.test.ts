@@ -4,7 +4,7 @@ import { wrongDumps } from "../../../scripts/bench/wrong_dumps.ts";
 import { withExamples } from "../../../scripts/exam/examples.ts";
 import { SMALL_BUDGET } from "../../../scripts/support/small_budget.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
-import { type Oracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
+import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { changedScenarios } from "../../../src/diagnose/effects/changed_scenario.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
@@ -14,7 +14,7 @@ import type { Report } from "../../../src/report/schema.ts";
 
 /** The built Worker and its static assets, with a small DIAGNOSIS_WORK. */
 
-let oracle: Oracle;
+let oracle: MiniflareOracle;
 
 beforeAll(async () => {
   oracle = await startOracle(SMALL_BUDGET);

@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Examination, examine } from "../../../src/cli/exam/examine_scenario.ts";
-import { type Fingerprint, fingerprintOf, isAlike } from "../../../src/cli/exam/shrink.ts";
+import { type Fingerprint, fingerprintFailure, isAlike } from "../../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
@@ -188,7 +188,7 @@ test("a fingerprint names events and fields of the first wrong step without indi
   const exam = programOf("timer.sh", await printing("timer", [160, 161, 162, 163, 164, 165]));
   const scenario = A;
   const one = await examine(exam, { name: "x", scenario });
-  const { events, fields } = fingerprintOf(exam, one);
+  const { events, fields } = fingerprintFailure(exam, one);
   for (const text of [...events, ...fields]) expect(text).not.toMatch(/\[\d/);
 });
 

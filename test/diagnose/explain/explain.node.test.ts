@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { finalHashOf, hashRun } from "../../../scripts/support/evidence.ts";
-import { explain, type ProgramExplanation } from "../../../src/diagnose/explain/explain.ts";
+import {
+  explainRunOutputs,
+  type ProgramExplanation,
+} from "../../../src/diagnose/explain/explain.ts";
 import type { Observation } from "../../../src/diagnose/explain/observations.ts";
 import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
@@ -70,7 +73,7 @@ async function converse(
   const seen = new Map<string, Awaited<ReturnType<typeof observe>>>();
   const answers: ProgramExplanation[] = [];
   for (;;) {
-    const answer = await explain(lab, [...seen.values()], PATIENT);
+    const answer = await explainRunOutputs(lab, [...seen.values()], PATIENT);
     answers.push(answer);
     if (answer.next === null || answer.next.why.kind === "foretell" || answers.length > 8) {
       return answers;
@@ -154,7 +157,7 @@ describe("the explanation of a program", () => {
       });
       seen.push(i === 0 ? { ...one, sha256: null } : one);
     }
-    const found = await explain(kv, seen);
+    const found = await explainRunOutputs(kv, seen);
     expect(found.next?.kind).not.toBe("listings");
     expect(found.diagnosis?.findings[0]?.certainty).toBe("reproduces");
   });

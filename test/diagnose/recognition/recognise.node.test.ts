@@ -3,7 +3,7 @@ import { hex } from "../../../src/base/hex.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 import { recogniseWrongHash } from "../../../src/diagnose/check/recognise_wrong_hash.ts";
-import { recognise, recogniseHash } from "../../../src/diagnose/recognition/recognise.ts";
+import { recogniseDump, recogniseHash } from "../../../src/diagnose/recognition/recognise.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -19,7 +19,7 @@ import { diagnosisOfDump, expectedOf } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
 const reported = async (dump: Uint8Array) => {
-  const found = await recognise(dump, REGISTRY);
+  const found = await recogniseDump(dump, REGISTRY);
   return found && [found.lab.id, found.scenario?.id, found.is_certain, found.is_right];
 };
 const rightOf = (lab: Lab, id: string): Uint8Array => simulate(published(lab, id)).slice();
@@ -31,7 +31,7 @@ describe("a dump is recognised", () => {
     ["K03", "commit-any-term", 2200, true],
   ])("if it has a bug and is cut off too: %s, %s", async (id, bug, length, is_guess) => {
     const dump = dumpWith(scenarioById(raft, id), { bug, variant: 0 }).subarray(0, length);
-    expect(await recognise(dump, REGISTRY)).toMatchObject({ scenario: { id }, is_guess });
+    expect(await recogniseDump(dump, REGISTRY)).toMatchObject({ scenario: { id }, is_guess });
   });
 
   test.each([
@@ -80,7 +80,7 @@ describe("a dump is recognised", () => {
 
 test("a scenario in which a known bug gives the dump wins over a more similar one, and the others are named", async () => {
   const dump = dumpWith(scenarioById(raft, "K02"), { bug: "vote-ignores-log", variant: 0 });
-  expect(await recognise(dump, REGISTRY)).toMatchObject({
+  expect(await recogniseDump(dump, REGISTRY)).toMatchObject({
     scenario: { id: "K02" },
     others: [{ id: "T17" }],
     is_guess: false,
@@ -93,19 +93,19 @@ testRows(1, [
   ["paxos", "K05", "misreading", /timer/],
 ] as const)("%s %s is found by a mutation: %s", async (id, listed, of, sentence) => {
   const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
-  const found = await recognise(await changedDump(scenario, of, sentence), REGISTRY);
+  const found = await recogniseDump(await changedDump(scenario, of, sentence), REGISTRY);
   expect(found).toMatchObject({ is_fitting: true, is_guess: true });
   expect([found?.scenario, ...(found?.others ?? [])]).toContain(scenario.listed);
 });
 
 test("a published scenario is named even if the bug loses all of its commands", async () => {
   const dump = dumpWith(published(zab, "A"), { bug: "no-vote-reply", variant: 0 });
-  const found = await recognise(dump, REGISTRY);
+  const found = await recogniseDump(dump, REGISTRY);
   expect([found?.scenario?.id, found?.others?.[0]?.id]).toEqual(["A", "C"]);
 });
 
 test("a truncated dump is recognised by its beginning", async () => {
-  const found = await recognise(rightOf(raft, "B").subarray(0, 900), REGISTRY);
+  const found = await recogniseDump(rightOf(raft, "B").subarray(0, 900), REGISTRY);
   expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
 });
 
@@ -128,7 +128,7 @@ test.each<[Lab, Record<string, string>, readonly (readonly [string, number])[]]>
   ],
 ])("%# a dump of an unlisted scenario shows some of its parameters", async (lab, given, shown) => {
   const dump = dumpWith(lab.scenario(new Map(Object.entries(given))));
-  const found = await recognise(dump, REGISTRY);
+  const found = await recogniseDump(dump, REGISTRY);
   expect(found).toMatchObject({ lab, scenario: null, is_guess: true });
   expect(found?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
 });

@@ -2,7 +2,12 @@ import { describe, expect, test } from "vitest";
 import { manualFiles } from "../../../src/build/manual_pages.ts";
 import { checkIds, rulesOfPage } from "../../../src/build/rule_table.ts";
 import { pathsFrom, pathsTo } from "../../../src/diagnose/rules/rule_paths.ts";
-import { ruleOf, ruleStepsOf, stepOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
+import {
+  findRule,
+  ruleStepsOf,
+  stepOf,
+  stepsOfBug,
+} from "../../../src/diagnose/rules/rule_table.ts";
 import { anyOf } from "../../../src/diagnose/rules/suspect.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { RULES } from "../../../src/labs/mutations/generated/rules.js";
@@ -82,7 +87,7 @@ describe.each(LABS)("$id", (lab) => {
     const sent = Object.keys(sends).map((key) => key.split(" ")[0]);
     expect(new Set(sent)).toEqual(new Set(lab.scope.message_types));
     for (const { name, section } of lab.messages ?? []) {
-      expect(ruleOf(ruleOfSection(`${lab.id}.md, "${section}"`) ?? "#")?.kind).toBe("handler");
+      expect(findRule(ruleOfSection(`${lab.id}.md, "${section}"`) ?? "#")?.kind).toBe("handler");
       const sending = steps.filter(({ text }) => text.includes(`\`${name}{`)).map(({ id }) => id);
       expect(sends[name]?.toSorted()).toEqual(sending.toSorted());
     }

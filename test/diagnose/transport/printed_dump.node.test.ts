@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { recognise } from "../../../src/diagnose/recognition/recognise.ts";
+import { recogniseDump } from "../../../src/diagnose/recognition/recognise.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import {
@@ -25,7 +25,7 @@ describe.each(LABS)("a correct dump of $id", (lab) => {
     const diagnosis = await diagnosisOfDump(expected, output);
     expect(reproducingBugs(diagnosis)).toEqual([bug]);
     expect(diagnosis.findings[0]?.evidence).toContain("otherwise correct");
-    const found = await recognise(output, REGISTRY);
+    const found = await recogniseDump(output, REGISTRY);
     expect([found?.lab.id, found?.scenario?.id, found?.is_guess]).toEqual([lab.id, "A", false]);
   });
 });

@@ -16,7 +16,7 @@ import {
   u64le,
   utf8,
 } from "../../../src/dumps/layout/layout.ts";
-import { readDump } from "../../../src/dumps/layout/read_dump.ts";
+import { readDumpObject } from "../../../src/dumps/layout/read_dump.ts";
 import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { ring } from "../../support/ring/index.ts";
@@ -65,7 +65,7 @@ test("reads a dump into nested values, with exact 64-bit integers and one charac
     { note: null, marks: [1, 0xffff_ffff] },
   ]);
   const rest = { name: "a\u00e9\\", place: "\u00e9", seal: "a500" };
-  expect(readDump(layout, dump)).toEqual({
+  expect(readDumpObject(layout, dump)).toEqual({
     magic: "X1",
     header: { large: 0xffff_ffff_ffff_fffen, low: -2n, ratio: -0.5 },
     count: 2,
@@ -84,13 +84,13 @@ test("reads a dump into nested values, with exact 64-bit integers and one charac
 
 test("reads an empty repeat as an empty list", () => {
   const dump = encode(layout, []);
-  expect(readDump(layout, dump)).toMatchObject({ count: 0, parts: [] });
+  expect(readDumpObject(layout, dump)).toMatchObject({ count: 0, parts: [] });
 });
 
 test("reads a dump with every kind of field", () => {
   const [scenario] = listedScenarios(ring);
   if (scenario === undefined) throw new Error("no scenario");
-  const value = readDump(ring.layout, simulate(instantiateScenario(ring, scenario)));
+  const value = readDumpObject(ring.layout, simulate(instantiateScenario(ring, scenario)));
   const { header, stations } = value as unknown as {
     readonly header: { readonly station_count: number };
     readonly stations: readonly { readonly name: string; readonly seal: string }[];
@@ -106,5 +106,5 @@ test.each([
   ["no bytes at all", () => new Uint8Array()],
 ])("doesn't read a dump with %s", (_, damage) => {
   const dump = encode(layout, [{ note: 7, marks: [] }]);
-  expect(readDump(layout, damage(dump))).toBeNull();
+  expect(readDumpObject(layout, damage(dump))).toBeNull();
 });

@@ -3,7 +3,7 @@ import { scoresOf } from "../../../scripts/mutants/classify.ts";
 import { MutationRunner } from "../../../scripts/mutants/mutation_runner.ts";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
-import { readTable } from "../../../src/build/build_mutants.ts";
+import { readMutationTable } from "../../../src/build/build_mutants.ts";
 import {
   instantiateScenario,
   listedScenarios,
@@ -15,7 +15,7 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { MutantAborted } from "../../../src/labs/mutations/run.ts";
-import { keyOf, type MutationTable } from "../../../src/labs/parts/mutation_table.ts";
+import { type MutationTable, mutationKey } from "../../../src/labs/parts/mutation_table.ts";
 import { diagnosticSuites } from "../../../src/labs/parts/suite.ts";
 
 async function ofLab(lab: Lab): Promise<Mutations> {
@@ -157,7 +157,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
 
   test("give the suites the scores in the table", async ({ skip }) => {
     const mutations = await ofLab(lab);
-    const table = readTable(lab.id) as MutationTable;
+    const table = readMutationTable(lab.id) as MutationTable;
     // A suite that is newer than the last `node scripts/mutants/main.ts classify` isn't in the table yet.
     const listed = listedScenarios(lab).map(({ id }) => id);
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
@@ -183,13 +183,13 @@ describe.each(LABS)("the mutations of $id", (lab) => {
 
   test("give the expected dump if the table says so (a sample)", async () => {
     const mutations = await ofLab(lab);
-    const table = readTable(lab.id);
+    const table = readMutationTable(lab.id);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const right = runScenarioSync(scenario).dump();
     const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));
     for (let number = 1; number <= mutations.count; number++) {
       const id = mutations.idOf(number);
-      if (!unseen.has(keyOf(id))) continue;
+      if (!unseen.has(mutationKey(id))) continue;
       const run = mutations.start(scenario, number);
       while (run.step_index < run.steps) run.step();
       expect(areEqual(run.dump(), right), id).toBe(true);

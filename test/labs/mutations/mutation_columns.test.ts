@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
-  differencesOf,
+  deltaEncode,
   joinSentence,
   splitSentence,
   sumsOf,
@@ -10,7 +10,7 @@ import {
 test("numbers round-trip through delta encoding", async () => {
   await fc.assert(
     fc.property(fc.array(fc.nat(9999)), (numbers) => {
-      expect(sumsOf(differencesOf(numbers))).toEqual(numbers);
+      expect(sumsOf(deltaEncode(numbers))).toEqual(numbers);
     }),
   );
 });

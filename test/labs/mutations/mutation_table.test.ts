@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { serializeMutationTable } from "../../../scripts/mutants/mutation_file.ts";
 import {
-  keyOf,
   type MutationTable,
+  mutationKey,
   parseMutationTable,
 } from "../../../src/labs/parts/mutation_table.ts";
 
-const of = (...ids: string[]): string[] => ids.map(keyOf);
+const of = (...ids: string[]): string[] => ids.map(mutationKey);
 
 test("a table is read back as it was written", () => {
   const table: MutationTable = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { updateTable } from "../../../scripts/mutants/update_table.ts";
-import { readTable } from "../../../src/build/build_mutants.ts";
+import { readMutationTable } from "../../../src/build/build_mutants.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
@@ -9,7 +9,7 @@ import type { MutationTable } from "../../../src/labs/parts/mutation_table.ts";
 const BUG = "votes-kept-on-election";
 
 const raft = LABS.find(({ id }) => id === "raft") as Lab;
-const table = readTable(raft.id) as MutationTable;
+const table = readMutationTable(raft.id) as MutationTable;
 
 /** Updates a table of raft. With a single known bug, only a few classes must run. */
 async function update(before: MutationTable, bug: string): Promise<MutationTable> {

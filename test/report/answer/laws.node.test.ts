@@ -6,7 +6,7 @@ import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
-import { FORMATS } from "../../../src/report/formats/formats.ts";
+import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
@@ -23,7 +23,7 @@ function formatsOf(exam): [string, string][] {
     { name: "good", exam: CORRECT },
     { name: "bad", exam },
   ];
-  const one = Object.entries({ ...FORMATS, html: HTML }).map(([name, { render }]) => [
+  const one = Object.entries({ ...REPORT_FORMATS, html: HTML }).map(([name, { render }]) => [
     name,
     render(exam),
   ]);
@@ -228,7 +228,7 @@ const DEPLOYED = { budget: { readIndex: servedCauseIndex() } };
 
 async function expectLaws(port, job = {}) {
   const exam = await examByJob(port, job);
-  const log = FORMATS.text.render(exam);
+  const log = REPORT_FORMATS.text.render(exam);
   const isUnseen =
     port.mistake === "a hash that isn't its dump's" && !port.outputs.includes("dump");
   const isCorrect = port.rules === "assay" && (port.mistake === "none" || isUnseen);

@@ -1,7 +1,7 @@
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import { defineLab } from "../../../src/labs/define.ts";
 import type { BrokenInvariant, Run, RunOptions, Scope } from "../../../src/labs/lab.ts";
-import { type Encoding, knownBugs, layoutOf, rulesWith } from "../../../src/labs/parts/bug.ts";
+import { knownBugs, layoutOf, rulesWith, type WrongEncoding } from "../../../src/labs/parts/bug.ts";
 import type { EventKind, Observer } from "../../../src/labs/parts/events.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { encodingBugs, protocolBugs } from "./bugs.ts";
@@ -55,15 +55,15 @@ class RingRun implements Run {
     this.ring.step();
   }
 
-  dump(encoding?: Encoding): Uint8Array {
+  dump(encoding?: WrongEncoding): Uint8Array {
     return encode(layoutOf(layout, encodingBugs, encoding), this.ring);
   }
 
-  digestInput(encoding?: Encoding): Uint8Array {
+  digestInput(encoding?: WrongEncoding): Uint8Array {
     return this.dump(encoding);
   }
 
-  digestParts(encoding?: Encoding) {
+  digestParts(encoding?: WrongEncoding) {
     return [{ prefix: "", dump: this.dump(encoding) }];
   }
 

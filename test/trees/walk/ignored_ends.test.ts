@@ -5,7 +5,7 @@ import { selectionOf } from "../../../src/files/diff/format_diff.ts";
 import { CSV } from "../../../src/files/formats/csv.ts";
 import { LINES } from "../../../src/files/formats/lines/lines.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
-import { diff } from "../../../src/trees/differ.ts";
+import { diffTrees } from "../../../src/trees/differ.ts";
 
 const ROWS = 16;
 
@@ -45,9 +45,9 @@ test.each([
     };
     const { trees, selection } = finished(format.open(files, options));
     const { hasSkippedEvents, ...quick } = finished(
-      diff(...trees, selection, { maxIgnoredEvents: 2 }),
+      diffTrees(...trees, selection, { maxIgnoredEvents: 2 }),
     );
-    expect(quick).toEqual(finished(diff(...trees, selection)));
+    expect(quick).toEqual(finished(diffTrees(...trees, selection)));
     if (hasSkippedEvents) verdicts.add(quick.isSame);
   }
   expect(verdicts.size).toBe(2);

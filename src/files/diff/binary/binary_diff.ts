@@ -13,7 +13,7 @@ export interface FileParseError extends BinaryParseError {
 }
 
 /** Bytes that were taken for protobuf, or for a message, a float or a default value in it, without a schema. */
-export interface Guess {
+export interface ProtobufGuess {
   readonly is: "protobuf" | "message" | "float" | "default";
   readonly path: Path;
 }
@@ -32,7 +32,7 @@ export interface BinaryDiff {
   /** Whether the files agree only because every value is ignored. */
   readonly isAllIgnored: boolean;
   /** The first guesses that excuse a difference. */
-  readonly guesses: readonly Guess[];
+  readonly guesses: readonly ProtobufGuess[];
   /** The size of the content, if both files wrap the same content; otherwise null. */
   readonly sameContent: number | null;
   /** Whether the files are archives, compressed or not, whose entries have the same names and contents. */

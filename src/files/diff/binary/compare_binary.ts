@@ -2,7 +2,7 @@ import { areEqual, firstDifference } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
-import { diff } from "../../../trees/differ.ts";
+import { diffTrees } from "../../../trees/differ.ts";
 import {
   type Diff,
   type DiffEvent,
@@ -15,12 +15,12 @@ import { type Path, pathText } from "../../../trees/path.ts";
 import {
   memberOf,
   type PackedFileMatcher,
-  type Rule,
-  type Scope,
   type Selection,
+  type SelectionRule,
+  type SelectionScope,
   THE_REST,
 } from "../../../trees/selection.ts";
-import { NONE } from "../../../trees/tree.ts";
+import { NO_NODE } from "../../../trees/tree.ts";
 import { areAllIgnored } from "../../../trees/walk/all_ignored.ts";
 import {
   type BinaryTree,
@@ -56,7 +56,7 @@ import {
 } from "./inner_names.ts";
 import { tooDeepError } from "./opened_file.ts";
 import { ProtobufGuesses } from "./protobuf_guesses.ts";
-import { type RecognisedFormat, recognise } from "./recognise.ts";
+import { type RecognisedFormat, recogniseBinaryFormat } from "./recognise.ts";
 
 /** State that a comparison passes down to the comparisons of its packed files. */
 interface NestingContext {
@@ -90,7 +90,7 @@ export async function compareBinary(
     ignoredEntryMembers: [],
   },
 ): Promise<BinaryFindings> {
-  const { read, possible, failed } = await recognise(
+  const { read, possible, failed } = await recogniseBinaryFormat(
     files,
     candidates,
     settings.reader,
@@ -213,7 +213,7 @@ class BinaryComparison {
       const { form, expected, actual } = event;
       if (isGuessed) this.guesses.take(event, trees[0]);
       // Ignored differences also mean that the entries aren't the same.
-      const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
+      const about = expected === NO_NODE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
     const options = {
@@ -222,7 +222,7 @@ class BinaryComparison {
       packed,
       ...((this.hasSameEntries || isGuessed) && { each }),
     };
-    const work = diff(...trees, selection, options);
+    const work = diffTrees(...trees, selection, options);
     let step = work.next();
     for (; !step.done; step = work.next()) {
       await (waiting ?? runContext?.pause());
@@ -278,10 +278,10 @@ class BinaryComparison {
   }
 
   /** The `--only` rules that select nothing. Before a match is reported, this also opens the packed files that the differ skipped. */
-  private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<Rule[]> {
+  private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<SelectionRule[]> {
     const { trees, selection, comparedInside, shared } = this;
     const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
-    const places: { rule: Rule; file: PackedFile; scope: Scope }[] = [];
+    const places: { rule: SelectionRule; file: PackedFile; scope: SelectionScope }[] = [];
     const isInPacked: PackedFileMatcher = (rule, tree, node, scope) => {
       if (!isSame || isAllEqual || !scope.isOnly || comparedInside.has(rule.text)) return true;
       places.push({ rule, file: (tree as BinaryTree).packed(node) as PackedFile, scope });
@@ -298,7 +298,7 @@ class BinaryComparison {
   }
 
   /** Records which `--only` names a packed file has, by comparing it with itself. */
-  private async lookUp(file: PackedFile, scope: Scope): Promise<void> {
+  private async lookUp(file: PackedFile, scope: SelectionScope): Promise<void> {
     const { givenAs, ...settings } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
@@ -320,7 +320,7 @@ class BinaryComparison {
     for (const name of names) this.comparedInside.add(name);
   }
 
-  private innerSettings(packed: readonly PackedFile[], scope: Scope) {
+  private innerSettings(packed: readonly PackedFile[], scope: SelectionScope) {
     const { settings, read } = this;
     return {
       ...settings,

@@ -1,9 +1,9 @@
 import { type Diff, mapPaths } from "../../../trees/difference.ts";
-import type { Step } from "../../../trees/path.ts";
+import type { PathStep } from "../../../trees/path.ts";
 
 /** Marks the names in a diff of protobuf that are only numbers, so that sentences don't read like "2 is 7". */
 export function withFieldNumbers(diff: Diff): Diff {
-  const mark = (step: Step): Step =>
+  const mark = (step: PathStep): PathStep =>
     "name" in step && /^\d+$/.test(step.name) ? { ...step, isFieldNumber: true } : step;
   const differences = diff.differences.map((difference) =>
     difference.order === null

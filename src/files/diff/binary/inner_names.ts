@@ -1,13 +1,20 @@
-import { ANY, entrySteps, type Path, pathText, readPath, type Step } from "../../../trees/path.ts";
+import {
+  ANY,
+  entrySteps,
+  type Path,
+  type PathStep,
+  pathText,
+  readPath,
+} from "../../../trees/path.ts";
 import {
   type ActiveRule,
   hasKey,
   memberOf,
-  type Rule,
-  type Scope,
   type Selection,
+  type SelectionRule,
+  type SelectionScope,
 } from "../../../trees/selection.ts";
-import { NONE } from "../../../trees/tree.ts";
+import { NO_NODE } from "../../../trees/tree.ts";
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
 import { CONTENT, type PackedFile } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
@@ -20,7 +27,7 @@ export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entr
   const allHave = (fits: (tree: BinaryTree, content: number) => unknown) =>
     trees.every((tree) => {
       const content = memberOf(tree, tree.root, CONTENT);
-      return content !== NONE && fits(tree, content);
+      return content !== NO_NODE && fits(tree, content);
     });
   if (allHave((tree, content) => tree.isPacked(content))) return "file";
   return allHave((tree, content) => tree.about(content).hasEntries) ? "entries" : null;
@@ -37,7 +44,7 @@ export function resolveSelection(
 ): Selection {
   const wrapped = wrappedContentKind(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
-  const placed = (rule: Rule): Rule | Rule[] => {
+  const placed = (rule: SelectionRule): SelectionRule | SelectionRule[] => {
     const mayBeEntry =
       wrapped === "entries" && !(inherited.includes(rule.text) && isEntryMember(trees, rule.text));
     const entries = mayBeEntry ? entriesNamed(trees, rule.text) : [];
@@ -51,7 +58,7 @@ export function resolveSelection(
     const isOwn =
       name !== null &&
       name !== CONTENT &&
-      trees.some((tree) => memberOf(tree, tree.root, name) !== NONE);
+      trees.some((tree) => memberOf(tree, tree.root, name) !== NO_NODE);
     const each = wrapped === "entries" && name !== null ? [ANY] : [];
     return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...each, ...rule.path] };
   };
@@ -59,15 +66,15 @@ export function resolveSelection(
 }
 
 /** CBOR's magic tag has no node, but paths that users have saved may begin with it. */
-function withoutMagicTag(rule: Rule, trees: readonly BinaryTree[]): Rule {
+function withoutMagicTag(rule: SelectionRule, trees: readonly BinaryTree[]): SelectionRule {
   const isAlias =
     /^tag55799[.[]/.test(rule.text) &&
-    trees.every((tree) => memberOf(tree, tree.root, "tag55799") === NONE);
+    trees.every((tree) => memberOf(tree, tree.root, "tag55799") === NO_NODE);
   return isAlias ? { ...rule, path: rule.path?.slice(1) ?? null } : rule;
 }
 
 /** The entries that a plain name selects. An entry named `time` wins over that member of all entries, which is also `[].time`. */
-function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
+function entriesNamed(trees: readonly BinaryTree[], text: string): PathStep[] {
   return entrySteps(text).filter((step) =>
     trees.some((tree) =>
       tree.parts(memberOf(tree, tree.root, CONTENT)).some((entry) => hasKey(tree, entry, step)),
@@ -79,7 +86,7 @@ function isEntryMember(trees: readonly BinaryTree[], name: string): boolean {
   return trees.some((tree) =>
     tree
       .parts(memberOf(tree, tree.root, CONTENT))
-      .some((entry) => memberOf(tree, entry, name) !== NONE),
+      .some((entry) => memberOf(tree, entry, name) !== NO_NODE),
   );
 }
 
@@ -101,7 +108,7 @@ export function withoutContentStep(path: Path): Path {
  * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
  * what the user wrote.
  */
-export function innerNames(scope: Scope, { ignoredPaths }: FormatSettings) {
+export function innerNames(scope: SelectionScope, { ignoredPaths }: FormatSettings) {
   const originalNames = new Map<string, string>();
   const textOf = ({ rule, rest }: ActiveRule) => {
     const text = rest.length === readPath(rule.text)?.length ? rule.text : pathText(rest);

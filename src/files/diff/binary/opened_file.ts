@@ -6,7 +6,7 @@ import type { Inflate } from "../../formats/binary/node_type.ts";
 import { detectFormats } from "../../formats/index.ts";
 import type { FormatSettings } from "../format_diff.ts";
 import { innerParseOptions } from "./inner_names.ts";
-import { recognise } from "./recognise.ts";
+import { recogniseBinaryFormat } from "./recognise.ts";
 
 /** A parsed file with its packed files unpacked recursively, for listing its values. */
 export interface OpenedFile {
@@ -24,7 +24,7 @@ export async function openFile(
   depth = 0,
 ): Promise<OpenedFile> {
   const { binary } = detectFormats([bytes, bytes], settings);
-  const { read } = await recognise([bytes], binary, settings.reader);
+  const { read } = await recogniseBinaryFormat([bytes], binary, settings.reader);
   const packed = new Map<number, OpenedFile | DecodeError>();
   if (read === null) return { bytes, read, packed };
   const tree = treesOf(read.files)[0] as BinaryTree;

@@ -29,7 +29,7 @@ export interface FormatRecognition {
  * Parses one or two files in the first format that an option, magic number or file name indicates, or else in the only one that
  * fits. `explicitFormat` replaces the reader of the format that the option names.
  */
-export async function recognise(
+export async function recogniseBinaryFormat(
   files: readonly Uint8Array[],
   candidates: readonly FormatCandidate[],
   explicitFormat?: BinaryFormat,

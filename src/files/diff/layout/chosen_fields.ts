@@ -1,6 +1,6 @@
 import type { Work } from "../../../base/work.ts";
 import { readPath, wildcardPath } from "../../../trees/path.ts";
-import { covers, type Rule, type Selection } from "../../../trees/selection.ts";
+import { covers, type Selection, type SelectionRule } from "../../../trees/selection.ts";
 import { ANYWHERE, type FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
@@ -15,12 +15,12 @@ export function* findUncomparedNames(both: BothDumps, selection: Selection): Wor
   const absent = yield* selection.uncompared(trees);
   for (const tree of trees) tree.release();
   // A structure may exist but contain only ignored fields.
-  const selectsNothing = (rule: Rule) =>
+  const selectsNothing = (rule: SelectionRule) =>
     absent.includes(rule) || !both[0].kinds.all.some((kind) => isComparedBy(rule, kind));
   return selection.only.filter(selectsNothing).map(({ text }) => text);
 }
 
-function isComparedBy(rule: Rule, { leaf, ignored, path }: FieldKind): boolean {
+function isComparedBy(rule: SelectionRule, { leaf, ignored, path }: FieldKind): boolean {
   if (leaf === null || ignored !== null) return false;
   // The paths of a very large tree are cut short.
   return path.startsWith(ANYWHERE) || covers(wildcardPath(rule.path ?? []), readPath(path) ?? []);

@@ -12,7 +12,7 @@ import type {
 } from "../../../dumps/compare/comparator.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
-import { pathOf } from "./field_paths.ts";
+import { formatLayoutPath } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
 /**
@@ -73,7 +73,7 @@ function* valuesIn(
   }
   const [i, j] = [expectedRows[0], actualRows[0]];
   const kind = inExpected.kind(i);
-  const path = pathOf(inExpected, ancestors, i);
+  const path = formatLayoutPath(inExpected, ancestors, i);
   const [expected, actual] = [inExpected.bytes(i), inActual.bytes(j)];
   const offset = inExpected.start(i) >>> 3;
   const leaf = inExpected.leaf(i);

@@ -9,7 +9,11 @@ export interface Ancestor {
 }
 
 /** The path of the expected dump's field `at`. */
-export function pathOf(expected: ParsedDump, ancestors: readonly Ancestor[], at: number): string {
+export function formatLayoutPath(
+  expected: ParsedDump,
+  ancestors: readonly Ancestor[],
+  at: number,
+): string {
   const around = ancestors.map((step) => step.expected);
   return expected.path(at, around);
 }

@@ -2,7 +2,7 @@ import { areEqual, firstDifference } from "../../../base/bytes.ts";
 import type { Verdict } from "../../../dumps/compare/comparator.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
-import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
+import { collectUnmatchedRows, type LayoutDifferences } from "./layout_differences.ts";
 
 /** A field's row in each dump. */
 interface FieldPair {
@@ -30,7 +30,7 @@ export interface FirstDifference {
  */
 export function findFirstDifference(differences: LayoutDifferences): FirstDifference | null {
   const { first, excused } = differences;
-  const hidden = rowsOf(excused);
+  const hidden = collectUnmatchedRows(excused);
   const [expected, actual] = [
     differences.expected.without(hidden[0]),
     differences.actual.without(hidden[1]),

@@ -7,13 +7,13 @@ import {
   patternsOf,
   recurringPatterns,
 } from "../../../dumps/align/edits.ts";
-import { type AlignmentLimits, type Change, endOf } from "../../../trees/edit_script.ts";
+import { type AlignmentLimits, alignedRangeEnd, type Change } from "../../../trees/edit_script.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { SkippedRun } from "../../formats/kaitai/walk/list_fast_path.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
-import { type Ancestor, pathOf } from "./field_paths.ts";
+import { type Ancestor, formatLayoutPath } from "./field_paths.ts";
 import { byteChanges, byteRangeOf, countChangedBytes } from "./layout_changes.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
@@ -76,7 +76,11 @@ function countFields(
   for (let at = 0; at < expected.size && changes.length > 0; at++) {
     if (!isComparedLeaf(expected.kind(at))) continue;
     const [start, end] = [expected.start(at) >>> 3, (expected.start(at + 1) + 7) >>> 3];
-    for (let change = changes[next]; change && endOf(change) <= start; change = changes[++next]) {
+    for (
+      let change = changes[next];
+      change && alignedRangeEnd(change) <= start;
+      change = changes[++next]
+    ) {
       shift += change.actual_size - change.expected_size;
     }
     if ((changes[next]?.expected_offset ?? end) < end) root_fields++;
@@ -160,7 +164,10 @@ function describeDifference(
     return { site, detail: { what: "value-replaced", leaf: expected.leaf(from) } };
   const last = expected.neighbours(difference.expected).at(-1) ?? from;
   if (last === from) return { site, detail: { what: "missing" } };
-  return { site, detail: { what: "elements-missing", last: pathOf(expected, ancestors, last) } };
+  return {
+    site,
+    detail: { what: "elements-missing", last: formatLayoutPath(expected, ancestors, last) },
+  };
 }
 
 /** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
@@ -182,7 +189,7 @@ function describeInsertion(
       what: "inserted-beside",
       relation: isBefore ? "before" : "after",
       isAtEnd: at === expected.size,
-      copied: copy === undefined ? null : pathOf(expected, ancestors, copy),
+      copied: copy === undefined ? null : formatLayoutPath(expected, ancestors, copy),
     },
   };
 }
@@ -203,7 +210,7 @@ function isCopy(
 
 function siteOf(expected: ParsedDump, ancestors: readonly Ancestor[], at: number): EditSite {
   const kind = expected.kind(at);
-  const path = pathOf(expected, ancestors, at);
+  const path = formatLayoutPath(expected, ancestors, at);
   return {
     path,
     kind: kind.leaf?.kind ?? kind.path,

@@ -1,20 +1,20 @@
 import { hex } from "../../../base/hex.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { Work } from "../../../base/work.ts";
-import { diff } from "../../../trees/differ.ts";
+import { diffTrees } from "../../../trees/differ.ts";
 import type { DiffEvent } from "../../../trees/difference.ts";
-import { NONE } from "../../../trees/tree.ts";
+import { NO_NODE } from "../../../trees/tree.ts";
 import type { TreePosition } from "../../../trees/walk/tree_position.ts";
 import { NO_MATCHING_CASE } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
-import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
+import { areFieldsComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Ancestor, findChildField } from "./field_paths.ts";
 import {
+  collectUnmatchedRows,
   type LayoutDifference,
   LayoutDifferences,
   type MovedList,
-  rowsOf,
 } from "./layout_differences.ts";
 
 /** Compares two dumps of one layout. */
@@ -62,7 +62,7 @@ class LayoutDiff {
   private replaced: TreePosition | null = null;
 
   constructor(expected: ParsedDump, actual: ParsedDump, excused: readonly LayoutDifference[]) {
-    const hidden = rowsOf(excused);
+    const hidden = collectUnmatchedRows(excused);
     this.expected = new LayoutTree(expected, hidden[0]);
     this.actual = new LayoutTree(actual, hidden[1]);
     this.differences = new LayoutDifferences(expected, actual);
@@ -76,7 +76,7 @@ class LayoutDiff {
     const isServed = expected.fields.kinds.layout.max_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
     const { selection } = expected.fields.kinds;
-    const work = diff(expected, actual, hasRules ? selection : selection.withRules([], []), {
+    const work = diffTrees(expected, actual, hasRules ? selection : selection.withRules([], []), {
       listed: 0,
       each: (event) => this.take(event),
       isByIndex:
@@ -97,7 +97,7 @@ class LayoutDiff {
   private take(event: DiffEvent): void {
     const { what, place, expected, actual, ignoredBy } = event;
     if (this.replaced !== null && isInside(place, this.replaced)) return;
-    const isUnmatched = expected === NONE || actual === NONE;
+    const isUnmatched = expected === NO_NODE || actual === NO_NODE;
     if (!isUnmatched || this.unmatched?.list !== place.above || this.unmatched.what !== what)
       this.flush();
     this.noteByIndex(place);
@@ -124,7 +124,7 @@ class LayoutDiff {
     const { expected, actual } = this.differences;
     let outermost: TreePosition | null = null;
     for (let at = place; at.above !== null; at = at.above) {
-      if (at.expectedNode === NONE || at.actualNode === NONE) continue;
+      if (at.expectedNode === NO_NODE || at.actualNode === NO_NODE) continue;
       const [expectedRows, actualRows] = [
         this.expected.rows(at.expectedNode),
         this.actual.rows(at.actualNode),
@@ -153,7 +153,7 @@ class LayoutDiff {
     const kind = expected.kind(i);
     const otherKind = actual.kind(j);
     const areLists = place.expectedNode < 0 || place.actualNode < 0;
-    const isAlike = !areLists && areComparable(expected, i, actual, j);
+    const isAlike = !areLists && areFieldsComparable(expected, i, actual, j);
     if (kind.isUnused && otherKind.isUnused && !isAlike) return;
     const ancestors = this.ancestorsOf(place);
     if (ignoredBy !== null && kind.pathId === otherKind.pathId) {
@@ -195,13 +195,13 @@ class LayoutDiff {
   }
 
   private takeUnmatched({ place, expected, actual, beside: [before, after] }: DiffEvent): void {
-    const isMissing = actual === NONE;
+    const isMissing = actual === NO_NODE;
     const above = place.above as TreePosition;
     const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
     const [lacking, around] = isMissing
       ? [this.actual, above.actualNode]
       : [this.expected, above.expectedNode];
-    const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
+    const at = after === NO_NODE ? lacking.rows(around)[1] : lacking.rows(after)[0];
     const side = isMissing ? "expected" : "actual";
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
     // A rule may leave out some elements of a list that one dump lacks.
@@ -329,7 +329,7 @@ class LayoutDiff {
 
   /** The row of an expected field, or of a list's last element; -1 for NONE. Unused bits map to the bit field before them. */
   private lastField(node: number): number {
-    if (node === NONE) return -1;
+    if (node === NO_NODE) return -1;
     if (node >= 0) return this.differences.expected.kind(node).isUnused ? node - 1 : node;
     const elements = this.expected.parts(node);
     return elements[elements.length - 1] as number;

@@ -170,7 +170,9 @@ export class LayoutDifferences {
 }
 
 /** The rows of unmatched elements, in the expected and in the actual dump. */
-export function rowsOf(unmatched: readonly LayoutDifference[]): [Set<number>, Set<number>] {
+export function collectUnmatchedRows(
+  unmatched: readonly LayoutDifference[],
+): [Set<number>, Set<number>] {
   const rows = (side: "expected" | "actual") =>
     new Set(unmatched.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));
   return [rows("expected"), rows("actual")];

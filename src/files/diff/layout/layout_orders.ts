@@ -10,11 +10,11 @@ import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_du
 import type { FilesCause } from "./causes/files_cause.ts";
 import {
   type ElementKey,
-  keyOf,
   type OrderName,
   SortOrderDetector,
+  toElementKey,
 } from "./causes/named_orders.ts";
-import { findChildField, pathOf } from "./field_paths.ts";
+import { findChildField, formatLayoutPath } from "./field_paths.ts";
 import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 
 /** The list at the first difference, if its elements are in another order. */
@@ -100,7 +100,7 @@ function* directionOf(fields: ParsedDump, [from, until]: FieldRange, id: string)
   for (let at = from; at < until; at = fields.next(at)) {
     if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     const part = findChildField(fields, at, id);
-    const value = part < 0 ? null : keyOf(fields.value(part));
+    const value = part < 0 ? null : toElementKey(fields.value(part));
     if (value === null) return 0;
     const step = last === null || value === last ? 0 : value > last ? 1 : -1;
     if (step * direction < 0) return 0;
@@ -186,7 +186,7 @@ function* detectSortOrders(
     if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     if (fields.kind(at).field !== list) continue;
     const part = key === null ? at : findChildField(fields, at, key);
-    const value = part < 0 ? null : keyOf(fields.value(part));
+    const value = part < 0 ? null : toElementKey(fields.value(part));
     if (value === null) return { key, orders: [], longest, isUnique: false };
     index = at === next ? index + 1 : fields.index(at);
     next = fields.next(at);
@@ -243,5 +243,5 @@ function fieldOf(fields: ParsedDump, { expected: [from] }: MovedList): LayoutFie
 }
 
 function pathOfList(fields: ParsedDump, { ancestors, expected: [from] }: MovedList): string {
-  return pathOf(fields, ancestors, from).replace(/\[\d+\]$/, "");
+  return formatLayoutPath(fields, ancestors, from).replace(/\[\d+\]$/, "");
 }

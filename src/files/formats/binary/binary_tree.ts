@@ -1,6 +1,6 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { hex } from "../../../base/hex.ts";
-import { excerpt, SHOWN_BYTES } from "../../../base/text/excerpt.ts";
+import { excerpt, MAX_EXCERPT_BYTES } from "../../../base/text/excerpt.ts";
 import { losslessText } from "../../../base/text/lossless_text.ts";
 import { plural } from "../../../base/text/plural.ts";
 import type { Work } from "../../../base/work.ts";
@@ -240,7 +240,7 @@ export class BinaryTree implements Tree {
     if (!this.table.type(node).isText) return hexText(value, skipped);
     const text = excerpt(value, skipped);
     const quoted = JSON.stringify(text);
-    return text.endsWith("…") && value.length > SHOWN_BYTES ? quoted.slice(0, -1) : quoted;
+    return text.endsWith("…") && value.length > MAX_EXCERPT_BYTES ? quoted.slice(0, -1) : quoted;
   }
 
   private showParts(node: number, maxLength = MAX_PREVIEW_LENGTH): string {
@@ -297,7 +297,7 @@ function numberText(value: number | bigint | string): string {
 export const NO_BYTES = "no bytes";
 
 /** Formats the bytes starting at `from` as `0x12ab`; `…` marks truncation. */
-export function hexText(bytes: Uint8Array, from = 0, max = SHOWN_BYTES / 2): string {
+export function hexText(bytes: Uint8Array, from = 0, max = MAX_EXCERPT_BYTES / 2): string {
   if (bytes.length <= from) return from === 0 ? NO_BYTES : "no more bytes";
   const digits = hex(bytes.subarray(from, from + max));
   return `${from > 0 ? "…" : "0x"}${digits}${from + max < bytes.length ? "…" : ""}`;

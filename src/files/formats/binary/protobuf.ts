@@ -4,8 +4,13 @@ import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 import { type GuessedSchema, guessSchema } from "./protobuf/guess_schema.ts";
-import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members.ts";
-import { type Field, type Message, PROTO_TYPES } from "./protobuf/schema.ts";
+import {
+  fieldOf,
+  hasKeyTwice,
+  type MessageMember,
+  readMessageMembers,
+} from "./protobuf/members.ts";
+import { type Message, PROTO_TYPES, type ProtoField } from "./protobuf/schema.ts";
 import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./protobuf/wire.ts";
 
 type PreparedSchema = GuessedSchema & { readonly maxNodes: number };
@@ -54,7 +59,7 @@ class Reader {
     payload: Pick<WireRecord, "from" | "until">,
     isMerged: boolean,
   ): WireParseError | null {
-    const { members, parseError } = membersOf(this.wire, message, payload, this.maxNodes);
+    const { members, parseError } = readMessageMembers(this.wire, message, payload, this.maxNodes);
     for (const member of members) {
       const { field, fate, starts } = member;
       if (this.isSchemaPartial && !field.isGuessed) {
@@ -70,7 +75,7 @@ class Reader {
     return parseError;
   }
 
-  private readList(message: Message, member: Member): void {
+  private readList(message: Message, member: MessageMember): void {
     const { wire, out } = this;
     const { starts, after } = member;
     out.open(UNPACKED, starts[0] as number);
@@ -111,7 +116,7 @@ class Reader {
   }
 
   /** Returns the number of elements. */
-  private readPacked(field: Field, { from: first, until: limit }: WireRecord): number {
+  private readPacked(field: ProtoField, { from: first, until: limit }: WireRecord): number {
     let count = 0;
     for (let from = first; from < limit; count++) {
       const { wireType } = field.kind;
@@ -125,7 +130,7 @@ class Reader {
     return count;
   }
 
-  private readRecord(field: Field, record: WireRecord, role: Role): void {
+  private readRecord(field: ProtoField, record: WireRecord, role: Role): void {
     const { wire, out } = this;
     const { start, from, until, end } = record;
     if (field.message !== undefined) {
@@ -149,7 +154,7 @@ class Reader {
     if (role === "element" && !type.isText && end - from > 1) out.evidence--;
   }
 
-  private readMessage(field: Field, message: Message, record: WireRecord, role: Role): void {
+  private readMessage(field: ProtoField, message: Message, record: WireRecord, role: Role): void {
     const { wire, out } = this;
     const { start, from, until, end } = record;
     if (field.isGuessed && wire.isText(from, until) && wire.each(from, until, () => {}) !== null) {
@@ -167,7 +172,7 @@ class Reader {
   }
 
   private typeOf(
-    field: Field,
+    field: ProtoField,
     record: WireRecord,
     isEmpty: boolean,
     number?: number | bigint,

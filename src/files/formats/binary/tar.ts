@@ -20,7 +20,7 @@ import type { NodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
 import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
 import { BLOCK, isAtEnd, readData, type TarHeader } from "./tar_header.ts";
-import { LinkTargets } from "./tar_links.ts";
+import { HardLinkTargets } from "./tar_links.ts";
 
 /** Most writers pad the file to a multiple of this size. */
 const RECORD = 20 * BLOCK;
@@ -32,7 +32,7 @@ export const TAR: BinaryFormat<boolean> = {
     const { bytes } = input;
     const entries = new ArchiveBuilder(out);
     const counter = new YieldCounter();
-    const targets = new LinkTargets(bytes.length);
+    const targets = new HardLinkTargets(bytes.length);
     let extended: ExtendedHeader | undefined;
     while (!isAtEnd(input)) {
       extended = new ExtendedHeader(input, extended);
@@ -69,7 +69,7 @@ function readEntry(
   extended: ExtendedHeader,
   out: NodeTable,
   entries: ArchiveBuilder,
-  targets: LinkTargets,
+  targets: HardLinkTargets,
 ): void {
   const { start, header, records } = extended;
   const size = extended.takeText("size");

@@ -1,7 +1,7 @@
 import { escapeText, joinPhrases } from "./archive.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import { BLOCK, isAtEnd, readData, readHeader, type TarHeader } from "./tar_header.ts";
+import { BLOCK, isAtEnd, readData, readTarHeader, type TarHeader } from "./tar_header.ts";
 
 /** The header types that extend the next header. GNU's long names are read as the equivalent PAX records. */
 const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
@@ -44,7 +44,7 @@ export class ExtendedHeader {
     this.start = input.at;
     this.extensions = previous?.globals() ?? [];
     this.inherits = this.extensions.length > 0;
-    let header = readHeader(input);
+    let header = readTarHeader(input);
     while (header.type in KINDS) {
       const { at } = input;
       const extension = readExtension(input, header);
@@ -54,7 +54,7 @@ export class ExtendedHeader {
         break;
       }
       this.extensions.push(extension);
-      header = readHeader(input);
+      header = readTarHeader(input);
     }
     this.header = header;
     this.records = this.extensions.flatMap(({ records }) => records);

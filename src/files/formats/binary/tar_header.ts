@@ -17,10 +17,10 @@ const [CHECKSUM_AT, SPACE] = [148, 0x20];
 /** In GNU sparse files: the offsets of the flag that says the map continues, in the header and in each further block. */
 const [IS_EXTENDED_AT, BLOCK_IS_EXTENDED_AT] = [482, 504];
 
-export type TarHeader = ReturnType<typeof readHeader>;
+export type TarHeader = ReturnType<typeof readTarHeader>;
 
 /** The result's `style` describes every detail of the block that the other members omit. */
-export function readHeader(input: Cursor) {
+export function readTarHeader(input: Cursor) {
   const start = input.at;
   const block = input.take(BLOCK);
   const quirks: string[] = [];

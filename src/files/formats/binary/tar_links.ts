@@ -4,7 +4,7 @@ import { DecodeLimitError } from "./decode_error.ts";
 import type { SharedContent } from "./node_type.ts";
 
 /** The contents of an archive's entries so far. A hard link has the content of the earlier entry that it names. */
-export class LinkTargets {
+export class HardLinkTargets {
   private readonly byName = new Map<string, SharedContent>();
   /** A small archive may have thousands of links to one large file. */
   private bytesLeft: number;

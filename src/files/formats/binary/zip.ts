@@ -23,7 +23,7 @@ import {
   findDirectory,
   hasNumbers,
   LOCAL,
-  readHeader,
+  readZipHeader,
   type ZipHeader,
 } from "./zip_records.ts";
 
@@ -68,7 +68,7 @@ function* readByDirectory(
   const counter = new YieldCounter();
   const listed: HeaderOffsets[] = [];
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
-    const header = readHeader(list, CENTRAL);
+    const header = readZipHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
     if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
@@ -83,11 +83,11 @@ function* readByDirectory(
   const startOf = (header?: HeaderOffsets) =>
     header === undefined ? start : shift + header.offset;
   for (const [i, place] of sorted.entries()) {
-    const central = readHeader(new Cursor(bytes, place.start, end), CENTRAL);
+    const central = readZipHeader(new Cursor(bytes, place.start, end), CENTRAL);
     // Entries that share their bytes could unpack to any size.
     if (startOf(central) < input.at) throw new DecodeError(central.start, "two entries overlap");
     input.at = startOf(central);
-    addEntry(input, out, entries, readHeader(input, LOCAL), central);
+    addEntry(input, out, entries, readZipHeader(input, LOCAL), central);
     const { at } = input;
     if (at > start) throw new DecodeError(central.start, "the entry overlaps the directory");
     if (i + 1 < sorted.length) {
@@ -120,7 +120,7 @@ function* readWithoutDirectory(
 ): Work<never> {
   const counter = new YieldCounter();
   while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
-    const local = readHeader(input, LOCAL);
+    const local = readZipHeader(input, LOCAL);
     const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
     addEntry(input, out, entries, local, { ...local, ...sizes });
     out.close(input.at);

@@ -16,9 +16,9 @@ export interface ExtraField {
 }
 
 /** A local header, or an entry of the central directory. The members from `madeBy` on are 0 or empty in a local one. */
-export type ZipHeader = ReturnType<typeof readHeader>;
+export type ZipHeader = ReturnType<typeof readZipHeader>;
 
-export function readHeader(input: Cursor, signature: number) {
+export function readZipHeader(input: Cursor, signature: number) {
   const start = input.at;
   const isCentral = signature === CENTRAL;
   const uint = (size: number) => input.uint(size, true);

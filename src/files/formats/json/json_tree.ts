@@ -5,7 +5,7 @@ import { losslessText } from "../../../base/text/lossless_text.ts";
 import { writeDecimal } from "../../../trees/decimal.ts";
 import { VALUE_SPELLING } from "../../../trees/selection.ts";
 import {
-  NONE,
+  NO_NODE,
   type NodeInfo,
   type NodeSpan,
   type Region,
@@ -114,13 +114,13 @@ export class JsonTree implements Tree {
   }
 
   partNamed(record: number, name: string): number {
-    if (record === FILE) return name === LINE ? LINES : NONE;
+    if (record === FILE) return name === LINE ? LINES : NO_NODE;
     const { bytes } = this;
     for (let at = afterSpace(bytes, record + 1); bytes[at] === QUOTE; at = this.afterPart(at)) {
       at = afterName(bytes, at);
       if (this.name(at) === name) return at;
     }
-    return NONE;
+    return NO_NODE;
   }
 
   lead(part: number): number {

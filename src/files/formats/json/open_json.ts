@@ -1,17 +1,17 @@
 import type { Work } from "../../../base/work.ts";
-import { ALL_LINES, ANY, asLinePath, type Step } from "../../../trees/path.ts";
+import { ALL_LINES, ANY, asLinePath, type PathStep } from "../../../trees/path.ts";
 import {
   covers,
   hasKey,
   MEMBER_ORDER,
   matchesAnyTree,
   memberOf,
-  type Rule,
-  ruleOf,
+  parseSelectionRule,
   type Selection,
+  type SelectionRule,
   VALUE_SPELLING,
 } from "../../../trees/selection.ts";
-import { NONE } from "../../../trees/tree.ts";
+import { NO_NODE } from "../../../trees/tree.ts";
 import type { Format, ParseOptions } from "../format.ts";
 import { LINE_FEED } from "../lines/text_value.ts";
 import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
@@ -78,35 +78,40 @@ function* preferLineMember(
   trees: readonly JsonTree[],
   { selection, linesBefore, counter }: ParseOptions,
 ): Work<Selection> {
-  const isMember = (step: Step | undefined) => step === undefined || "name" in step;
-  const isAmbiguous = ({ path }: Rule) =>
+  const isMember = (step: PathStep | undefined) => step === undefined || "name" in step;
+  const isAmbiguous = ({ path }: SelectionRule) =>
     path !== null && covers([ALL_LINES], path) && isMember(path[1]);
   if (![...selection.ignored, ...selection.only].some(isAmbiguous)) return selection;
-  const inEachLine = (rule: Rule) => ({ ...rule, path: [ALL_LINES, ANY, ...(rule.path ?? [])] });
+  const inEachLine = (rule: SelectionRule) => ({
+    ...rule,
+    path: [ALL_LINES, ANY, ...(rule.path ?? [])],
+  });
   // An excerpt can't show that the rest of its file lacks the member.
   const hasMember =
     linesBefore !== undefined ||
-    (yield* matchesAnyTree(trees, inEachLine(ruleOf(LINE)), null, counter));
+    (yield* matchesAnyTree(trees, inEachLine(parseSelectionRule(LINE)), null, counter));
   return selection.mapRules((rule) => (hasMember && isAmbiguous(rule) ? inEachLine(rule) : rule));
 }
 
 /** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
 function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {
-  const fitsIn = (rule: Rule) => trees.filter((tree) => matchesSingleLine(rule, tree)).length;
-  const inFile = (rule: Rule) =>
+  const fitsIn = (rule: SelectionRule) =>
+    trees.filter((tree) => matchesSingleLine(rule, tree)).length;
+  const inFile = (rule: SelectionRule) =>
     fitsIn(rule) === trees.length ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
   // If the rule matches the line of only one file, compare the whole lines to show why.
-  const chosen = (rule: Rule) => (fitsIn(rule) === 1 ? { ...rule, path: [] } : inFile(rule));
+  const chosen = (rule: SelectionRule) =>
+    fitsIn(rule) === 1 ? { ...rule, path: [] } : inFile(rule);
   return selection.withRules(selection.ignored.map(inFile), selection.only.map(chosen));
 }
 
 /** The step after `line`. */
-function lineOf({ path }: Rule): Step | undefined {
+function lineOf({ path }: SelectionRule): PathStep | undefined {
   const [list, line] = path ?? [];
   return list !== undefined && "name" in list && list.name === LINE ? line : undefined;
 }
 
-function matchesSingleLine(rule: Rule, tree: JsonTree): boolean {
+function matchesSingleLine(rule: SelectionRule, tree: JsonTree): boolean {
   const step = lineOf(rule);
   if (step === undefined || "name" in step) return false;
   if ("key" in step) return hasKey(tree, tree.root, step);
@@ -117,5 +122,5 @@ function matchesSingleLine(rule: Rule, tree: JsonTree): boolean {
 
 function hasLines(tree: JsonTree): boolean {
   const list = memberOf(tree, tree.root, LINE);
-  return list !== NONE && tree.shape(list) === "list";
+  return list !== NO_NODE && tree.shape(list) === "list";
 }

@@ -1,5 +1,11 @@
 import { releaseLarge } from "../../../base/memory.ts";
-import { NONE, type NodeInfo, type Shape, type Tree, type ValueSink } from "../../../trees/tree.ts";
+import {
+  NO_NODE,
+  type NodeInfo,
+  type Shape,
+  type Tree,
+  type ValueSink,
+} from "../../../trees/tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
 import type { FieldRange, ParsedDump } from "./walk/parsed_dump.ts";
 import type { PlainType } from "./walk/parsed_field.ts";
@@ -92,7 +98,7 @@ export class LayoutTree implements Tree {
       this.parts(record);
       return flipListId(row);
     }
-    return NONE;
+    return NO_NODE;
   }
 
   /** Only for records with single values and structures, of the same kinds in both dumps. */

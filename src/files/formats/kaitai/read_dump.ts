@@ -1,5 +1,5 @@
 import { finished, type Work, YieldCounter } from "../../../base/work.ts";
-import { FULL_SCOPE, type Scope, type Selection } from "../../../trees/selection.ts";
+import { FULL_SCOPE, type Selection, type SelectionScope } from "../../../trees/selection.ts";
 import { excludingOption, FieldKinds } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
@@ -7,7 +7,11 @@ import type { EqualRanges } from "./walk/list_fast_path.ts";
 import { ParsedDump } from "./walk/parsed_dump.ts";
 
 /** Reads a whole dump without pausing. */
-export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ParsedDump {
+export function readKaitaiDump(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  selection?: Selection,
+): ParsedDump {
   return finished(readDumpInSlices(new FieldKinds(layout, selection), dump));
 }
 
@@ -30,7 +34,12 @@ export function* readDumpInSlices(
 const UNITS_PER_PART = 8;
 
 /** Marks the descendants of a node that its scope excludes as ignored. */
-function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCounter): Work<void> {
+function* select(
+  tree: LayoutTree,
+  node: number,
+  scope: SelectionScope,
+  counter: YieldCounter,
+): Work<void> {
   const isList = tree.shape(node) === "list";
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {

@@ -1,5 +1,5 @@
 import { areEqualSpans } from "../../../base/bytes.ts";
-import { excerpt, SHOWN_BYTES } from "../../../base/text/excerpt.ts";
+import { excerpt, MAX_EXCERPT_BYTES } from "../../../base/text/excerpt.ts";
 import { quoted } from "../../../base/text/quoted.ts";
 import { VALUE_SPELLING } from "../../../trees/selection.ts";
 import type { Span, ValueSink } from "../../../trees/tree.ts";
@@ -79,7 +79,7 @@ export class TextValues {
   show(text: Uint8Array, from: number): string {
     const shown = excerpt(from === 0 ? this.masked(text) : text, from);
     const whole = quoted((from === 0 && this.mask?.shown(shown)) || shown);
-    return shown.endsWith("…") && text.length > SHOWN_BYTES ? whole.slice(0, -1) : whole;
+    return shown.endsWith("…") && text.length > MAX_EXCERPT_BYTES ? whole.slice(0, -1) : whole;
   }
 
   private masked(text: Uint8Array): Uint8Array {

@@ -3,21 +3,21 @@ import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { isUnnamed } from "../../../dumps/layout/unnamed_bytes.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import { cellOf, cellsOf } from "../../model/columns.ts";
+import { cellOf, sliceCells } from "../../model/columns.ts";
 import {
   adjacentDifference,
   cellsOfField,
-  differencesOf,
+  listMarkedDifferences,
   type MarkedDifference,
 } from "../../model/differences.ts";
 import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
 import {
+  buildDifferenceRow,
   bytesOf,
   describeActualPath,
-  describeDifference,
+  describeFieldValue,
   describePath,
-  describeValue,
-  SHOWN_BYTES,
+  MAX_VALUE_BYTES,
 } from "../../model/field_values.ts";
 import { type BrowserProps, Checkbox, DifferenceButtons } from "./browser_parts.tsx";
 import { FieldTree } from "./field_tree.tsx";
@@ -36,7 +36,7 @@ export function DumpBrowser({
   onSelect(at: string): void;
 }) {
   const { actual, fields } = sides;
-  const differences = useMemo(() => differencesOf(sides), [sides]);
+  const differences = useMemo(() => listMarkedDifferences(sides), [sides]);
   const differing = useMemo(
     () => new Map(differences.map((difference) => [difference.field, difference])),
     [differences],
@@ -125,9 +125,9 @@ function CurrentField({ sides, selection, names, differing }: BrowserProps) {
   const { field, from, until, added } = selection;
   const { actual, columns } = sides;
   if (field === null) {
-    const first = cellsOf(columns, from, from + 1)[0]?.actual ?? 0;
+    const first = sliceCells(columns, from, from + 1)[0]?.actual ?? 0;
     const bytes = actual?.subarray(first, first + until - from) ?? new Uint8Array();
-    const { field: path, actual: text } = describeDifference(selection, sides);
+    const { field: path, actual: text } = buildDifferenceRow(selection, sides);
     return (
       <>
         <span class="path">{added ? path : text}</span>
@@ -149,9 +149,9 @@ function CurrentField({ sides, selection, names, differing }: BrowserProps) {
   ];
   const value = (side: "expected" | "actual", bytes: Uint8Array): string => {
     if (side === "actual" && differing.get(field)?.is_missing) return "missing";
-    const shown = isNamed ? describeValue(sides, side, field) : "";
+    const shown = isNamed ? describeFieldValue(sides, side, field) : "";
     // The hex digits are shown beside the value anyway.
-    const isHex = leaf.type === "hex" && shown.startsWith(hex(bytes.subarray(0, SHOWN_BYTES)));
+    const isHex = leaf.type === "hex" && shown.startsWith(hex(bytes.subarray(0, MAX_VALUE_BYTES)));
     return isHex && !sides.values?.bits.has(field) ? "" : shown;
   };
   return (
@@ -183,12 +183,13 @@ function CurrentField({ sides, selection, names, differing }: BrowserProps) {
 /** `isWrong` is absent for the expected value. */
 function Value(props: { name: string; text: string; bytes: Uint8Array; isWrong?: boolean }) {
   const { name, text, bytes, isWrong } = props;
-  const shown = hex(bytes.subarray(0, SHOWN_BYTES)).match(/../g) ?? [];
+  const shown = hex(bytes.subarray(0, MAX_VALUE_BYTES)).match(/../g) ?? [];
   return (
     <div class={isWrong ? "wrong" : undefined}>
       <dt>{name}</dt>
       <dd>
-        <b>{text}</b> <code>{`${shown.join(" ")}${bytes.length > SHOWN_BYTES ? " …" : ""}`}</code>
+        <b>{text}</b>{" "}
+        <code>{`${shown.join(" ")}${bytes.length > MAX_VALUE_BYTES ? " …" : ""}`}</code>
         {isWrong === false && <span class="same"> the same</span>}
       </dd>
     </div>
@@ -213,6 +214,6 @@ function selectionOf(
 }
 
 function positionOfCell({ columns }: Sides, cell: number): string {
-  const [offsets] = cellsOf(columns, cell, cell + 1);
+  const [offsets] = sliceCells(columns, cell, cell + 1);
   return offsets?.expected != null ? String(offsets.expected) : `+${offsets?.actual ?? 0}`;
 }

@@ -1,12 +1,16 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type BitField, leafOf } from "../../model/dump_fields.ts";
-import { describeActualPath, describeDifference, describeValue } from "../../model/field_values.ts";
+import {
+  buildDifferenceRow,
+  describeActualPath,
+  describeFieldValue,
+} from "../../model/field_values.ts";
 import {
   type FieldGroup,
   groupsAround,
   groupsOf,
+  listVisibleRows,
   nameInGroup,
-  rowsOf,
   type TreeRow,
 } from "../../model/tree.ts";
 import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual_scroll.ts";
@@ -42,11 +46,13 @@ export function FieldTree(browsing: BrowserProps) {
 
   const rows = useMemo(() => {
     const isShown = (field: number) => !isFiltered || differing.has(field);
-    return rowsOf(root, open, isShown, isFiltered, extras).flatMap((row): TreeRow | TreeRow[] => {
-      const bits = sides.values?.bits.get(row.field ?? -1);
-      const shown = bits?.filter((bit) => !isFiltered || isWrong(bit));
-      return shown?.length ? shown.map((bit) => ({ ...row, bit })) : row;
-    });
+    return listVisibleRows(root, open, isShown, isFiltered, extras).flatMap(
+      (row): TreeRow | TreeRow[] => {
+        const bits = sides.values?.bits.get(row.field ?? -1);
+        const shown = bits?.filter((bit) => !isFiltered || isWrong(bit));
+        return shown?.length ? shown.map((bit) => ({ ...row, bit })) : row;
+      },
+    );
   }, [sides, root, open, isFiltered, differing, extras]);
   /** Bit fields of the same bytes are selected together, so the tree remembers which one was chosen. */
   const [chosenBit, setChosenBit] = useState<BitField | undefined>();
@@ -188,12 +194,13 @@ function contentOf(
     );
   }
   if (extra !== null) {
-    const { field: path, actual } = describeDifference(extra, sides);
+    const { field: path, actual } = buildDifferenceRow(extra, sides);
     if (extra.added) return line("twist", `added: ${path}`, actual, ["+", "not expected"]);
     return line("twist", actual, "", [`+${extra.until - extra.from}`, ""]);
   }
   const difference = differing.get(field);
-  const value = (side: "expected" | "actual") => bit?.[side] ?? describeValue(sides, side, field);
+  const value = (side: "expected" | "actual") =>
+    bit?.[side] ?? describeFieldValue(sides, side, field);
   const name = bit?.name ?? nameInGroup(sides.fields, field);
   const named = [`swatch tint${leafOf(sides.fields, field).index % TINTS}`, name] as const;
   if (difference?.is_missing) return line(...named, value("expected"), ["−", "missing"]);

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { plural } from "../../../base/text/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import { type Cell, cellsOf } from "../../model/columns.ts";
+import { type Cell, sliceCells } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";
 import type { Line } from "../../model/hex_rows.ts";
 import type { PaneShape } from "../../model/pane_shape.ts";
@@ -36,7 +36,7 @@ export function renderBlock(pane: PaneData, first: number, lines: readonly Line[
   const rows = lines.map((line) => {
     if ("hidden" in line) return null;
     const from = line.row * width;
-    const cells = cellsOf(sides.columns, from, from + width);
+    const cells = sliceCells(sides.columns, from, from + width);
     return { cells, groups: groupCells(pane, cells, from) };
   });
   const all = (["expected", "actual"] as const).filter((side) => sides[side] !== null);

@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { firstWrongCell } from "../../model/differences.ts";
 import { fieldCount } from "../../model/dump_fields.ts";
-import { lineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
+import { hexLineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
 import { choosePaneShape, widthOf } from "../../model/pane_shape.ts";
 import {
   rowsInView,
@@ -62,7 +62,7 @@ export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollap
   const drawBlock = (block: number): VNode => {
     const first = block * LINES_PER_BLOCK;
     const lines = Array.from({ length: Math.min(LINES_PER_BLOCK, rows.lines - first) }, (_, i) =>
-      lineAt(rows, first + i),
+      hexLineAt(rows, first + i),
     );
     return renderBlock({ ...browsing, shape, digits }, first, lines);
   };

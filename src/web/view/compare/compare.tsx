@@ -9,7 +9,7 @@ import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
 import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
-import { DropOverlay, FileButton, FilesButton, pathOf, useDrop } from "../parts/drop.tsx";
+import { DropOverlay, droppedFilePath, FileButton, FilesButton, useDrop } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { TwoFilesExample } from "../verify/welcome.tsx";
 import { ComparisonResult } from "./compare_result.tsx";
@@ -56,7 +56,7 @@ export function CompareView(view: ViewProps) {
         setFolders(folderPair);
         setPeers(
           inputFiles.length > 2
-            ? inputFiles.map((file, i) => ({ ...file, name: pathOf(files[i] as File) }))
+            ? inputFiles.map((file, i) => ({ ...file, name: droppedFilePath(files[i] as File) }))
             : null,
         );
       }
@@ -193,7 +193,9 @@ export function CompareView(view: ViewProps) {
 
 /** Throws unless the files can be compared with each other. Whole folders are only compared in pairs. */
 function checkPeers(files: readonly File[]): void {
-  const { size: folders } = new Set(files.map((file) => pathOf(file).slice(0, -file.name.length)));
+  const { size: folders } = new Set(
+    files.map((file) => droppedFilePath(file).slice(0, -file.name.length)),
+  );
   if (folders > 2 && files.length > folders)
     throw new Error(`${folders} folders at once; expected two`);
   if (files.length > LIMITS.grouped_files) {

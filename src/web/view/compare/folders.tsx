@@ -4,7 +4,7 @@ import { pairNames } from "../../../files/diff/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { runJob } from "../../engine/client.ts";
 import type { InputLayout } from "../../engine/protocol.ts";
-import { pathOf } from "../parts/drop.tsx";
+import { droppedFilePath } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 import { type FilesState, readInputFile } from "./linked_files.ts";
 
@@ -21,8 +21,8 @@ export interface Folders {
 
 /** Pairs the files of two dropped folders, or files whose names differ in one word; null if they don't belong together. */
 export function pairFolders(files: readonly File[]): Folders | null {
-  if (files.length < 3 && !files.some((file) => pathOf(file).includes("/"))) return null;
-  const paths = files.map((file) => pathOf(file).split("/"));
+  if (files.length < 3 && !files.some((file) => droppedFilePath(file).includes("/"))) return null;
+  const paths = files.map((file) => droppedFilePath(file).split("/"));
   // Strip the common parent folders.
   while (paths.every((path) => path.length > 2 && path[0] === paths[0]?.[0])) {
     for (const path of paths) path.shift();

@@ -20,7 +20,7 @@ import {
   useTimeline,
 } from "./explore_hooks.ts";
 import { StepSlider } from "./explore_player.tsx";
-import { Story } from "./explore_story.tsx";
+import { StoryView } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
 
 /** Shows the run of a scenario, and the state after any step. If the URL names a bug, shows the run with the bug beside the correct run. */
@@ -127,7 +127,7 @@ function RunPanels(props: RunPanelsProps) {
       {head}
       {linkedByte}
       <div class="run">
-        <Story
+        <StoryView
           {...run}
           slider={isNarrow && <StepSlider {...run} />}
           {...{ cuts, editor, isStale }}

@@ -27,7 +27,7 @@ interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "ti
 }
 
 /** The cluster of a run. Its nodes and links are the controls: a click changes the run from the shown event on. */
-export function Cluster(props: ClusterProps) {
+export function ClusterView(props: ClusterProps) {
   const { timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen } = props;
   const { scope } = lab;
   const { steps, tracks, timers } = timeline;

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
-import type { Span } from "../../model/timeline.ts";
+import type { StepSpan } from "../../model/timeline.ts";
 import type { ViewProps } from "../parts/props.ts";
 
 type PlannedCuts = JobResult<"cuts">;
@@ -15,7 +15,7 @@ export interface CutEditor {
   /** Cuts off a node or a link from a step on, or connects it again. */
   switchCut(change: CutSwitch): void;
   /** Drops all messages to a node, up to and including step `span.until`, in which its timer expires. */
-  silence(node: number, span: Span): void;
+  silence(node: number, span: StepSpan): void;
   /** Schedules another client command for step `at`. */
   request(at: number): void;
   /** Shows the parameters of the scenario, so that the user can change them. */

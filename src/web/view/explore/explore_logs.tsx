@@ -3,8 +3,8 @@ import {
   coloursOf,
   commandLabel,
   type DrawnLog,
-  describeEnd,
   describeLog,
+  describeLogEnd,
   noteOn,
 } from "../../model/drawn_logs.ts";
 import "../../style/logs.css";
@@ -75,7 +75,7 @@ export function Logs({
             <span class="unseen">
               {row_name} {log.node}: {describeLog(log, reign?.word)}
               {log.last &&
-                `; last entry ${describeEnd(log, reign?.word, committedWord(lab)).join(", ")}`}
+                `; last entry ${describeLogEnd(log, reign?.word, committedWord(lab)).join(", ")}`}
             </span>
             <LogRow {...{ log, lab, colours }} />
           </li>
@@ -127,7 +127,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
-  const [end, committed] = describeEnd(log, word, committedWord(lab));
+  const [end, committed] = describeLogEnd(log, word, committedWord(lab));
   const boxAt = (place: number) => {
     const [remaining, removed] = [entries, dropped].map((all) =>
       all.find((candidate) => candidate.place === place),

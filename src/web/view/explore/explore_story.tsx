@@ -7,7 +7,7 @@ import type { StoryEvent } from "../../model/story_event.ts";
 import type { RunProps } from "../parts/props.ts";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 import { MessageLine, RuleLine } from "./event_lines.tsx";
-import { Cluster } from "./explore_cluster.tsx";
+import { ClusterView } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useDebouncedJob } from "./explore_hooks.ts";
 import { ClusterLegend, Logs } from "./explore_logs.tsx";
@@ -21,7 +21,7 @@ interface StoryProps extends RunProps, CutProps {
 }
 
 /** Shows the run event by event. Skips steps in which nothing new happens. */
-export function Story(props: StoryProps) {
+export function StoryView(props: StoryProps) {
   const { slider, cuts, editor, isStale, place, ...run } = props;
   const { timeline, lab, tick } = run;
   const { story, error, isFresh } = useStory(run);
@@ -63,7 +63,9 @@ export function Story(props: StoryProps) {
   const tickEvents = events.filter(({ step }) => step === tick);
   return (
     <section class="story" aria-labelledby="story">
-      <Cluster {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }} />
+      <ClusterView
+        {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
+      />
       <div class="telling">
         <h2 id="story">
           {capitalise(lab.step_name)} {tick}

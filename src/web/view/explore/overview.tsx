@@ -2,7 +2,7 @@ import { useMemo, useRef } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { type Span, type Timeline, thinOut } from "../../model/timeline.ts";
+import { type StepSpan, type Timeline, thinOut } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { toRem, useViewport } from "../parts/virtual_scroll.ts";
 
@@ -78,7 +78,7 @@ interface Scale {
 }
 
 /** The left edge and the width of a span, which is at least `min` pixels wide. */
-function horizontalExtent({ from, until }: Span, x: Scale["x"], min: number) {
+function horizontalExtent({ from, until }: StepSpan, x: Scale["x"], min: number) {
   return { x: x(from), width: Math.max(min, x(until) - x(from)) };
 }
 

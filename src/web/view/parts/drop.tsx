@@ -90,7 +90,7 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
 const paths = new WeakMap<File, string>();
 
 /** A file's relative path if it came from a folder, else its name. */
-export function pathOf(file: File): string {
+export function droppedFilePath(file: File): string {
   return paths.get(file) ?? (file.webkitRelativePath || file.name);
 }
 

@@ -3,7 +3,7 @@ import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
-import { EVENTS_FILE, pathOf, readSubmittedFile } from "../parts/drop.tsx";
+import { droppedFilePath, EVENTS_FILE, readSubmittedFile } from "../parts/drop.tsx";
 
 /** One of several dumps, from different scenarios, that were submitted together. */
 export interface DumpInSet extends SetDump {
@@ -45,7 +45,7 @@ async function readDumpSet(
   labs: readonly LabPreview[],
   served: readonly string[],
 ): Promise<DumpInSet[]> {
-  const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
+  const folders = new Set(all.map((file) => droppedFilePath(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
   const files = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
   const isLarge =

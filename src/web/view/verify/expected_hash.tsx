@@ -69,11 +69,11 @@ function HashAnswer({ result, error }: { result: RunHash | null; error: string |
   return result === null ? (
     <p class="hint working">Finding the hash…</p>
   ) : (
-    <ExpectedHash {...result} />
+    <ExpectedHashView {...result} />
   );
 }
 
-export function ExpectedHash({ sha256, run, beyond_course }: RunHash) {
+export function ExpectedHashView({ sha256, run, beyond_course }: RunHash) {
   return (
     <div class="expected-hash">
       <p class="hint">Expected hash of {run}</p>

@@ -7,7 +7,7 @@ import { withLink } from "../parts/share.tsx";
 import { announcementOf, NO_ANNOUNCEMENT } from "./announcement.ts";
 import { type DumpInSet, hasRun } from "./dropped_set.ts";
 import { UnknownRunFindings } from "./intake.tsx";
-import { Announcement, Verdict } from "./report.tsx";
+import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpDetails, DumpResult } from "./result.tsx";
 import { LikelyScenarios } from "./run_choice.tsx";
 import type { RunForm } from "./run_form.ts";
@@ -16,12 +16,12 @@ import { DumpSet } from "./several_dumps.tsx";
 import { linkToVerdict, ShareDump, ShareRunLog } from "./share_submission.tsx";
 import type { ShownBytes } from "./shown_bytes.ts";
 import type { SubmissionProps } from "./submission.ts";
-import { asksAboutGuess, type SubmissionCheck, withGuess } from "./submission_check.ts";
+import { asksAboutGuess, type SubmissionCheck, withGuessedScenario } from "./submission_check.ts";
 
 type FormStatus = Pick<RunForm, "isAsking" | "isTyping" | "isChecking">;
 
 /** Everything below the line that names the run. It decides whether a verdict is shown, and which. */
-export function Outcome({
+export function OutcomeView({
   lab,
   subject,
   state,
@@ -54,7 +54,8 @@ export function Outcome({
   );
   const shared = { subject: form.isAsking ? null : subject, state, isTooLarge };
   const link = verified === null ? "" : linkToVerdict(shared, held, verified.report);
-  const complete = async () => withGuess(withLink((await ofDump.complete).report, link), guess);
+  const complete = async () =>
+    withGuessedScenario(withLink((await ofDump.complete).report, link), guess);
   const question =
     guess !== null && asksAboutGuess(check) ? (
       <>
@@ -164,9 +165,9 @@ function LinkedVerdict({
   finding: LinkedFinding;
 }) {
   return (
-    <Verdict verdict="mismatch">
+    <VerdictHeading verdict="mismatch">
       According to the link, the dump first differs at byte {offset} (0x{offset.toString(16)}):{" "}
       {field} is {actual}, expected {expected}.
-    </Verdict>
+    </VerdictHeading>
   );
 }

@@ -20,12 +20,12 @@ import { shownBlocks } from "../../../report/words/block.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
-import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
+import { fieldAt, fieldEnd, formatFieldPath, leafOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
-import { Alignment, Verdict, Violations } from "./report.tsx";
+import { AlignmentNote, VerdictHeading, Violations } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
@@ -74,14 +74,14 @@ export function DumpResult({
       {finding !== null && report.verdict === "mismatch" ? (
         <p class="note hint">{describeLinkedFinding(sides, expected, finding)}</p>
       ) : (
-        <Verdict verdict={report.verdict}>
+        <VerdictHeading verdict={report.verdict}>
           {wrong?.text ?? describeVerdict(report)}{" "}
           {wrong !== null && (
             <span class="place">
               byte {wrong.offset} ({hexOffset(wrong.offset)})
             </span>
           )}
-        </Verdict>
+        </VerdictHeading>
       )}
       <div class="note meaning">
         {size !== undefined && <p class="sizes">Your dump has {size}.</p>}
@@ -100,7 +100,7 @@ export function DumpResult({
               onSelect={onSelect}
             />
           )}
-          {report.verdict !== "match" && !wasDamaged(report) && <Alignment report={report} />}
+          {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={report} />}
         </div>
       )}
       {report.verdict !== "match" && (
@@ -163,9 +163,11 @@ function matchesExpectedDump(
   // Only extra bytes at the very end belong to no field.
   if (field === null) return offset === expected.length;
   const leaf = leafOf(fields, field);
-  const bytes = expected.subarray(startOf(fields, field), endOf(fields, field));
+  const bytes = expected.subarray(startOf(fields, field), fieldEnd(fields, field));
   const value = shownValue(leaf.type, decodeValue(leaf, bytes, bytes.length), hex(bytes));
-  return pathOf(fields, field) === finding.field && linkedValue(value) === finding.expected;
+  return (
+    formatFieldPath(fields, field) === finding.field && linkedValue(value) === finding.expected
+  );
 }
 
 /** The folded details: all that the short report leaves out. */

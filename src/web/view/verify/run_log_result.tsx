@@ -12,7 +12,7 @@ import { SectionLink } from "../parts/rule_text.tsx";
 import { CauseReplay } from "./cause_replay.tsx";
 import { Causes } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
-import { Rows, Verdict } from "./report.tsx";
+import { Rows, VerdictHeading } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 
 /** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
@@ -62,7 +62,7 @@ export function RunLogResult({
       : CHECK_COMMAND;
   return (
     <>
-      <Verdict verdict={verdict}>{sentence}</Verdict>
+      <VerdictHeading verdict={verdict}>{sentence}</VerdictHeading>
       <div class="note meaning">
         {divergence !== null && <p>{divergence.sentence}</p>}
         {question}

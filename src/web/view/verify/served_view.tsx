@@ -15,8 +15,8 @@ import { setFilesToCompare } from "../compare/linked_files.ts";
 import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
 import { CopyLine } from "../parts/copy.tsx";
 import type { DumpFile, ViewProps } from "../parts/props.ts";
-import { ExpectedHash } from "./expected_hash.tsx";
-import { Announcement, Verdict } from "./report.tsx";
+import { ExpectedHashView } from "./expected_hash.tsx";
+import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
 import { FileDropPanel } from "./welcome.tsx";
@@ -74,7 +74,7 @@ export function ServedView({
                 ` These are the first of ${lab.total}; Compare has all.`}
             </label>
             {listed && submitted === null && (
-              <ExpectedHash sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
+              <ExpectedHashView sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
             )}
             {listed?.flags && <CopyLine text={listed.command} label="the command" />}
           </>
@@ -98,9 +98,9 @@ export function ServedView({
         {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
         {report !== null && (
           <>
-            <Verdict
+            <VerdictHeading
               verdict={report.verdict}
-            >{`${held?.name ?? "The hash"}, checked as ${lab.id} ${scenario}`}</Verdict>
+            >{`${held?.name ?? "The hash"}, checked as ${lab.id} ${scenario}`}</VerdictHeading>
             {guess !== null && <p>{describeGuess(guess)}</p>}
             <pre>{renderText(report)}</pre>
             {held !== null && report.expected.size_bytes !== null && (

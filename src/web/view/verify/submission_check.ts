@@ -48,7 +48,7 @@ export function useSubmissionCheck(
   const guess = guessIn(state);
   const verified = verification.verified && {
     ...verification.verified,
-    report: withGuess(verification.verified.report, guess),
+    report: withGuessedScenario(verification.verified.report, guess),
   };
   const hashed = verified?.report.actual.sha256 ?? null;
   useEffect(() => {
@@ -70,7 +70,7 @@ export function useSubmissionCheck(
   };
 }
 
-export function withGuess(report: Report, guess: GuessedScenario | null): Report {
+export function withGuessedScenario(report: Report, guess: GuessedScenario | null): Report {
   return guess === null ? report : { ...report, guess: { others: [...guess.others] } };
 }
 

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { describeCause } from "../../../../src/report/files/files_cause_words.ts";
+import { describeFilesCause } from "../../../../src/report/files/files_cause_words.ts";
 
 const LAYOUT = `
 meta: {id: ships, endian: le, encoding: UTF-8}
@@ -104,7 +104,7 @@ const ships = fc.uniqueArray(
 async function causeOf(expected: Uint8Array, actual: Uint8Array): Promise<string | null> {
   const { cause } =
     (await compareFiles([expected, actual], layout, { ignoredPaths: [], spans: [] })).layout ?? {};
-  return cause && describeCause(cause);
+  return cause && describeFilesCause(cause);
 }
 
 const MISTAKES: readonly [string, Partial<Writer>][] = [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../../src/base/hex.ts";
 import { textSha256 } from "../../../../src/base/sha256.ts";
-import { compareBytes } from "../../../../src/engine/files/compare_bytes.ts";
+import { compareInMemory } from "../../../../src/engine/files/compare_bytes.ts";
 import { renderText } from "../../../../src/report/text.ts";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -11,7 +11,7 @@ const fromHex = (digits: string) =>
 async function compare(expected: Uint8Array, actual: Uint8Array, as?: string) {
   const settings = { ignoredPaths: [], spans: [], ...(as && { as }) };
   const files = { names: ["a", "b"], dumps: [expected, actual] } as const;
-  return (await compareBytes({ ...files, layout: null, settings, command: "" })).report;
+  return (await compareInMemory({ ...files, layout: null, settings, command: "" })).report;
 }
 
 const compareHex = (expected: string, actual: string) =>

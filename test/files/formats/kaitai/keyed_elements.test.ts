@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { describeDifference } from "../../../../src/report/files/files_cause_words.ts";
+import { describeLayoutDifference } from "../../../../src/report/files/files_cause_words.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}
@@ -47,7 +47,7 @@ async function found(expected: Uint8Array, actual: Uint8Array): Promise<string[]
     (await compareFiles([expected, actual], layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   return [
     ...(keyed?.reordered.map((list) => `${list} are in another order`) ?? []),
-    ...(keyed?.differences.map(describeDifference) ?? []),
+    ...(keyed?.differences.map(describeLayoutDifference) ?? []),
   ];
 }
 
@@ -166,7 +166,7 @@ types:
   const { keyed } =
     (await compareFiles([expected, actual], long, { ignoredPaths: [], spans: [] })).layout ?? {};
   expect(keyed?.total).toBe(1);
-  expect(keyed?.differences.map(describeDifference)).toEqual([
+  expect(keyed?.differences.map(describeLayoutDifference)).toEqual([
     "ships[id=2].map is …080506, expected …070506",
   ]);
 });

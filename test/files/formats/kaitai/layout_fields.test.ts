@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LayoutFields } from "../../../../src/files/formats/kaitai/layout/layout_fields.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { readDump } from "../../../../src/files/formats/kaitai/read_dump.ts";
+import { readKaitaiDump } from "../../../../src/files/formats/kaitai/read_dump.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}
@@ -22,7 +22,7 @@ types:
 test("fields cover the whole dump, and bits that share bytes are one field", () => {
   const layout = readLayout("t.ksy", LAYOUT, () => null);
   const dump = Uint8Array.from([2, 0x90, 2, 5, 0, 0x12, 0x34, 4, 6, 0, 8, 8, 0x56, 0x78, 9, 9]);
-  const steps = new LayoutFields(readDump(layout, dump)).cursor();
+  const steps = new LayoutFields(readKaitaiDump(layout, dump)).cursor();
   const found: string[] = [];
   while (steps.next()) found.push(`${steps.offset}+${steps.size} ${steps.path()}`);
   expect(found).toEqual([

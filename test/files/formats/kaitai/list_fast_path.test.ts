@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { readDump } from "../../../../src/files/formats/kaitai/read_dump.ts";
+import { readKaitaiDump } from "../../../../src/files/formats/kaitai/read_dump.ts";
 import { PlainReader } from "../../../../src/files/formats/kaitai/walk/read_plain.ts";
 
 const ELEMENTS = {
@@ -41,7 +41,7 @@ types:
   );
 
 function rowsOf(layout, dump) {
-  const read = readDump(layout, dump);
+  const read = readKaitaiDump(layout, dump);
   const rows = Array.from({ length: read.size }, (_, at) => {
     const kind = read.kind(at);
     const { path, leaf } = kind;
@@ -69,7 +69,7 @@ test.each(Object.entries(ELEMENTS))(
   "few elements with %s fall back to the general parser",
   (_, element) => {
     const read = vi.spyOn(PlainReader.prototype, "read");
-    const { size } = readDump(
+    const { size } = readKaitaiDump(
       layoutOf(element),
       new Uint8Array(3000).map((_, i) => +(i % 12 < 11)),
     );
@@ -81,7 +81,7 @@ test.each(Object.entries(ELEMENTS))(
 
 test("rows keep large indexes, places and sizes", () => {
   const text = "seq: [{id: a, size: 9000}, {id: l, type: u1, repeat: eos}]";
-  const read = readDump(
+  const read = readKaitaiDump(
     readLayout("t.ksy", text, () => null),
     new Uint8Array(80_000),
   );

@@ -5,7 +5,7 @@ import type { FilesCause } from "./files_cause.ts";
  * A guess at one mistake in how the actual dump is written. The expected dump is rewritten with that mistake, field by field,
  * until a byte differs from the actual dump. A wrong guess mostly ends after a few fields.
  */
-export interface Guess {
+export interface CauseGuess {
   /** The cause to report if every byte matches; null if too few fields support it. */
   readonly cause: () => FilesCause | null;
   /** The field's bytes with the mistake; null if the mistake doesn't change them. */
@@ -16,12 +16,12 @@ export interface Guess {
 
 /** Checks a guess against the actual dump field by field, tracking the offset in that dump. */
 export class GuessChecker {
-  private readonly guess: Guess;
+  private readonly guess: CauseGuess;
   private readonly expected: Uint8Array;
   private readonly actual: Uint8Array;
   private at = 0;
 
-  constructor(guess: Guess, expected: Uint8Array, actual: Uint8Array) {
+  constructor(guess: CauseGuess, expected: Uint8Array, actual: Uint8Array) {
     this.guess = guess;
     this.expected = expected;
     this.actual = actual;

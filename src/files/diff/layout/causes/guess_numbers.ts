@@ -1,16 +1,16 @@
 import { areEqual } from "../../../../base/bytes.ts";
 import type { ParsedField, PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
-import type { Guess } from "./guess.ts";
+import type { CauseGuess } from "./guess.ts";
 
-export type NumberType = Extract<PlainType, { kind: "integer" | "float" }>;
+export type NumericFieldType = Extract<PlainType, { kind: "integer" | "float" }>;
 
 const WIDTHS = { integer: [1, 2, 4, 8], float: [4, 8] } as const;
 
 /** Numbers that may have another width: those of one field, or all of one type. */
 interface WidthCandidate {
   readonly group: readonly CountedType[];
-  readonly type: NumberType;
+  readonly type: NumericFieldType;
   readonly width: number;
 }
 
@@ -22,7 +22,7 @@ export function candidateWidths(types: readonly CountedType[], more: number): Wi
     ...[...Map.groupBy(numbers, ({ type }) => type.label).values()].filter((all) => all.length > 1),
   ];
   return groups.flatMap((group) => {
-    const type = group[0]?.type as NumberType;
+    const type = group[0]?.type as NumericFieldType;
     const count = group.reduce((sum, counted) => sum + counted.count, 0);
     const width = WIDTHS[type.kind].find((candidate) => count * (candidate - type.bytes) === more);
     return width === undefined ? [] : [{ group, type, width }];
@@ -30,16 +30,16 @@ export function candidateWidths(types: readonly CountedType[], more: number): Wi
 }
 
 /** Guesses that numbers have another width. `more` is how many bytes longer the actual dump is. */
-export function guessWidths(types: readonly CountedType[], more: number): Guess[] {
+export function guessWidths(types: readonly CountedType[], more: number): CauseGuess[] {
   return candidateWidths(types, more).map(guessWidth);
 }
 
 /** The type's label at another width: `u4le` for `u2le` and width 4. */
-export function labelOf({ label, isLittleEndian }: NumberType, width: number): string {
+export function labelOf({ label, isLittleEndian }: NumericFieldType, width: number): string {
   return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
 }
 
-function guessWidth({ group, type, width }: WidthCandidate): Guess {
+function guessWidth({ group, type, width }: WidthCandidate): CauseGuess {
   const types = new Set<PlainType>(group.map((counted) => counted.type));
   // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
   let anyValueFits = type.kind === "float" || width > type.bytes;
@@ -63,14 +63,14 @@ function guessWidth({ group, type, width }: WidthCandidate): Guess {
 }
 
 /** Re-encodes a number with another width. */
-export function resizeNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
+export function resizeNumber(bytes: Uint8Array, type: NumericFieldType, width: number): Uint8Array {
   return type.kind === "float" ? resizeFloat(bytes, type) : resizeInteger(bytes, type, width);
 }
 
 /** Widens an integer, or keeps its lowest bytes. */
 function resizeInteger(
   bytes: Uint8Array,
-  { isSigned, isLittleEndian }: NumberType,
+  { isSigned, isLittleEndian }: NumericFieldType,
   width: number,
 ): Uint8Array {
   const lowFirst = isLittleEndian ? bytes : bytes.toReversed();
@@ -80,7 +80,7 @@ function resizeInteger(
   return isLittleEndian ? other : other.reverse();
 }
 
-function resizeFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Array {
+function resizeFloat(bytes: Uint8Array, { isLittleEndian }: NumericFieldType): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const other = new DataView(new ArrayBuffer(12 - bytes.length));
   if (bytes.length === 4) other.setFloat64(0, view.getFloat32(0, isLittleEndian), isLittleEndian);

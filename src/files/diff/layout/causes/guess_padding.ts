@@ -6,13 +6,13 @@ import type {
 } from "../../../formats/kaitai/layout/field_type.ts";
 import type { LayoutNames } from "../../../formats/kaitai/layout/layout_names.ts";
 import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
-import type { Guess } from "./guess.ts";
+import type { CauseGuess } from "./guess.ts";
 
 /** How many types are tried with padding in that type alone. */
 const MAX_TYPES = 16;
 
 /** Guesses that structures are padded as C structs are: all of them, or only those of one type. */
-export function guessPadding(types: readonly LayoutType[], names: LayoutNames): Guess[] {
+export function guessPadding(types: readonly LayoutType[], names: LayoutNames): CauseGuess[] {
   const structs = new CStructs(names);
   const all = types.filter((type) => structs.alignment(type) > 1);
   if (all.length === 0) return [];
@@ -69,7 +69,7 @@ function hasFixedSize(type: FieldType): boolean {
   return (type.kind === "bytes" || type.kind === "text") && type.extent.size?.kind === "value";
 }
 
-class PaddedStructs implements Guess {
+class PaddedStructs implements CauseGuess {
   private readonly structs: CStructs;
   private readonly padded: ReadonlySet<LayoutType>;
   private readonly paddedTypes = new Set<LayoutType>();

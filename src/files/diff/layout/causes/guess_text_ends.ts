@@ -1,14 +1,14 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
 import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
-import type { Guess } from "./guess.ts";
+import type { CauseGuess } from "./guess.ts";
 import { addToInteger } from "./guess_numbers.ts";
 
 /**
  * Guesses that texts have a NUL too many or too few: those of one field, or all. `more` is how many bytes longer the actual dump
  * is.
  */
-export function guessTextEnds(types: readonly CountedType[], more: number): Guess[] {
+export function guessTextEnds(types: readonly CountedType[], more: number): CauseGuess[] {
   const texts = types.filter(({ type }) => type.kind === "text" && !hasFixedSize(type.extent));
   const groups = [...texts.map((counted) => [counted]), ...(texts.length > 1 ? [texts] : [])];
   return groups.flatMap((group) => {
@@ -44,7 +44,7 @@ function guessTerminator(
   group: readonly CountedType[],
   change: 1 | -1,
   lengths: readonly LengthField[],
-): Guess {
+): CauseGuess {
   const texts = new Set(group.map(({ type }) => type));
   const counts = new Set(lengths.map(({ field }) => field));
   // A text without a final NUL can't lose one.

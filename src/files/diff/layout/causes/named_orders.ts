@@ -9,7 +9,7 @@ import {
 export type ElementKey = number | bigint | string;
 
 /** The value as a key; null if it can't be sorted. */
-export function keyOf(value: LayoutValue): ElementKey | null {
+export function toElementKey(value: LayoutValue): ElementKey | null {
   if (typeof value === "string" || isIntegerValue(value)) return value;
   if (value instanceof EnumValue) return value.value;
   return value instanceof FloatValue ? value.value : null;

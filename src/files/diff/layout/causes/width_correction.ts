@@ -8,7 +8,7 @@ import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import { countTypes, pathsOf } from "./counted_types.ts";
-import { candidateWidths, labelOf, type NumberType, resizeNumber } from "./guess_numbers.ts";
+import { candidateWidths, labelOf, type NumericFieldType, resizeNumber } from "./guess_numbers.ts";
 
 /** A dump whose size and fields fit the layout if some numbers have another width. */
 export interface WidthCorrection {
@@ -36,7 +36,7 @@ export function* findWidthCorrections(
   if (more === 0 || expectedFields.parseError !== null) return corrections;
   const guesses = candidateWidths(countTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
-    const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
+    const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumericFieldType;
     const types = new Map(group.map((counted) => [counted.type, actual]));
     const written = yield* rewriteWidths(actualFields, types, type);
     if (written === null) continue;
@@ -66,8 +66,8 @@ function isInSubstream(holder: ParsedStruct | null): boolean {
 /** Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't parse or a value doesn't fit. */
 function* rewriteWidths(
   { kinds, written: dump }: ParsedDump,
-  types: ReadonlyMap<PlainType, NumberType>,
-  expected: NumberType,
+  types: ReadonlyMap<PlainType, NumericFieldType>,
+  expected: NumericFieldType,
 ): Work<Uint8Array | null> {
   let written = new Uint8Array(dump.length);
   let size = 0;
@@ -88,7 +88,7 @@ function* rewriteWidths(
       if (!numbers.has(type)) continue;
       // A structure with a declared size can't hold a number of another width.
       if (isInSubstream(holder)) return null;
-      const number = type as NumberType;
+      const number = type as NumericFieldType;
       const bytes = dump.subarray(start, end);
       const other = resizeNumber(bytes, number, expected.bytes);
       const back = resizeNumber(other, expected, number.bytes);

@@ -1,6 +1,6 @@
 import protobuf, { type FieldBase, type ReflectionObject, type Type } from "protobufjs";
 import { type Definitions, ProtoError } from "./proto_files.ts";
-import { type Field, type Message, PROTO_TYPES, type ProtoType } from "./schema.ts";
+import { type Message, PROTO_TYPES, type ProtoField, type ProtoType } from "./schema.ts";
 import { LEN, tagOf } from "./wire.ts";
 
 const BOOL = new Map([
@@ -29,8 +29,8 @@ export function declaredSchema(top: Type, definitions: Definitions): Message {
 class SchemaBuilder {
   private readonly lacking: readonly string[];
   private readonly extensions: ReadonlyMap<unknown, FieldBase[]>;
-  private readonly messages = new Map<Type, Map<number, Field>>();
-  private readonly enums = new Map<unknown, Field["words"] & {}>();
+  private readonly messages = new Map<Type, Map<number, ProtoField>>();
+  private readonly enums = new Map<unknown, ProtoField["words"] & {}>();
 
   constructor({ root, lacking }: Definitions) {
     this.lacking = lacking;
@@ -61,7 +61,7 @@ class SchemaBuilder {
     return this.messages.get(type) as Message;
   }
 
-  private fieldOf(declared: FieldBase): Field {
+  private fieldOf(declared: FieldBase): ProtoField {
     const isExtension = declared.extend !== undefined;
     // The library's own files have their names in camel case.
     const name = isExtension ? `(${fullNameOf(declared)})` : (declared.protoName ?? declared.name);
@@ -96,7 +96,10 @@ class SchemaBuilder {
     };
   }
 
-  private typeOf(name: string, declared: FieldBase): Pick<Field, "kind" | "message" | "words"> {
+  private typeOf(
+    name: string,
+    declared: FieldBase,
+  ): Pick<ProtoField, "kind" | "message" | "words"> {
     if (name === "bool") return { kind: PROTO_TYPES.bool, words: BOOL };
     if (SCALARS.has(name)) return { kind: SCALARS.get(name) as ProtoType };
     const resolved = resolve(name, declared);

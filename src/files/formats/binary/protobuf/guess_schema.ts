@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../base/limits.ts";
 import { DecodeLimitError } from "../decode_error.ts";
-import { type Field, type Message, PROTO_TYPES, type ProtoType } from "./schema.ts";
+import { type Message, PROTO_TYPES, type ProtoField, type ProtoType } from "./schema.ts";
 import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
 
 export interface GuessedSchema {
@@ -96,7 +96,7 @@ class Guesser {
   }
 
   message(payloads: Payloads, depth: number): Message {
-    const message = new Map<number, Field>();
+    const message = new Map<number, ProtoField>();
     let previous = 0;
     for (const [number, occurrences] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
       const { byWireType } = occurrences;
@@ -109,7 +109,7 @@ class Guesser {
         const kind = kindOf(wireType, tagPayloads, depth);
         const isRecord = kind.type.shape === "record";
         const mayBeInt32 = wireType === VARINT && areInt32(tagPayloads);
-        const field: Field = {
+        const field: ProtoField = {
           name: String(number),
           kind,
           isRepeated: occurrences.isRepeated,

@@ -1,5 +1,5 @@
 import { DecodeLimitError } from "../decode_error.ts";
-import { type Field, type Message, PROTO_TYPES } from "./schema.ts";
+import { type Message, PROTO_TYPES, type ProtoField } from "./schema.ts";
 import {
   GROUP,
   I32,
@@ -11,8 +11,8 @@ import {
 } from "./wire.ts";
 
 /** A record of a message, or all records of a repeated field. */
-export interface Member {
-  readonly field: Field;
+export interface MessageMember {
+  readonly field: ProtoField;
   /** Where its records begin. */
   readonly starts: number[];
   /** How many records with this field name were read so far, including this member's. */
@@ -24,15 +24,15 @@ export interface Member {
 }
 
 /** The members of a message in order of first appearance, up to the first parse error. */
-export function membersOf(
+export function readMessageMembers(
   wire: Wire,
   message: Message,
   { from, until }: Pick<WireRecord, "from" | "until">,
   maxNodes: number,
-): { members: Member[]; parseError: WireParseError | null } {
-  const members: Member[] = [];
-  const lastOf = new Map<string, Member>();
-  let previous: Member | undefined;
+): { members: MessageMember[]; parseError: WireParseError | null } {
+  const members: MessageMember[] = [];
+  const lastOf = new Map<string, MessageMember>();
+  let previous: MessageMember | undefined;
   let count = 0;
   const parseError = wire.each(from, until, (record) => {
     const { start } = record;
@@ -58,10 +58,10 @@ export function membersOf(
 }
 
 /** The last value of a field or oneof wins, except that messages of the same field are merged. */
-function resolveDuplicates(members: readonly Member[]): void {
-  const nextIn = new Map<string, Member>();
+function resolveDuplicates(members: readonly MessageMember[]): void {
+  const nextIn = new Map<string, MessageMember>();
   for (let i = members.length - 1; i >= 0; i--) {
-    const member = members[i] as Member;
+    const member = members[i] as MessageMember;
     const { slot, isRepeated, message } = member.field;
     if (slot === undefined || isRepeated) continue;
     const next = nextIn.get(slot);
@@ -77,7 +77,11 @@ function resolveDuplicates(members: readonly Member[]): void {
 const NO_FIELDS: Message = new Map();
 
 /** Looks up a record's field. A tag that the schema lacks becomes an unknown field, named by its number. */
-export function fieldOf(wire: Wire, message: Message, { tag, from, until }: WireRecord): Field {
+export function fieldOf(
+  wire: Wire,
+  message: Message,
+  { tag, from, until }: WireRecord,
+): ProtoField {
   const known = message.get(tag);
   if (known !== undefined) return known;
   const [name, wireType] = [String(tag >>> 3), tag & 7];
@@ -89,7 +93,7 @@ export function fieldOf(wire: Wire, message: Message, { tag, from, until }: Wire
 }
 
 /** Whether two entries of a map have the same key. The last one counts then, so their order matters. */
-export function hasKeyTwice(wire: Wire, { field, starts }: Member): boolean {
+export function hasKeyTwice(wire: Wire, { field, starts }: MessageMember): boolean {
   const keys = new Set<string>();
   for (const start of starts) {
     const entry = wire.recordAt(start) as WireRecord;

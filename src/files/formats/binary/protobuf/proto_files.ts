@@ -88,7 +88,7 @@ interface WithFeatures {
 }
 
 /** The paths that a file imports. Throws a ProtoError. */
-export function importsOf(file: ProtoFile): string[] {
+export function listProtoImports(file: ProtoFile): string[] {
   return parseInto(new PlainRoot(), file);
 }
 

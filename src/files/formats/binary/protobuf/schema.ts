@@ -3,10 +3,10 @@ import type { NodeType } from "../node_type.ts";
 import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
 
 /** The fields of a message by their tags. A repeated number has two tags: packed and unpacked. */
-export type Message = ReadonlyMap<number, Field>;
+export type Message = ReadonlyMap<number, ProtoField>;
 
 /** A field that a .proto file declares, or that was guessed. */
-export interface Field {
+export interface ProtoField {
   readonly name: string;
   readonly kind: ProtoType;
   readonly isRepeated?: boolean;

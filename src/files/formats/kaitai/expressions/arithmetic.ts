@@ -35,7 +35,7 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
     if (operator === "%") return new FloatValue(a - b * Math.floor(a / b));
   }
   throw new Error(
-    `${operator} needs two numbers, not ${describeValue(left)} and ${describeValue(right)}`,
+    `${operator} needs two numbers, not ${describeLayoutValue(left)} and ${describeLayoutValue(right)}`,
   );
 }
 
@@ -83,7 +83,7 @@ export function applyUnary(operator: string, value: LayoutValue): LayoutValue {
     return operator === "-" ? new FloatValue(-value.value) : value;
   }
   if (!isIntegerValue(value))
-    throw new Error(`${operator} needs a number, not ${describeValue(value)}`);
+    throw new Error(`${operator} needs a number, not ${describeLayoutValue(value)}`);
   const whole = BigInt(value);
   return operator === "+" ? value : toNumberIfSafe(operator === "-" ? -whole : ~whole);
 }
@@ -91,7 +91,7 @@ export function applyUnary(operator: string, value: LayoutValue): LayoutValue {
 export function requireBoolean(value: LayoutValue): boolean {
   if (typeof value === "boolean") return value;
   const way = isIntegerValue(value) ? ": write … != 0" : "";
-  throw new Error(`true or false is needed here, not ${describeValue(value)}${way}`);
+  throw new Error(`true or false is needed here, not ${describeLayoutValue(value)}${way}`);
 }
 
 /** Negative if `left` comes first, 0 if both are equal, NaN if they differ but have no order. */
@@ -122,7 +122,7 @@ export function bytesIn(value: LayoutValue): Uint8Array | null {
   return isBytes ? Uint8Array.from(value as number[]) : null;
 }
 
-export function describeValue(value: LayoutValue): string {
+export function describeLayoutValue(value: LayoutValue): string {
   if (value === null) return "a field that isn't there";
   if (isIntegerValue(value)) return `the number ${value}`;
   if (typeof value === "string") return "a text";

@@ -3,7 +3,12 @@ import type { FieldType, LayoutField, LayoutInstance, LayoutType } from "../layo
 import { LayoutError } from "../layout/layout_error.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { ParseBudget } from "../walk/parse_budget.ts";
-import { compareValues, describeValue, isIntegerValue, requireBoolean } from "./arithmetic.ts";
+import {
+  compareValues,
+  describeLayoutValue,
+  isIntegerValue,
+  requireBoolean,
+} from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
 import {
   ByteRange,
@@ -117,7 +122,8 @@ export class DumpExpressions implements ExpressionHost {
     if (rule.kind === "value" && typeof rule.value === "number") return rule.value;
     return this.with(struct, field, index, null, (scope) => {
       const value = evaluate(rule, scope);
-      if (!isIntegerValue(value)) throw new Error(`its count or size is ${describeValue(value)}`);
+      if (!isIntegerValue(value))
+        throw new Error(`its count or size is ${describeLayoutValue(value)}`);
       return Number(value);
     });
   }
@@ -168,7 +174,7 @@ export class DumpExpressions implements ExpressionHost {
         ([key]) => key === null || areSame(evaluate(key, scope), value, scope),
       );
       if (matchingCase === undefined)
-        throw new Error(`no byte order is given for ${describeValue(value)}`);
+        throw new Error(`no byte order is given for ${describeLayoutValue(value)}`);
       return matchingCase[1];
     }) as boolean;
   }
@@ -216,7 +222,11 @@ export class DumpExpressions implements ExpressionHost {
         ? new EnumValue(this.names.enumOf(instance.enum, of.type, instance), value)
         : value;
     }
-    throw new UnreadInstance(of, instance.field as LayoutField, rangeOf(instance, scope));
+    throw new UnreadInstance(
+      of,
+      instance.field as LayoutField,
+      resolveInstanceRange(instance, scope),
+    );
   }
 }
 
@@ -228,11 +238,11 @@ function expressionErrorMessage(error: unknown): string | null {
 }
 
 /** The stream that an instance reads from, positioned at its `pos`. */
-export function rangeOf(instance: LayoutInstance, scope: ExpressionScope): ByteRange {
+export function resolveInstanceRange(instance: LayoutInstance, scope: ExpressionScope): ByteRange {
   const range = instance.io === null ? scope.self.io : evaluate(instance.io, scope);
-  if (!(range instanceof ByteRange)) throw new Error(`io is ${describeValue(range)}`);
+  if (!(range instanceof ByteRange)) throw new Error(`io is ${describeLayoutValue(range)}`);
   const at = instance.pos === null ? range.at - range.start : evaluate(instance.pos, scope);
-  if (typeof at !== "number" || at < 0) throw new Error(`pos is ${describeValue(at)}`);
+  if (typeof at !== "number" || at < 0) throw new Error(`pos is ${describeLayoutValue(at)}`);
   const aside = new ByteRange(range.start, range.end);
   aside.at = range.start + at;
   return aside;

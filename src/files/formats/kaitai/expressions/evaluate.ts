@@ -9,7 +9,7 @@ import {
   bytesIn,
   calculate,
   compareValues,
-  describeValue,
+  describeLayoutValue,
   isIntegerValue,
   requireBoolean,
 } from "./arithmetic.ts";
@@ -173,12 +173,12 @@ function memberOfEnum(path: readonly string[], { self, host }: ExpressionScope):
 }
 
 function element(of: LayoutValue, index: LayoutValue): LayoutValue {
-  if (typeof index !== "number") throw new Error(`an index is ${describeValue(index)}`);
+  if (typeof index !== "number") throw new Error(`an index is ${describeLayoutValue(index)}`);
   const list = listOf(of);
   const selected = list?.[index];
   if (selected === undefined) {
     throw new Error(
-      `there is no element ${index} in ${list === null ? describeValue(of) : `a list of ${list.length}`}`,
+      `there is no element ${index} in ${list === null ? describeLayoutValue(of) : `a list of ${list.length}`}`,
     );
   }
   return selected;
@@ -207,7 +207,7 @@ function memberOf(
         : listOf(of) !== null
           ? memberOfList(of, name, args, scope)
           : memberOfNumber(of, name);
-  if (memberValue === undefined) throw new Error(`${describeValue(of)} has no ${name}`);
+  if (memberValue === undefined) throw new Error(`${describeLayoutValue(of)} has no ${name}`);
   return memberValue;
 }
 
@@ -265,5 +265,5 @@ function textOfValue(value: LayoutValue): string {
   if (isIntegerValue(value) || typeof value === "string" || typeof value === "boolean") {
     return String(value);
   }
-  throw new Error(`${describeValue(value)} isn't a text`);
+  throw new Error(`${describeLayoutValue(value)} isn't a text`);
 }

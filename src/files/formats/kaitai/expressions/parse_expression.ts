@@ -1,7 +1,7 @@
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
 import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
-import { type Token, tokenize, unescaped, unquoted } from "./tokenize.ts";
+import { parseStringLiteral, type Token, tokenize, unescaped } from "./tokenize.ts";
 
 /** How deep brackets and operators may nest in an expression. */
 const MAX_DEPTH = 100;
@@ -163,7 +163,7 @@ class Parser {
       return { kind: "value", value: toNumberIfSafe(wholeNumberOf(text) ?? 0n) };
     if (kind === "float") return { kind: "float", value: Number(text.replaceAll("_", "")) };
     if (kind === "pattern") return parseInterpolation(text);
-    if (kind === "text") return { kind: "value", value: this.joinedText(unquoted(text)) };
+    if (kind === "text") return { kind: "value", value: this.joinedText(parseStringLiteral(text)) };
     if (kind === "name") return this.named(text);
     if (text === "[") return { kind: "list", items: this.list("]") };
     if (text === "(") {
@@ -177,7 +177,7 @@ class Parser {
   /** Joins adjacent texts, as C does. */
   private joinedText(first: string): string {
     let text = first;
-    for (; this.token.kind === "text"; this.at++) text += unquoted(this.token.text);
+    for (; this.token.kind === "text"; this.at++) text += parseStringLiteral(this.token.text);
     return text;
   }
 

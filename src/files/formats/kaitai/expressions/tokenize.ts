@@ -49,7 +49,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 
 /** Removes the quotes. Only double quotes allow escapes. */
-export function unquoted(text: string): string {
+export function parseStringLiteral(text: string): string {
   const inside = text.slice(1, -1);
   return text.startsWith("'") ? inside : unescaped(inside);
 }

@@ -1,7 +1,7 @@
 import { parseExpression } from "../expressions/parse_expression.ts";
 import type { LayoutField, TemplatePart } from "./field_type.ts";
 import { LayoutError } from "./layout_error.ts";
-import { membersOf, type YamlNode } from "./yaml_node.ts";
+import { readYamlMap, type YamlNode } from "./yaml_node.ts";
 
 /**
  * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a structure. Returns null unless the
@@ -48,6 +48,6 @@ function partsOf(caption: string, node: YamlNode): TemplatePart[] | null {
 
 /** The expression of a calculated instance; null for any other name. */
 function ruleOf(instances: ReadonlyMap<string, YamlNode>, name: string): string | null {
-  const rule = membersOf(instances.get(name), name).get("value");
+  const rule = readYamlMap(instances.get(name), name).get("value");
   return rule?.kind === "text" ? rule.text : null;
 }

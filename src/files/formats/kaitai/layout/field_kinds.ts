@@ -2,7 +2,12 @@ import { hex } from "../../../../base/hex.ts";
 import { unnamedLeaf } from "../../../../dumps/layout/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../../../dumps/layout/walk.ts";
 import { isSpecificElement, wildcardPath } from "../../../../trees/path.ts";
-import { FULL_SCOPE, type Scope, Selection, THE_REST } from "../../../../trees/selection.ts";
+import {
+  FULL_SCOPE,
+  Selection,
+  type SelectionScope,
+  THE_REST,
+} from "../../../../trees/selection.ts";
 import type { ParsedStruct } from "../expressions/layout_value.ts";
 import { formatParsedField } from "../naming/format_value.ts";
 import { isInValue, withKeys } from "../naming/named_field.ts";
@@ -52,7 +57,7 @@ export class FieldKind {
   /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
   readonly culprit: string | null;
   /** The selection as it applies to all fields of this kind. */
-  scope: Scope = FULL_SCOPE;
+  scope: SelectionScope = FULL_SCOPE;
   /** If this kind is a copy for elements that a rule excludes by index or key: the original kind. Otherwise this kind. */
   origin: FieldKind = this;
   /** Whether these are excluded elements, which a dump may lack anywhere in their list. */
@@ -107,7 +112,7 @@ export class FieldKind {
 }
 
 /** The option that leaves out all of a scope; null if none does. */
-export function excludingOption({ leftOutBy }: Scope): string | null {
+export function excludingOption({ leftOutBy }: SelectionScope): string | null {
   return leftOutBy === null ? null : leftOutBy === THE_REST ? "--only" : "--ignore";
 }
 

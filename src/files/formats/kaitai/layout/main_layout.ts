@@ -1,4 +1,4 @@
-import { itemsOf, membersOf, readYaml, textOf, type YamlNode } from "./yaml_node.ts";
+import { itemsOf, readYaml, readYamlMap, readYamlString, type YamlNode } from "./yaml_node.ts";
 
 /** The text of a layout, and its file name for messages. */
 export interface LayoutText {
@@ -19,13 +19,13 @@ export function mainLayout(layouts: readonly LayoutText[]): LayoutText | undefin
 }
 
 function importsOf({ file, text }: LayoutText): string[] {
-  const imports = importsIn(readYaml(file, text)).map((node) => textOf(node, "an import"));
+  const imports = importsIn(readYaml(file, text)).map((node) => readYamlString(node, "an import"));
   return imports.map(importedFile).filter((other) => other !== file);
 }
 
 /** The entries of `meta.imports`, which is a list or a single name. */
 export function importsIn(root: YamlNode): readonly YamlNode[] {
-  const meta = root.kind === "map" ? membersOf(root.entries.get("meta"), "meta") : new Map();
+  const meta = root.kind === "map" ? readYamlMap(root.entries.get("meta"), "meta") : new Map();
   const imports = meta.get("imports");
   return imports?.kind === "text" && imports.text !== "" ? [imports] : itemsOf(imports, "imports");
 }

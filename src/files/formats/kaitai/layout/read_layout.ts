@@ -25,9 +25,9 @@ import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
 import {
   itemsOf,
-  membersOf,
   readYaml,
-  textOf,
+  readYamlMap,
+  readYamlString,
   wholeNumberOf,
   type YamlMap,
   type YamlNode,
@@ -94,7 +94,7 @@ export function* readLayoutInSlices(
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
-      const path = textOf(item, "an import");
+      const path = readYamlString(item, "an import");
       const imported = readImport(path, name);
       if (imported === null) {
         const place = path.startsWith("/")
@@ -151,7 +151,7 @@ function* readType(
   if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
   const { warn } = outside;
   checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type, warn);
-  const meta = membersOf(entries.get("meta"), "meta");
+  const meta = readYamlMap(entries.get("meta"), "meta");
   checkKeys("meta", meta, KEYS.meta, warn);
   const defaults = defaultsOf(meta, outside);
   const id = meta.get("id");
@@ -161,11 +161,11 @@ function* readType(
     fields.push(sequenceField(item, fields.length, defaults));
     if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
   }
-  const instances = membersOf(entries.get("instances"), "instances");
+  const instances = readYamlMap(entries.get("instances"), "instances");
   const withKey = (key: string) =>
-    [...instances].filter(([name, node]) => membersOf(node, name).has(key)).map(([name]) => name);
+    [...instances].filter(([name, node]) => readYamlMap(node, name).has(key)).map(([name]) => name);
   const type: LayoutType = {
-    name: outer === null && id !== undefined ? textOf(id, "id") : fallback,
+    name: outer === null && id !== undefined ? readYamlString(id, "id") : fallback,
     outer,
     file,
     line,
@@ -179,7 +179,7 @@ function* readType(
     placed: withKey("pos"),
     instances: instancesOf(instances, defaults),
   };
-  for (const [name, node] of membersOf(entries.get("types"), "types")) {
+  for (const [name, node] of readYamlMap(entries.get("types"), "types")) {
     if (node.kind !== "map") refuse(node, `the type ${name} is empty; expected seq:`);
     types.set(nameOf(name, node), yield* readType(node, name, type, defaults, counter));
   }
@@ -208,7 +208,7 @@ function computedEndian(node: YamlNode | undefined, warn: Warn): ComputedEndian 
   if (node?.kind !== "map") return null;
   checkKeys("endian", node.entries, KEYS.switch, warn);
   const on = node.entries.get("switch-on") ?? refuse(node, "endian has no switch-on");
-  const cases = [...membersOf(node.entries.get("cases"), "cases")];
+  const cases = [...readYamlMap(node.entries.get("cases"), "cases")];
   return {
     on: expressionOf(on, "switch-on"),
     cases: cases
@@ -221,7 +221,7 @@ function computedEndian(node: YamlNode | undefined, warn: Warn): ComputedEndian 
 }
 
 function orderOf(node: YamlNode, key: string): "le" | "be" {
-  const text = textOf(node, key);
+  const text = readYamlString(node, key);
   return text === "le" || text === "be"
     ? text
     : refuse(node, `${key} is ${text}; expected le or be`);
@@ -237,14 +237,14 @@ function nameOf(text: string, place: SourceLocation): string {
 }
 
 function idOf(node: YamlNode, fallback: string | null): string {
-  const id = membersOf(node, "a field").get("id");
-  if (id !== undefined) return nameOf(textOf(id, "id"), id);
+  const id = readYamlMap(node, "a field").get("id");
+  if (id !== undefined) return nameOf(readYamlString(id, "id"), id);
   return fallback ?? refuse(node, "id is missing");
 }
 
 function paramOf(node: YamlNode, warn: Warn): LayoutParam {
   const id = idOf(node, null);
-  const members = membersOf(node, "a param");
+  const members = readYamlMap(node, "a param");
   checkKeys(id, members, KEYS.param, warn);
   const value = members.get("-assay-value");
   const rule = value === undefined ? null : expressionOf(value, "-assay-value");
@@ -252,23 +252,26 @@ function paramOf(node: YamlNode, warn: Warn): LayoutParam {
 }
 
 function sequenceField(node: YamlNode, index: number, defaults: FieldDefaults): LayoutField {
-  const members = membersOf(node, "a field");
+  const members = readYamlMap(node, "a field");
   return readField(members, idOf(node, `_unnamed${index}`), node, defaults);
 }
 
 function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, LayoutEnum> {
   const enums = new Map<string, LayoutEnum>();
-  for (const [name, values] of membersOf(node, "enums")) {
+  for (const [name, values] of readYamlMap(node, "enums")) {
     const members = new Map<string, number | bigint>();
     const names = new Map<number | bigint, string>();
-    for (const [key, value] of membersOf(values, name)) {
+    for (const [key, value] of readYamlMap(values, name)) {
       if (key.startsWith("-") && wholeNumberOf(key) === null) continue;
       const number = toNumberIfSafe(
         wholeNumberOf(key) ?? refuse(value, `${key} is not a whole number`),
       );
       if (value.kind === "map") checkKeys(key, value.entries, KEYS.member, warn);
       const id = value.kind === "map" ? value.entries.get("id") : value;
-      const member = nameOf(textOf(id ?? refuse(value, "id is missing"), "a member"), value);
+      const member = nameOf(
+        readYamlString(id ?? refuse(value, "id is missing"), "a member"),
+        value,
+      );
       members.set(member, number);
       names.set(number, member);
     }
@@ -283,7 +286,7 @@ function instancesOf(
 ): LayoutType["instances"] {
   const instances = new Map<string, () => LayoutInstance>();
   for (const [name, node] of all) {
-    const members = membersOf(node, name);
+    const members = readYamlMap(node, name);
     if (members.has("value")) checkKeys(name, members, KEYS.value, defaults.warn);
     else checkFieldKeys(name, members, true, defaults.warn);
     let known: LayoutInstance | null = null;
@@ -296,7 +299,7 @@ function instancesOf(
 }
 
 function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): LayoutInstance {
-  const members = membersOf(node, name);
+  const members = readYamlMap(node, name);
   const at = (key: string) => {
     const valueNode = members.get(key);
     return valueNode === undefined ? null : expressionOf(valueNode, key);

@@ -178,7 +178,10 @@ class Converter {
 const NOTHING: ReadonlyMap<string, YamlNode> = new Map();
 
 /** The members of a map; none if the key is missing. */
-export function membersOf(node: YamlNode | undefined, what: string): ReadonlyMap<string, YamlNode> {
+export function readYamlMap(
+  node: YamlNode | undefined,
+  what: string,
+): ReadonlyMap<string, YamlNode> {
   if (node === undefined || (node.kind === "text" && node.text === "")) return NOTHING;
   return node.kind === "map" ? node.entries : refuse(node, `${what} isn't a map; expected NAME: …`);
 }
@@ -188,7 +191,7 @@ export function itemsOf(node: YamlNode | undefined, what: string): readonly Yaml
   return node.kind === "list" ? node.items : refuse(node, `${what} isn't a list; expected - …`);
 }
 
-export function textOf(node: YamlNode, what: string): string {
+export function readYamlString(node: YamlNode, what: string): string {
   return node.kind === "text"
     ? node.text
     : refuse(node, `${what} isn't a text; expected one value`);
@@ -197,7 +200,7 @@ export function textOf(node: YamlNode, what: string): string {
 /** Reads `true` or `false`; `fallback` if the key is missing. */
 export function flagOf(node: YamlNode | undefined, what: string, fallback: boolean): boolean {
   if (node === undefined) return fallback;
-  const text = textOf(node, what);
+  const text = readYamlString(node, what);
   if (text === "true") return true;
   return text === "false" ? false : refuse(node, `${what} is ${text}; expected true or false`);
 }

@@ -1,6 +1,6 @@
 import { hex } from "../../../../base/hex.ts";
 import { shortestFloat32, utf8Text } from "../../../../dumps/layout/value.ts";
-import { describeValue, isIntegerValue } from "../expressions/arithmetic.ts";
+import { describeLayoutValue, isIntegerValue } from "../expressions/arithmetic.ts";
 import { EnumValue, FloatValue, type LayoutValue } from "../expressions/layout_value.ts";
 import type { ParsedField } from "../walk/parsed_field.ts";
 
@@ -24,7 +24,7 @@ export function formatLayoutValue(value: LayoutValue): string {
   if (value instanceof Uint8Array) return hex(value);
   if (value instanceof EnumValue) return `${value.name ?? "unknown"} (${value.value})`;
   if (value instanceof FloatValue) return formatFloat(value);
-  return typeof value === "boolean" ? String(value) : describeValue(value);
+  return typeof value === "boolean" ? String(value) : describeLayoutValue(value);
 }
 
 /** Formats a parsed field for display. Invalid UTF-8 bytes are escaped rather than replaced. */

@@ -1,6 +1,12 @@
 import { didYouMean } from "../../../../base/text/near_names.ts";
-import { type Path, pathText, readPath, type Step, wildcardPath } from "../../../../trees/path.ts";
-import type { Rule, Selection } from "../../../../trees/selection.ts";
+import {
+  type Path,
+  type PathStep,
+  pathText,
+  readPath,
+  wildcardPath,
+} from "../../../../trees/path.ts";
+import type { Selection, SelectionRule } from "../../../../trees/selection.ts";
 import {
   type FieldType,
   type LayoutField,
@@ -43,7 +49,7 @@ export function withKeys(layout: LayoutFile, selection: Selection): Selection {
   const { ignored, only } = selection;
   const keys = only.flatMap(({ text, path }) =>
     (fieldsAlong(layout, path ?? []) ?? []).flatMap(({ path: way, field }) => {
-      const step = way.at(-1) as Step;
+      const step = way.at(-1) as PathStep;
       const names = "name" in step ? [] : [field.key, "key" in step ? step.key : null];
       return names.flatMap((name) => (name === null ? [] : { text, path: [...way, { name }] }));
     }),
@@ -52,7 +58,7 @@ export function withKeys(layout: LayoutFile, selection: Selection): Selection {
 }
 
 /** Whether a rule names a field inside a structure that stands for one value: `length.groups[0].bits`. */
-export function isInValue(layout: LayoutFile, { path }: Rule): boolean {
+export function isInValue(layout: LayoutFile, { path }: SelectionRule): boolean {
   const passed = fieldsAlong(layout, path ?? []) ?? [];
   return passed.some(({ within }) => within !== layout.main && within.shown !== null);
 }
@@ -62,7 +68,7 @@ function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | n
   const passed: FieldOnPath[] = [];
   let types = [main];
   for (let i = 0; i < path.length; i++) {
-    const [step, next] = [path[i] as Step, path[i + 1]];
+    const [step, next] = [path[i] as PathStep, path[i + 1]];
     if (!("name" in step) || step.repeat !== undefined) return null;
     const isElement = next !== undefined && !("name" in next);
     if (isElement) i++;

@@ -1,5 +1,9 @@
 import { requireBoolean } from "../expressions/arithmetic.ts";
-import { DumpParseError, rangeOf, UnreadInstance } from "../expressions/dump_expressions.ts";
+import {
+  DumpParseError,
+  resolveInstanceRange,
+  UnreadInstance,
+} from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { type ByteRange, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
@@ -93,7 +97,7 @@ export class PlacedInstances {
     const scope = { self: of, item: null, index: -1, host };
     if (instance.condition !== null && !requireBoolean(evaluate(instance.condition, scope)))
       return null;
-    const range = rangeOf(instance, scope);
+    const range = resolveInstanceRange(instance, scope);
     const seenOffsets = this.seen.get(instance.field) ?? new Set();
     if (seenOffsets.has(range.at)) return null;
     this.seen.set(instance.field, seenOffsets.add(range.at));

@@ -18,7 +18,7 @@ import {
   KEYS,
   type Warn,
 } from "../layout/layout_keys.ts";
-import { flagOf, textOf, wholeNumberOf, type YamlNode } from "../layout/yaml_node.ts";
+import { flagOf, readYamlString, wholeNumberOf, type YamlNode } from "../layout/yaml_node.ts";
 import { encodingNamed } from "./decode_text.ts";
 
 /** The defaults that `meta` gives to all fields below it, and where their warnings go. */
@@ -32,7 +32,7 @@ export interface FieldDefaults {
 type Members = ReadonlyMap<string, YamlNode>;
 
 export function expressionOf(node: YamlNode, what: string): Expression {
-  const text = textOf(node, what);
+  const text = readYamlString(node, what);
   // Block scalars end with a line feed.
   return parseExpression(text.trim(), node);
 }
@@ -44,7 +44,7 @@ function optionalExpression(members: Members, key: string): Expression | null {
 
 export function nameOfEnum(members: Members): readonly string[] | null {
   const node = members.get("enum");
-  return node === undefined ? null : textOf(node, "enum").split("::");
+  return node === undefined ? null : readYamlString(node, "enum").split("::");
 }
 
 /** Reads a field of `seq`, or an instance that has a position. */
@@ -65,7 +65,7 @@ export function readField(
   }
   const text = (key: string): string | null => {
     const node = members.get(key);
-    return node === undefined ? null : textOf(node, key).trim();
+    return node === undefined ? null : readYamlString(node, key).trim();
   };
   const type = new TypeReader(members, id, place, defaults).type();
   checkKeysOfType(id, members, type, defaults.warn);
@@ -114,7 +114,7 @@ function toleranceOf(
 ): { tolerance?: Tolerance } {
   if (node === undefined) return {};
   if (!mayBeFloat(type)) refuse(node, `${id} has -assay-tolerance; expected that only on f4 or f8`);
-  const text = textOf(node, "-assay-tolerance");
+  const text = readYamlString(node, "-assay-tolerance");
   const tolerance = readTolerance(text.split(","));
   if (tolerance !== null) return { tolerance };
   return refuse(
@@ -130,7 +130,7 @@ function mayBeFloat(type: FieldType | null): boolean {
 
 function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {
   const node = members.get("repeat");
-  const kind = node === undefined ? null : textOf(node, "repeat");
+  const kind = node === undefined ? null : readYamlString(node, "repeat");
   for (const other of ["expr", "until"]) {
     const rule = members.get(`repeat-${other}`);
     if (rule === undefined || kind === other) continue;
@@ -221,7 +221,7 @@ class TypeReader {
   }
 
   private named(node: YamlNode): FieldType {
-    const name = textOf(node, "type").trim();
+    const name = readYamlString(node, "type").trim();
     if (name === "str" || name === "strz") return this.text(name, node);
     const bits = BITS.exec(name);
     if (bits !== null && Number(bits[1]) <= MAX_BITS) {
@@ -303,7 +303,7 @@ class TypeReader {
 }
 
 export function readEncoding(node: YamlNode): string {
-  const name = textOf(node, "encoding").trim();
+  const name = readYamlString(node, "encoding").trim();
   try {
     return encodingNamed(name);
   } catch (error) {
@@ -324,7 +324,7 @@ function bytesOf(node: YamlNode): Uint8Array {
   if (node.kind === "list") {
     return Uint8Array.from(node.items.flatMap((item) => [...bytesOf(item)]));
   }
-  const text = textOf(node, "a constant");
+  const text = readYamlString(node, "a constant");
   const number = node.kind === "text" && !node.isQuoted ? wholeNumberOf(text) : null;
   if (number === null) return ENCODER.encode(text);
   if (number < 0n || number > 255n)

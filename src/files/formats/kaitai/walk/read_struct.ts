@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../base/limits.ts";
-import { describeValue } from "../expressions/arithmetic.ts";
+import { describeLayoutValue } from "../expressions/arithmetic.ts";
 import {
   type DumpExpressions,
   DumpLimitError,
@@ -112,5 +112,5 @@ export class StructReader {
 function structIn(value: LayoutValue): ParsedStruct | null {
   if (value === false || value === null) return null;
   if (typeof value === "object" && "struct" in value) return value.struct;
-  throw new Error(`parent is ${describeValue(value)}`);
+  throw new Error(`parent is ${describeLayoutValue(value)}`);
 }

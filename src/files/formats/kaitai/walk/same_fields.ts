@@ -3,7 +3,7 @@ import { type FieldKind, isComparedLeaf } from "../layout/field_kinds.ts";
 import type { ParsedDump } from "./parsed_dump.ts";
 
 /** Whether two fields or structures are of one kind. Unused bits must have the same width; otherwise the fields before them differ. */
-export function areComparable(
+export function areFieldsComparable(
   expected: ParsedDump,
   i: number,
   actual: ParsedDump,
