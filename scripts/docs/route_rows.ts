@@ -60,14 +60,14 @@ export function labParameterRows({ parameters }: Lab): Row[] {
 export function formatsOf({ query: { format } }: Endpoint): string[] {
   const names = format?.type.values;
   if (names === undefined) return [];
-  const usual = format?.offers?.[0].name ?? (names[0] as string);
+  const usual = format?.representations?.[0].name ?? (names[0] as string);
   return [`${code(usual)} (default)`, ...names.filter((name) => name !== usual).map(code)];
 }
 
 export function formatRow(endpoints: readonly Endpoint[]): Row {
-  const offers = endpoints.flatMap(({ query }) => query["format"]?.offers ?? []);
+  const representations = endpoints.flatMap(({ query }) => query["format"]?.representations ?? []);
   const types = new Set(
-    offers.map(({ name, mediaType }) => `${code(mediaType)} for ${code(name)}`),
+    representations.map(({ name, mediaType }) => `${code(mediaType)} for ${code(name)}`),
   );
   return {
     name: "format",

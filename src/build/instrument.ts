@@ -287,11 +287,11 @@ export class Instrumenter {
 
   private emit(node: AstNode): string {
     if (/^(Import|TS\w*Declaration)/.test(node.type)) return this.slice(node);
-    const offers = this.canMutate()
+    const candidates = this.canMutate()
       ? [...(this.extra.get(node)?.(this.place()) ?? []), ...alternatives(node, this.place())]
       : [];
     const text = this.within(node, () => this.emitByType(node));
-    return this.site(node, text, offers);
+    return this.site(node, text, candidates);
   }
 
   private emitByType(node: AstNode): string {
@@ -711,16 +711,16 @@ export class Instrumenter {
     return `$.array(${name}, ${this.emit(args[0] as AstNode)})`;
   }
 
-  private site(node: AstNode, text: string, offers: readonly Alternative[]): string {
+  private site(node: AstNode, text: string, candidates: readonly Alternative[]): string {
     const original = clean(this.slice(node));
     const seen = new Set([original]);
     const chosen: [number, string][] = [];
-    for (const offer of offers) {
-      const meaning = clean(offer.text);
+    for (const alternative of candidates) {
+      const meaning = clean(alternative.text);
       if (seen.has(meaning)) continue;
       seen.add(meaning);
-      const number = this.register(node, offer);
-      if (number !== null) chosen.push([number, offer.text]);
+      const number = this.register(node, alternative);
+      if (number !== null) chosen.push([number, alternative.text]);
     }
     if (chosen.length === 0) return text;
     const first = chosen[0]?.[0] as number;

@@ -9,7 +9,7 @@ import { AUTO_SUITES } from "../labs/registry.ts";
 import { catchUpFlagsOf, ownFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
-import { lacks, type Offers } from "./verdict/offers.ts";
+import { type Capabilities, lacks } from "./verdict/capabilities.ts";
 
 /** The suite `auto`: the strongest exam that a program can take. plan/plan_suite.ts chooses among its cases. */
 
@@ -65,10 +65,10 @@ export async function loadProbes(lab: Lab): Promise<AutoCase[]> {
 export function describeChoice(
   { cases }: AutoSuite,
   chosen: readonly LabCase[],
-  offers: Offers,
+  capabilities: Capabilities,
   without: readonly string[] = [],
 ): AutoChoice {
-  const isMissing = (name: string) => lacks(offers, name) && !without.includes(name);
+  const isMissing = (name: string) => lacks(capabilities, name) && !without.includes(name);
   const parts = [
     ...Map.groupBy(
       chosen.flatMap(({ part }) => part ?? []),
@@ -97,11 +97,11 @@ const suites = new LruCache<Suite>(CACHE_BYTES);
 export function buildChosenSuite(
   { lab, version, heal }: AutoSuite,
   chosen: readonly LabCase[],
-  offers: Offers,
+  capabilities: Capabilities,
 ): Suite {
   const scenarios = chosen.flatMap(({ listed }) => listed ?? []);
   // A program that ignores unknown flags may have printed its leader every time.
-  const hasFollowers = !lacks(offers, catchUpFlagsOf(lab)?.replica ?? "");
+  const hasFollowers = !lacks(capabilities, catchUpFlagsOf(lab)?.replica ?? "");
   const measured = [...lab.suites, ...(hasFollowers ? [heal] : [])];
   const key = `${lab.id} ${hasFollowers} ${scenarios.map(({ id }) => id)}`;
   const known = suites.peek(key);

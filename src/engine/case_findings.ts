@@ -3,7 +3,7 @@ import type { Case, Exam } from "../report/exam/exam.ts";
 import { findUntestedHeal } from "./heal_coverage.ts";
 import type { LabCase } from "./plan/suite_case.ts";
 import { findSharedProperty } from "./shared_property.ts";
-import type { Offers } from "./verdict/offers.ts";
+import type { Capabilities } from "./verdict/capabilities.ts";
 
 export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 
@@ -11,7 +11,7 @@ export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 export function summarizeCaseOutcomes(
   lab: Lab,
   results: readonly (readonly [testCase: LabCase, result: Case])[],
-  opening: Offers,
+  opening: Capabilities,
 ): CaseFindings {
   const examined = results
     // A job has no large run, and must give the same counts.

@@ -17,7 +17,7 @@ import { summariseStep } from "../labs/trace/step_summary.ts";
 import type { StateContext } from "../report/exam/divergence_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
-import type { Offers } from "./verdict/offers.ts";
+import type { Capabilities } from "./verdict/capabilities.ts";
 
 /** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
 
@@ -71,10 +71,10 @@ export function intervalBeforeEvent(
 export function findStateContext(
   scenario: Scenario,
   { first_divergence: first, after }: Report,
-  offers: Offers,
+  capabilities: Capabilities,
 ): StateContext {
   const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
-  const hasEvents = offers["events"] === "offered";
+  const hasEvents = capabilities["events"] === "offered";
   // Assay's own flags act through messages. In a lab without those, no event shows how they were read.
   const hasHiddenFlags =
     scenario.lab.scope.message_types.length === 0 && ownFlagsOf(scenario).length > 0;

@@ -34,7 +34,12 @@ import {
 } from "./program_probe.ts";
 import { endedInStep } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
-import { type FlagSettings, lacks, type Offers, withFlagResult } from "./verdict/offers.ts";
+import {
+  type Capabilities,
+  type FlagSettings,
+  lacks,
+  withFlagResult,
+} from "./verdict/capabilities.ts";
 import { searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 /** A run with its first wrong event, and the first step with a wrong digest. */
@@ -68,7 +73,7 @@ function countCandidatePlaces(divergence: DivergenceDescription | undefined): nu
 export class DivergenceFinder {
   private readonly probe: ProgramProbe;
   /** Used to avoid requesting outputs that the program doesn't support. */
-  private offers: Offers;
+  private capabilities: Capabilities;
   private readonly groupsByKind = new Map<string, DivergenceGroup>();
   /** The timer constants that fit the event logs, repeated for each log that they fit. */
   private readonly fits: string[] = [];
@@ -80,7 +85,7 @@ export class DivergenceFinder {
   private readonly correct = new Set<string>();
   private readonly compared = new Map<string, CaseEvidence>();
 
-  constructor(probe: ProgramProbe, offers: Offers) {
+  constructor(probe: ProgramProbe, capabilities: Capabilities) {
     this.probe = {
       ...probe,
       check: async (scenario, ...others) => {
@@ -94,7 +99,7 @@ export class DivergenceFinder {
           isShorterRun: true,
         }),
     };
-    this.offers = offers;
+    this.capabilities = capabilities;
   }
 
   /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
@@ -168,7 +173,7 @@ export class DivergenceFinder {
 
   /** Whether the program's events were compared with Assay's. */
   get hasEvents(): boolean {
-    return this.offers["events"] === "offered";
+    return this.capabilities["events"] === "offered";
   }
 
   /** The hashes of the shorter runs made while searching for the first wrong step. */
@@ -202,7 +207,12 @@ export class DivergenceFinder {
       const run = observed.length === 0 || prepare([]) ? await this.observe(wrongRun) : null;
       if (run !== null) observed.push(run);
     }
-    if (searched[0] && lacks(this.offers, "events") && !without.includes("events") && prepare([]))
+    if (
+      searched[0] &&
+      lacks(this.capabilities, "events") &&
+      !without.includes("events") &&
+      prepare([])
+    )
       this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
     for (const run of isPending() ? [] : observed)
       this.group(run, await this.findRunDivergences(run));
@@ -210,7 +220,10 @@ export class DivergenceFinder {
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
     // Request a job's shorter runs right away, unless pending digests or events are likely to
     // identify the step.
-    if (isPending() && (!lacks(this.offers, "digests") || this.offers["events"] === "offered"))
+    if (
+      isPending() &&
+      (!lacks(this.capabilities, "digests") || this.capabilities["events"] === "offered")
+    )
       return;
     await this.addShorterRuns(
       wrong.filter(
@@ -253,10 +266,16 @@ export class DivergenceFinder {
     const failing: Scenario[] = [];
     for (const { scenario, report, firstWrongStep } of searched) {
       const hasHealed = report?.verdict === "match";
-      const run = hasHealed ? endedInStep(scenario, await firstWrongStep(), this.offers) : scenario;
+      const run = hasHealed
+        ? endedInStep(scenario, await firstWrongStep(), this.capabilities)
+        : scenario;
       if (run !== null) failing.push(run);
     }
-    for (const [scenario, divergence] of await findWrongSteps(failing, this.offers, this.probe)) {
+    for (const [scenario, divergence] of await findWrongSteps(
+      failing,
+      this.capabilities,
+      this.probe,
+    )) {
       this.group({ scenario }, [divergence], onNew);
     }
   }
@@ -290,15 +309,15 @@ export class DivergenceFinder {
    * are unavailable for this run.
    */
   private async observe(run: WrongRun): Promise<ObservedRun | null> {
-    const firstEvent = lacks(this.offers, "events")
+    const firstEvent = lacks(this.capabilities, "events")
       ? "none"
       : await this.probe.firstEvent(run.scenario);
     const step = await run.firstWrongStep();
     if (firstEvent === "empty") return { ...run, event: null, step };
     if (firstEvent !== "none" || !this.probe.isPending?.())
-      this.offers = withFlagResult(this.offers, "events", firstEvent === "none");
+      this.capabilities = withFlagResult(this.capabilities, "events", firstEvent === "none");
     if (firstEvent !== "none") return { ...run, event: firstEvent, step };
-    return this.offers["events"] === "offered" ? null : { ...run, event: null, step };
+    return this.capabilities["events"] === "offered" ? null : { ...run, event: null, step };
   }
 
   /**
@@ -338,7 +357,7 @@ export class DivergenceFinder {
     event: EventDifferenceDocument,
   ): Promise<ReproducibleDivergence | null> {
     const field = causeFieldFilter(scenario, event);
-    if (field === null || lacks(this.offers, "dump-after")) return null;
+    if (field === null || lacks(this.capabilities, "dump-after")) return null;
     const step = String(event.tick);
     return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
@@ -348,7 +367,7 @@ export class DivergenceFinder {
       scenario.lab,
       report,
       "",
-      findStateContext(scenario, report, this.offers),
+      findStateContext(scenario, report, this.capabilities),
     );
     const command = `${this.probe.program} ${scenario.flags} --dump`;
     return divergence && { divergence, command };
@@ -356,7 +375,7 @@ export class DivergenceFinder {
 
   private async findWrongState(run: ObservedRun): Promise<ReproducibleDivergence | null> {
     const { scenario, step } = run;
-    if (lacks(this.offers, step === null ? "dump" : "dump-after")) return null;
+    if (lacks(this.capabilities, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
     for (const dumpScenario of dumpsOfDigest(scenario, step)) {
@@ -411,7 +430,7 @@ export class DivergenceFinder {
           scenario.lab,
           report,
           place,
-          findStateContext(scenario, report, this.offers),
+          findStateContext(scenario, report, this.capabilities),
         );
       return divergence && { divergence, command };
     };

@@ -3,7 +3,7 @@ import type { Lab } from "../labs/lab.ts";
 import { catchUpFlagsOf } from "../labs/scenario_flags.ts";
 import type { Case, Exam } from "../report/exam/exam.ts";
 import type { ExaminedScenario } from "./shared_property.ts";
-import type { Offers } from "./verdict/offers.ts";
+import type { Capabilities } from "./verdict/capabilities.ts";
 
 /** Says how much of a lab's catch-up an exam has tested. */
 
@@ -14,7 +14,7 @@ import type { Offers } from "./verdict/offers.ts";
 export function findUntestedHeal(
   lab: Lab,
   examined: readonly ExaminedScenario[],
-  opening: Offers,
+  opening: Capabilities,
 ): Pick<Exam, "untested_heal"> {
   const flags = catchUpFlagsOf(lab);
   if (lab.catch_up === undefined || flags === null) return {};

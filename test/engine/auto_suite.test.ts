@@ -3,7 +3,7 @@ import { sha256Hex } from "../../src/base/sha256.ts";
 import { buildChosenSuite, describeChoice, loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { planSuite } from "../../src/engine/plan/plan_suite.ts";
 import { requestSuite } from "../../src/engine/plan/suite_request.ts";
-import { NO_SETTINGS } from "../../src/engine/verdict/offers.ts";
+import { NO_SETTINGS } from "../../src/engine/verdict/capabilities.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
@@ -20,7 +20,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
       ]),
     );
   const request = await requestSuite(lab, auto, auto.cases, NO_SETTINGS);
-  const chosenFor = (offers) => [...planSuite(request, offers).keys()];
+  const chosenFor = (capabilities) => [...planSuite(request, capabilities).keys()];
   const plain = chosenFor(offering("hash"));
 
   test("has probes that only add Assay's flags to a published scenario", () => {
@@ -64,8 +64,8 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
   });
 
   test("rules out every bug that can be seen, for a program with all flags", () => {
-    const offers = offering("hash", ...own);
-    const suite = buildChosenSuite(auto, chosenFor(offers), offers);
+    const capabilities = offering("hash", ...own);
+    const suite = buildChosenSuite(auto, chosenFor(capabilities), capabilities);
     const all = new Set(suite.scenarios.map(({ id }) => id));
     const missed = lab.bugs.filter((bug) => !isRuledOut(suite, bug, all));
     expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
@@ -78,8 +78,8 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     [["dump", ...own], `published probes basic thorough short recovery${heal}`, "--digests"],
     [["hash", "dump", "digests", ...own], `published probes basic thorough short${heal}`, null],
   ])("gives a program with %j the parts %s", (names, parts, flag) => {
-    const offers = offering(...names);
-    const choice = describeChoice(auto, chosenFor(offers), offers);
+    const capabilities = offering(...names);
+    const choice = describeChoice(auto, chosenFor(capabilities), capabilities);
     expect([choice.parts.map(({ part }) => part).join(" "), choice.next_flag]).toEqual([
       parts,
       flag,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { DivergenceFinder } from "../../src/engine/divergence_finder.ts";
 import { toFirstEvent } from "../../src/engine/program_probe.ts";
-import { NO_SETTINGS } from "../../src/engine/verdict/offers.ts";
+import { NO_SETTINGS } from "../../src/engine/verdict/capabilities.ts";
 import { verifyEvents } from "../../src/engine/verify_events.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";

@@ -2,13 +2,16 @@ import { parseAccept } from "hono/utils/accept";
 import { Problem } from "../../base/errors.ts";
 
 /** A representation that a resource offers. */
-export interface Offer<Name extends string> {
+export interface Representation<Name extends string> {
   readonly name: Name;
   readonly mediaType: string;
 }
 
 /** The first is the default. */
-export type Offers<Name extends string> = readonly [Offer<Name>, ...Offer<Name>[]];
+export type Representations<Name extends string> = readonly [
+  Representation<Name>,
+  ...Representation<Name>[],
+];
 
 /** The offers that several resources share. */
 export const JSON_OR_TEXT = [
@@ -26,17 +29,18 @@ export const TEXT_OR_NDJSON = [
  */
 export function negotiate<Name extends string>(
   accept: string | undefined,
-  offers: Offers<Name>,
+  representations: Representations<Name>,
 ): Name {
-  if (accept === undefined || accept === "*/*" || accept.trim() === "") return offers[0].name;
+  if (accept === undefined || accept === "*/*" || accept.trim() === "")
+    return representations[0].name;
   const ranges = parseAccept(accept);
   let best: { name: Name; quality: number } | null = null;
-  for (const { name, mediaType } of offers) {
+  for (const { name, mediaType } of representations) {
     const quality = qualityOf(mediaType, ranges);
     if (quality > (best?.quality ?? 0)) best = { name, quality };
   }
   if (best !== null) return best.name;
-  const known = offers.map(({ mediaType }) => mediaType).join(", ");
+  const known = representations.map(({ mediaType }) => mediaType).join(", ");
   throw new Problem("not-acceptable", [
     { header: "Accept", detail: `Accept allows no available format; expected one of ${known}` },
   ]);

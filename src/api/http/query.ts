@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { choice, invalidParameter, type ParameterType } from "../../labs/parts/parameter_types.ts";
-import type { Offers } from "./negotiate.ts";
+import type { Representations } from "./negotiate.ts";
 
 /** Query parameters that an endpoint declares in addition to the lab's. */
 
@@ -10,7 +10,7 @@ export interface QueryParameter<T = unknown> {
   /** A former name that is still accepted. Both names together are an error. */
   readonly older_name?: string;
   /** If the parameter is missing, the header Accept chooses its value among these. */
-  readonly offers?: Offers<string>;
+  readonly representations?: Representations<string>;
 }
 
 export type QueryDeclaration = Readonly<Record<string, QueryParameter>>;
@@ -18,7 +18,7 @@ export type QueryDeclaration = Readonly<Record<string, QueryParameter>>;
 /** The parsed values of a declaration. Missing parameters are undefined, unless Accept chooses them. */
 export type QueryValues<D> = {
   readonly [Name in keyof D]: D[Name] extends { readonly type: ParameterType<infer T> }
-    ? T | (D[Name] extends { readonly offers: object } ? never : undefined)
+    ? T | (D[Name] extends { readonly representations: object } ? never : undefined)
     : never;
 };
 

@@ -1,7 +1,7 @@
 import type * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import type { Offers } from "../http/negotiate.ts";
+import type { Representations } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 
 /** Shared parts of endpoint declarations. */
@@ -13,12 +13,15 @@ export const BODY_HEADERS = {
     "The `sha-256` or `sha-512` digest of the body as sent (RFC 9530). The oracle checks the body against it.",
 };
 
-/** The query parameter that chooses one of `offers`. */
-export function formatParameter<Name extends string>(offers: Offers<Name>, what = "response") {
+/** The query parameter that chooses one of `representations`. */
+export function formatParameter<Name extends string>(
+  representations: Representations<Name>,
+  what = "response",
+) {
   return {
-    type: choice(...offers.map(({ name }) => name)),
+    type: choice(...representations.map(({ name }) => name)),
     description: `The ${what} format. Overrides the \`Accept\` header`,
-    offers,
+    representations,
   };
 }
 

@@ -186,9 +186,9 @@ async function parseRequest(
     requestBody === undefined
       ? ""
       : requireMediaType(c.req.header("Content-Type"), requestBody.content, c.req.url);
-  const offers = declaration["format"]?.offers;
-  const format = offers && {
-    format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
+  const representations = declaration["format"]?.representations;
+  const format = representations && {
+    format: values["format"] ?? negotiate(c.req.header("Accept"), representations),
   };
   const scenario = run?.simulation;
   if (scenario) runContext.declareCost(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);

@@ -19,20 +19,20 @@ const HEADERS = {
   "Assay-Expected": "Whether the expected result was `computed` for this request or `cached`",
 };
 
-const OFFERS = [
+const REPRESENTATIONS = [
   { name: "json", mediaType: "application/json" },
   { name: "text", mediaType: "text/plain" },
   { name: "dump", mediaType: "application/octet-stream" },
 ] as const;
 
-type Format = (typeof OFFERS)[number]["name"];
+type Format = (typeof REPRESENTATIONS)[number]["name"];
 const FORMAT_ALIASES: Readonly<Record<string, Format>> = { hash: "text", binary: "dump" };
 
 const FORMAT = {
   type: choice("json", "text", "hash", "dump", "binary"),
   description:
     "The response format. Overrides the `Accept` header. `hash` is an alias for `text`, and `binary` is an alias for `dump`",
-  offers: OFFERS,
+  representations: REPRESENTATIONS,
 };
 
 export const getExpected = defineEndpoint({

@@ -13,7 +13,7 @@ import { textResponse } from "../http/respond.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
-const OFFERS = [
+const REPRESENTATIONS = [
   { name: "text", mediaType: "text/plain" },
   { name: "html", mediaType: "text/html" },
 ] as const;
@@ -36,7 +36,7 @@ export const home = defineEndpoint({
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
     const served = await servedLabs(c);
-    if (hasWebUi(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {
+    if (hasWebUi(c) && negotiate(c.req.header("Accept"), REPRESENTATIONS) === "html") {
       const page =
         served.length === 0
           ? await pageFile(c, "/index.html", headers)

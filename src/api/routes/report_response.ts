@@ -8,17 +8,17 @@ import {
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import { withAnswer } from "../../report/with_answer.ts";
-import type { Offer } from "../http/negotiate.ts";
+import type { Representation } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
 import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
-const OFFERS = (["json", ...REPORT_FORMAT_NAMES] as const)
+const REPRESENTATIONS = (["json", ...REPORT_FORMAT_NAMES] as const)
   .map((name) => ({ name, mediaType: MEDIA_TYPES[name] }))
   .filter(
     ({ mediaType }, i, all) => all.findIndex((format) => format.mediaType === mediaType) === i,
-  ) as [Offer<ReportFormatName>];
+  ) as [Representation<ReportFormatName>];
 
 /** A literal, because the Worker is built without schemas. Generated clients expect the first media type. */
 const REPORT_CONTENT = {
@@ -34,7 +34,7 @@ export const REPORT_QUERY = {
   format: {
     type: choice(...REPORT_FORMAT_NAMES),
     description: "The report format. Overrides the `Accept` header",
-    offers: OFFERS,
+    representations: REPRESENTATIONS,
   },
   fail: FAIL,
   details: DETAILS,

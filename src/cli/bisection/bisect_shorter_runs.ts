@@ -1,5 +1,5 @@
 import { isBinary } from "../../engine/verdict/answers.ts";
-import { offersAfter, untriedOffers } from "../../engine/verdict/offers.ts";
+import { initialCapabilities, updateCapabilities } from "../../engine/verdict/capabilities.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
@@ -50,7 +50,7 @@ export async function bisectByShorterRuns(
 
   const finder = new DivergenceSearch(
     examination,
-    offersAfter(untriedOffers(examination), run.outputs),
+    updateCapabilities(initialCapabilities(examination), run.outputs),
   );
   const firstWrongStep = async () => listing?.first_step ?? null;
   await finder.addShorterRuns([{ scenario, report, firstWrongStep }]);

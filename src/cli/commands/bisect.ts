@@ -1,4 +1,4 @@
-import { buildSettingsFields } from "../../engine/verdict/offers.ts";
+import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";

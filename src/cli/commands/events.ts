@@ -1,5 +1,5 @@
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { buildSettingsFields } from "../../engine/verdict/offers.ts";
+import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";

@@ -4,7 +4,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
-import { assumedOffers } from "../../engine/verdict/offers.ts";
+import { assumedCapabilities } from "../../engine/verdict/capabilities.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LAB_ID } from "../../recorded/lab_files.ts";
 import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
@@ -80,7 +80,7 @@ async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
   const settings = readFlagSettings((option) => line.texts(option), lab);
   const auto = await autoSuiteIn(lab, suite);
   const request = await requestSuite(lab, auto, auto?.cases ?? suiteCases(lab, suite), settings);
-  const cases = [...planSuite(request, assumedOffers(settings)).keys()];
+  const cases = [...planSuite(request, assumedCapabilities(settings)).keys()];
   const options = { hasConfig: takesConfig(folder) };
   return withLabFileErrors(folder, exportLab(lab, cases, basename(resolve(folder)), options));
 }

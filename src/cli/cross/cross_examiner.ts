@@ -1,9 +1,17 @@
 import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../engine/plan/plan_suite.ts";
+import {
+  type Capabilities,
+  commonCapabilities,
+  missingFlags,
+} from "../../engine/verdict/capabilities.ts";
 import { decideCase } from "../../engine/verdict/decide_case.ts";
 import { afterSecondRun, decideCross } from "../../engine/verdict/decide_cross.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { createTally, knownOffers, summarizeTally } from "../../engine/verdict/decide_suite.ts";
-import { commonOffers, missingFlags, type Offers } from "../../engine/verdict/offers.ts";
+import {
+  createTally,
+  knownCapabilities,
+  summarizeTally,
+} from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
@@ -77,8 +85,8 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     }
   }
 
-  get offers(): Offers {
-    return commonOffers(this.programs.map(({ tally }) => knownOffers(tally)));
+  get capabilities(): Capabilities {
+    return commonCapabilities(this.programs.map(({ tally }) => knownCapabilities(tally)));
   }
 
   get plannedAlone(): Planner<TCase> {
@@ -96,7 +104,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   async open({ jobs }: ExamSchedule): Promise<SuitePlan<TCase>> {
     for (const participant of this.programs)
       participant.tally = await participant.runner.open(jobs);
-    this.plan = this.planner.plan(this.offers);
+    this.plan = this.planner.plan(this.capabilities);
     return this.plan;
   }
 
@@ -180,7 +188,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     const notes = programs.flatMap(({ name, tally, ignored }) => [
       ...(summarizeTally(tally).notes ?? []).map((note) => `${name}: ${note}`),
       ...describeMissingFlags(
-        { ...missingFlags(tally.offers, tally.without), ...ignored, suite },
+        { ...missingFlags(tally.capabilities, tally.without), ...ignored, suite },
         name,
       ),
     ]);

@@ -1,4 +1,4 @@
-import { lacks } from "../../engine/verdict/offers.ts";
+import { lacks } from "../../engine/verdict/capabilities.ts";
 import type { Case, Exam, GroupDifference, Split } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";
@@ -57,7 +57,7 @@ function findProgramsWithoutDump<TCase extends NamedCase>(
     .filter(({ cases }) => cases.some(({ hasOtherHash }) => hasOtherHash))
     .flatMap(({ from, name }) => [from, name]);
   return programs
-    .filter(({ name, tally }) => differing.includes(name) && lacks(tally.offers, "dump"))
+    .filter(({ name, tally }) => differing.includes(name) && lacks(tally.capabilities, "dump"))
     .map(({ name }) => name);
 }
 

@@ -1,9 +1,9 @@
 import type { PairDifference } from "../../engine/files/group_outputs.ts";
 import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import type { DecidedPeer, PeerOutputs } from "../../engine/verdict/decide_cross.ts";
 import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
-import type { Offers } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -64,7 +64,7 @@ export interface CrossLab<TCase> {
 export interface CrossRunner<TCase> {
   readonly programs: readonly NamedProgram[];
   /** What all of them offer. */
-  readonly offers: Offers;
+  readonly capabilities: Capabilities;
   readonly lab: Pick<CrossLab<TCase>, "settings">;
   /** Gives a single program the cases of this exam. */
   readonly plannedAlone: Planner<TCase>;

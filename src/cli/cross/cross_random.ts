@@ -44,7 +44,11 @@ export async function crossRandomScenarios(
   };
   clearOutputs(line);
   const plan = await examiner.open(schedule);
-  const undrawn = notesOnUndrawnFlags(examiner.offers, planner.settings, "at least one program");
+  const undrawn = notesOnUndrawnFlags(
+    examiner.capabilities,
+    planner.settings,
+    "at least one program",
+  );
   const results = await examiner.examineAll(plan, schedule);
   const cases = await shrinkFailures(examiner, results, async ({ name, scenario }, fails) => ({
     name,

@@ -100,9 +100,9 @@ export async function simulatedCrossLab(
         cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
         notes,
         ...(auto && {
-          auto: describeChoice(auto, [...results.keys()], runner.offers, settings.without),
+          auto: describeChoice(auto, [...results.keys()], runner.capabilities, settings.without),
         }),
-        ...summarizeCaseOutcomes(lab, [...results], runner.offers),
+        ...summarizeCaseOutcomes(lab, [...results], runner.capabilities),
       };
     },
 

@@ -1,5 +1,5 @@
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { knownOffers, summarizeTally } from "../../engine/verdict/decide_suite.ts";
+import { knownCapabilities, summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Case, OddProgram } from "../../report/exam/exam.ts";
@@ -70,7 +70,7 @@ async function examineAlone(
   const { rows, tallies } = await examineAll([planned], cases, schedule);
   const results = resultsForProgram(cases, rows, 0);
   const tally = tallies[0] as SuiteTally;
-  const context = { lab, examination, offers: knownOffers(tally), ...schedule };
+  const context = { lab, examination, capabilities: knownCapabilities(tally), ...schedule };
   const { versions, conclusion = null, ...findings } = await concludeExam(context, results);
   const all = concludedCases(
     results.map(({ result }) => result),

@@ -1,6 +1,6 @@
 import { endedInStep } from "../../engine/shorter_runs/choose_runs.ts";
 import { findSplit, type PeerProbe } from "../../engine/shorter_runs/split.ts";
-import { lacks } from "../../engine/verdict/offers.ts";
+import { lacks } from "../../engine/verdict/capabilities.ts";
 import type { Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import type { Interruption } from "../interruption.ts";
@@ -16,7 +16,7 @@ export async function searchSplits(
   line: CommandLine,
   interruption: Interruption,
 ): Promise<{ readonly splits: Split[]; readonly notes: string[] }> {
-  const { programs, offers } = runner;
+  const { programs, capabilities } = runner;
   const end = line.effort.now() + 1000 * DIVERGENCE_SEARCH_SECONDS;
   const shouldContinue = () => !interruption.isOver && line.effort.now() <= end;
   const timed = (name: string) => ({
@@ -33,14 +33,19 @@ export async function searchSplits(
   const notes: string[] = [];
   for (const { from, name, cases } of pairs) {
     const differing = cases.flatMap(({ testCase: { scenario }, hasOtherHash, digests }) =>
-      hasOtherHash ? scenario : (endedInStep(scenario, digests?.first_step ?? null, offers) ?? []),
+      hasOtherHash
+        ? scenario
+        : (endedInStep(scenario, digests?.first_step ?? null, capabilities) ?? []),
     );
-    const split = await findSplit([peerOf(from), peerOf(name)], differing, offers, (shorter) =>
-      runner.comparePair({ name: "", scenario: shorter }, from, name),
+    const split = await findSplit(
+      [peerOf(from), peerOf(name)],
+      differing,
+      capabilities,
+      (shorter) => runner.comparePair({ name: "", scenario: shorter }, from, name),
     );
     const { step_name } = cases[0].testCase.scenario.lab;
     const mayAddDigests =
-      lacks(offers, "digests") && !runner.lab.settings.without.includes("digests");
+      lacks(capabilities, "digests") && !runner.lab.settings.without.includes("digests");
     const advice = mayAddDigests ? "; --digests in both would" : "";
     if (split !== null) splits.push(split);
     else if (differing.length > 0 && !cases.some(({ digests }) => digests))

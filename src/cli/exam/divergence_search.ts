@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { DivergenceFinder } from "../../engine/divergence_finder.ts";
 import type { ProgramProbe } from "../../engine/program_probe.ts";
 import { isBinary } from "../../engine/verdict/answers.ts";
-import type { FlagSettings, Offers } from "../../engine/verdict/offers.ts";
+import type { Capabilities, FlagSettings } from "../../engine/verdict/capabilities.ts";
 import type { WrongRun } from "../../engine/wrong_runs.ts";
 import { inParallel } from "../in_parallel.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
@@ -25,11 +25,11 @@ interface DivergenceSearchOptions {
 export class DivergenceSearch extends DivergenceFinder {
   private readonly limit: { shouldContinue: () => boolean };
 
-  constructor(examination: Examination, offers: Offers) {
+  constructor(examination: Examination, capabilities: Capabilities) {
     const limit = { shouldContinue: () => true };
     super(
       probeOf(examination, () => limit.shouldContinue()),
-      offers,
+      capabilities,
     );
     this.limit = limit;
   }

@@ -40,7 +40,7 @@ export async function findEarlyDivergence(
       .find((runOutput) => runOutput !== null && differsFromSuite(runOutput));
     if (!wrong) continue;
     if ((await findDifferingRunsAmong(examination, [wrong], 1, interruption)) !== null) return [];
-    const finder = new DivergenceSearch(examination, observer.offers);
+    const finder = new DivergenceSearch(examination, observer.capabilities);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
       shortens: false,

@@ -4,7 +4,7 @@ import {
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
 import { buildCauseFields, chooseCause, type Inquiry } from "../../engine/choose_cause.ts";
-import type { Offers } from "../../engine/verdict/offers.ts";
+import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -25,7 +25,7 @@ import { ProofProgress } from "./proof_progress.ts";
 export interface ExamContext {
   readonly lab: Lab;
   readonly examination: Examination;
-  readonly offers: Offers;
+  readonly capabilities: Capabilities;
   readonly jobs: number;
   readonly interruption: Interruption;
   /** Whether followers were compared at the moment of a heal. */
@@ -59,14 +59,14 @@ export async function findCause(
 }
 
 function inquiryOf(context: ExamContext, results: Results): Inquiry {
-  const { lab, examination, offers, jobs, interruption } = context;
+  const { lab, examination, capabilities, jobs, interruption } = context;
   const { runContext } = interruption;
   let end = Number.POSITIVE_INFINITY;
   const resetDeadline = (seconds: number): void => {
     end = examination.effort.now() + 1000 * seconds;
   };
   const isOver = (): boolean => interruption.isOver || examination.effort.now() > end;
-  let observer = new ProgramObserver(examination, offers, isOver);
+  let observer = new ProgramObserver(examination, capabilities, isOver);
   const progress = new ProofProgress(lab);
   const program: RunnableProgram = {
     isOver,
@@ -96,7 +96,7 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
       }),
     async findDivergences() {
       resetDeadline(DIVERGENCE_SEARCH_SECONDS);
-      const finder = new DivergenceSearch(examination, observer.offers);
+      const finder = new DivergenceSearch(examination, observer.capabilities);
       await finder.searchExam(wrongRunsIn(results), examination, () => !isOver());
       return finder;
     },

@@ -2,7 +2,7 @@ import { buildChosenSuite, describeChoice } from "../../engine/auto_suite.ts";
 import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
-import { knownOffers } from "../../engine/verdict/decide_suite.ts";
+import { knownCapabilities } from "../../engine/verdict/decide_suite.ts";
 import { LARGE } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { loadLabOption, type OptionName, parseJobs, readCommandLine } from "../options.ts";
@@ -78,7 +78,7 @@ export async function prepareSimulatedExam(
             const context = {
               lab,
               examination: batched?.examination() ?? examination,
-              offers: knownOffers(tally),
+              capabilities: knownCapabilities(tally),
               jobs,
               interruption,
               isHealTested: findings.untested_heal === undefined,

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import type { CasePlan } from "../../engine/plan/plan_suite.ts";
+import type { FlagSettings } from "../../engine/verdict/capabilities.ts";
 import { commandForVerdict, decideCase } from "../../engine/verdict/decide_case.ts";
-import type { FlagSettings } from "../../engine/verdict/offers.ts";
 import type { GivenOutput } from "../../engine/verdict/outputs.ts";
 import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../engine/verdict/outputs.ts";
 import { OutputCollector } from "../../engine/verdict/start_plan.ts";

@@ -5,8 +5,8 @@ import {
 } from "../../diagnose/explain/observations.ts";
 import { loadAutoSuite } from "../../engine/auto_suite.ts";
 import { usesAnyFlag } from "../../engine/plan/plan_suite.ts";
+import { type Capabilities, missingFlags } from "../../engine/verdict/capabilities.ts";
 import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
-import { missingFlags, type Offers } from "../../engine/verdict/offers.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { AutoPart } from "../../report/exam/exam.ts";
@@ -39,10 +39,10 @@ interface ExtraScenarioOptions {
 /** A part of the suite `auto`, for a program that refuses flags of `thorough` and of random scenarios; none for any other. */
 export async function substitutesFor(
   lab: Lab,
-  offers: Offers,
+  capabilities: Capabilities,
   wanted: AutoPart,
 ): Promise<Scenario[]> {
-  const auto = missingFlags(offers).refused_flags && (await loadAutoSuite(lab));
+  const auto = missingFlags(capabilities).refused_flags && (await loadAutoSuite(lab));
   return (auto?.cases ?? []).flatMap(({ part, scenario }) => (part === wanted ? scenario : []));
 }
 

@@ -8,8 +8,12 @@ import {
   type SuiteRequest,
 } from "../../engine/plan/plan_suite.ts";
 import type { LabCase } from "../../engine/plan/suite_case.ts";
+import {
+  type Capabilities,
+  type FlagSettings,
+  NO_SETTINGS,
+} from "../../engine/verdict/capabilities.ts";
 import { createTally, type SuiteTally } from "../../engine/verdict/decide_suite.ts";
-import { type FlagSettings, NO_SETTINGS, type Offers } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -26,7 +30,7 @@ export interface Planner<TCase> {
   readonly opening: SuitePlan<TCase>;
   /** Whether a few timeouts end the exam. In a user's own lab, single inputs may well hang a parser. */
   readonly limitsTimeouts: boolean;
-  plan(offers: Offers): SuitePlan<TCase>;
+  plan(capabilities: Capabilities): SuitePlan<TCase>;
 }
 
 /** The planner of an exam, whose cases are known beforehand. */
@@ -41,7 +45,7 @@ export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): 
     candidates: listCandidateCases(request),
     opening: planOpening(request),
     limitsTimeouts: true,
-    plan: (offers) => planSuite(request, offers),
+    plan: (capabilities) => planSuite(request, capabilities),
   };
 }
 

@@ -1,7 +1,11 @@
 import { joinList } from "../../base/text/lists.ts";
 import { loadProbes } from "../../engine/auto_suite.ts";
 import { planOpening, takesParameters } from "../../engine/plan/plan_suite.ts";
-import { type FlagSettings, missingFlags, type Offers } from "../../engine/verdict/offers.ts";
+import {
+  type Capabilities,
+  type FlagSettings,
+  missingFlags,
+} from "../../engine/verdict/capabilities.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { randomCases, type SuiteCase } from "./cases.ts";
@@ -18,20 +22,22 @@ export async function randomPlanner(
     settings,
     opening: planOpening({ ...settings, opening: await loadProbes(lab) }),
     limitsTimeouts: true,
-    plan: (offers) =>
+    plan: (capabilities) =>
       withEveryOutput(
-        randomCases(lab, draws, count, (parameters) => takesParameters(lab, parameters, offers)),
+        randomCases(lab, draws, count, (parameters) =>
+          takesParameters(lab, parameters, capabilities),
+        ),
       ),
   };
 }
 
 /** Says which flags were never drawn because `who` lacks them. */
 export function notesOnUndrawnFlags(
-  offers: Offers,
+  capabilities: Capabilities,
   { without }: FlagSettings,
   who: string,
 ): string[] {
-  const flags = missingFlags(offers, without).refused_flags ?? [];
+  const flags = missingFlags(capabilities, without).refused_flags ?? [];
   return flags.length === 0
     ? []
     : [`the scenarios were drawn without ${joinList(flags)}, which ${who} lacks`];

@@ -46,7 +46,7 @@ export class CauseSearch {
     this.input = input;
     this.budget = budget;
     this.observer = observer;
-    this.finder = new DivergenceSearch(input.examination, observer.offers);
+    this.finder = new DivergenceSearch(input.examination, observer.capabilities);
     this.questions = new OracleQuestions(input, budget, observer, this.finder);
   }
 
@@ -87,7 +87,7 @@ export class CauseSearch {
       if (isOfSuites) await observer.observe(scenarios, jobs);
       else await this.observeInTime(scenarios);
       if (i === 0)
-        await observer.observe(await substitutesFor(lab, observer.offers, "basic"), jobs);
+        await observer.observe(await substitutesFor(lab, observer.capabilities, "basic"), jobs);
       const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
       if (observer.observations.length === before && !hasShown) break;
       if (!budget.hasBegun) {
@@ -193,7 +193,7 @@ export class CauseSearch {
       jobs,
       shouldContinue,
       first: this.failedLargeRun,
-      instead: await substitutesFor(lab, this.observer.offers, "short"),
+      instead: await substitutesFor(lab, this.observer.capabilities, "short"),
     });
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;

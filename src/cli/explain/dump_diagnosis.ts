@@ -1,4 +1,4 @@
-import { lacks, withFlagResult } from "../../engine/verdict/offers.ts";
+import { lacks, withFlagResult } from "../../engine/verdict/capabilities.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { examineAndDiagnose } from "../exam/examine_scenario.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -13,12 +13,17 @@ export async function diagnoseDump(
   scenario = wrongObservations(observer).at(-1)?.scenario,
 ): Promise<Partial<Pick<ExplainReport, "dump">>> {
   const { lab, examination, interruption } = input;
-  if (scenario === undefined || interruption.isOver || lacks(observer.offers, "dump")) return {};
+  if (scenario === undefined || interruption.isOver || lacks(observer.capabilities, "dump"))
+    return {};
   const { report, dump_fault } = await examineAndDiagnose(examination, {
     name: lab.id,
     scenario,
   });
   // The contract's checks don't try --dump on a nondeterministic program.
-  observer.offers = withFlagResult(observer.offers, "dump", dump_fault === "unsupported");
+  observer.capabilities = withFlagResult(
+    observer.capabilities,
+    "dump",
+    dump_fault === "unsupported",
+  );
   return report?.first_divergence ? { dump: report } : {};
 }

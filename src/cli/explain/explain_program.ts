@@ -1,5 +1,9 @@
+import {
+  initialCapabilities,
+  missingFlags,
+  withFlagResult,
+} from "../../engine/verdict/capabilities.ts";
 import { findIgnoredFlags } from "../../engine/verdict/ignored_flags.ts";
-import { missingFlags, untriedOffers, withFlagResult } from "../../engine/verdict/offers.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
@@ -26,7 +30,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   const { program, without } = examination;
   const budget = new ExplainBudget(input);
   const newObserver = (): ProgramObserver =>
-    new ProgramObserver(examination, untriedOffers(examination), () => budget.isOver);
+    new ProgramObserver(examination, initialCapabilities(examination), () => budget.isOver);
   const first = newObserver();
   logProgress("explain", "looks for the first wrong scenario");
   const lines = await findEarlyDivergence(input, first);
@@ -38,13 +42,14 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   const checks = await runContractChecks(examination, contractScenario(lab));
   const hash = checks.find(({ id }) => id === "hash");
   for (const { id, outcome } of checks) {
-    if (outcome === "absent") observer.offers = withFlagResult(observer.offers, id, true);
+    if (outcome === "absent")
+      observer.capabilities = withFlagResult(observer.capabilities, id, true);
   }
   const facts = {
     schema_version: SCHEMA_VERSION,
     program,
     contract: summariseContract(checks),
-    lacks: missingFlags(observer.offers, without).lacks,
+    lacks: missingFlags(observer.capabilities, without).lacks,
   } as const;
   if (hash?.outcome !== "kept") {
     const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
@@ -89,7 +94,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   return {
     ...facts,
     contract,
-    ...missingFlags(observer.offers, without),
+    ...missingFlags(observer.capabilities, without),
     ...(await findIgnoredFlags(lab, listedHashes(observer))),
     ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
     is_ended,

@@ -1,4 +1,4 @@
-import { missingFlags } from "../../engine/verdict/offers.ts";
+import { missingFlags } from "../../engine/verdict/capabilities.ts";
 import { wrongRunOf } from "../../engine/wrong_runs.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -35,7 +35,7 @@ export async function reportNondeterminism(input: ExplainInput, observer: Progra
   const wrong = wrongObservations(observer)
     .slice(0, RERUN_SCENARIOS)
     .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
-  const finder = new DivergenceSearch(examination, observer.offers);
+  const finder = new DivergenceSearch(examination, observer.capabilities);
   const shouldContinue = (): boolean => !interruption.isOver;
   await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue, shortens: false });
   const dump = await diagnoseDump(input, observer);
@@ -45,6 +45,6 @@ export async function reportNondeterminism(input: ExplainInput, observer: Progra
     ...EMPTY_REPORT,
     faults: [...finder.divergences],
     ...dump,
-    lacks: missingFlags(observer.offers, examination.without).lacks,
+    lacks: missingFlags(observer.capabilities, examination.without).lacks,
   };
 }

@@ -1,9 +1,9 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
+import { missingFlags } from "../../engine/verdict/capabilities.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import { type SuiteVerdict, summarizeTally } from "../../engine/verdict/decide_suite.ts";
-import { missingFlags } from "../../engine/verdict/offers.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { CONFIG_FILE } from "../../recorded/lab_files.ts";
@@ -117,7 +117,7 @@ function notesOnMissingFlags(
   outputs: readonly CaseOutputs[],
   { verdicts, tally }: SuiteVerdict,
 ): string[] {
-  const { lacks } = missingFlags(tally.offers);
+  const { lacks } = missingFlags(tally.capabilities);
   const isNamed = lacks.length > 0 && outputs.some(({ required }) => required === "either");
   const remark = verdicts.find(({ outcome, note }) => outcome === "passed" && note !== null)?.note;
   return [isNamed && `the program has no ${lacks.join(" and no ")}`, remark].flatMap(

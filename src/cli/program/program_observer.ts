@@ -3,8 +3,13 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import {
+  type Capabilities,
+  lacks,
+  updateCapabilities,
+  withFlagResult,
+} from "../../engine/verdict/capabilities.ts";
 import { commandForVerdict, decideCase, UNKNOWN_TRAITS } from "../../engine/verdict/decide_case.ts";
-import { lacks, type Offers, offersAfter, withFlagResult } from "../../engine/verdict/offers.ts";
 import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
 import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
@@ -39,11 +44,11 @@ export class ProgramObserver {
   private readonly collector: OutputCollector;
   private readonly timeouts = new TimeoutLimit();
   /** The program isn't asked again for what it lacks. */
-  offers: Offers;
+  capabilities: Capabilities;
 
   constructor(
     timed: TimedProgram,
-    offers: Offers,
+    capabilities: Capabilities,
     isOver: () => boolean,
     { trouble, run }: Pick<ProgramObserver, "trouble" | "run"> = { trouble: [], run: new Set() },
   ) {
@@ -51,7 +56,7 @@ export class ProgramObserver {
     this.run = run;
     this.timed = timed;
     this.collector = new OutputCollector(timed);
-    this.offers = offers;
+    this.capabilities = capabilities;
     this.isOver = isOver;
   }
 
@@ -61,7 +66,7 @@ export class ProgramObserver {
 
   /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
   fork(): ProgramObserver {
-    return new ProgramObserver(this.timed, this.offers, this.isOver, this);
+    return new ProgramObserver(this.timed, this.capabilities, this.isOver, this);
   }
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
@@ -102,14 +107,14 @@ export class ProgramObserver {
     const isShort = steps > 0 && steps <= LIMITS.kept_lines;
     const { outputs, digests } = await collectScenario(this.timed, scenario, {
       collector: this.collector,
-      outputs: isShort && !lacks(this.offers, "digests") ? ["hash", "digests"] : ["hash"],
+      outputs: isShort && !lacks(this.capabilities, "digests") ? ["hash", "digests"] : ["hash"],
     });
     this.timeouts.add(outputs);
-    this.offers = offersAfter(this.offers, outputs);
-    const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, offers: this.offers });
+    this.capabilities = updateCapabilities(this.capabilities, outputs);
+    const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, capabilities: this.capabilities });
     // Assay's own flags are optional, so the report names them instead.
     const lacksOwnFlag =
-      outputs.refusesFlags && ownFlagsOf(scenario).some((flag) => lacks(this.offers, flag));
+      outputs.refusesFlags && ownFlagsOf(scenario).some((flag) => lacks(this.capabilities, flag));
     if (verdict.trouble && !lacksOwnFlag)
       this.addFailure(scenario, commandForVerdict(flags, verdict), verdict.trouble);
     // A diagnosis needs a digest for each step.
@@ -126,9 +131,9 @@ export class ProgramObserver {
   }
 
   private async eventsOf(scenario: Scenario): Promise<string | null> {
-    if (lacks(this.offers, "events")) return null;
+    if (lacks(this.capabilities, "events")) return null;
     const eventsHash = await hashProgramEvents(this.timed, scenario);
-    this.offers = withFlagResult(this.offers, "events", eventsHash === "none");
+    this.capabilities = withFlagResult(this.capabilities, "events", eventsHash === "none");
     return eventsHash === "none" ? null : eventsHash;
   }
 

@@ -1,5 +1,5 @@
 import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
-import type { FlagSettings } from "../../engine/verdict/offers.ts";
+import type { FlagSettings } from "../../engine/verdict/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { Exam } from "../../report/exam/exam.ts";

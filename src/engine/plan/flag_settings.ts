@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { OutputTraits } from "../../recorded/case_output.ts";
-import { type FlagSettings, OUTPUT_FLAGS } from "../verdict/offers.ts";
+import { type FlagSettings, OUTPUT_FLAGS } from "../verdict/capabilities.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 
 /** Reads --require and --without. */

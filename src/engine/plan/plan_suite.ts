@@ -5,8 +5,8 @@ import {
   ownFlagsIn,
   ownFlagsOf,
 } from "../../labs/scenario_flags.ts";
+import { type Capabilities, type FlagSettings, lacks } from "../verdict/capabilities.ts";
 import type { PlannedCase } from "../verdict/case_starts.ts";
-import { type FlagSettings, lacks, type Offers } from "../verdict/offers.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 import type { LabCase } from "./suite_case.ts";
 
@@ -45,19 +45,21 @@ export function planOpening<TCase extends LabCase>({
 
 /**
  * Chooses the cases and outputs for the capabilities that the probes detected. When comparing
- * programs with each other, pass their `commonOffers`.
+ * programs with each other, pass their `commonCapabilities`.
  */
 export function planSuite<TCase extends LabCase>(
   request: SuiteRequest<TCase>,
-  offers: Offers,
+  capabilities: Capabilities,
 ): SuitePlan<TCase> {
   const { adapts, selected, checks, required, without } = request;
   const allowed = selected.filter((testCase) => !usesAnyFlag(without, testCase));
-  const suited = adapts ? allowed.filter((testCase) => suitsProgram(testCase, offers)) : allowed;
+  const suited = adapts
+    ? allowed.filter((testCase) => suitsProgram(testCase, capabilities))
+    : allowed;
   // If the program supports none of the selected cases, run them anyway so the errors show why.
   const chosen = new Set(suited.length > 0 ? suited : allowed);
-  const isUsable = (flag: string) => required.includes(flag) || offers[flag] === "offered";
-  const isUnmet = (flag: string) => required.includes(flag) && lacks(offers, flag);
+  const isUsable = (flag: string) => required.includes(flag) || capabilities[flag] === "offered";
+  const isUnmet = (flag: string) => required.includes(flag) && lacks(capabilities, flag);
   for (const testCase of checks) {
     const flags = ownFlagsOf(testCase.scenario);
     // An ignored required flag may show only in a probe that has other flags too, so keep that one.
@@ -65,7 +67,7 @@ export function planSuite<TCase extends LabCase>(
   }
   return planOutputs(
     listCandidateCases(request).filter((testCase) => chosen.has(testCase)),
-    offers,
+    capabilities,
   );
 }
 
@@ -81,11 +83,11 @@ export function listCandidateCases<TCase extends LabCase>({
 export function takesParameters(
   lab: Lab,
   parameters: ReadonlyMap<string, string>,
-  offers: Offers,
+  capabilities: Capabilities,
 ): boolean {
-  const isMissing = (flag: string) => lacks(offers, flag);
+  const isMissing = (flag: string) => lacks(capabilities, flag);
   if (ownFlagsIn(lab, [...parameters.keys()]).some(isMissing)) return false;
-  if (hasOwnFlag(lab, offers)) return true;
+  if (hasOwnFlag(lab, capabilities)) return true;
   return Object.entries(lab.published_max ?? {}).every(
     ([name, max]) => Number(parameters.get(name)) <= max,
   );
@@ -103,32 +105,36 @@ export function comparesEveryOutput({ part }: LabCase): boolean {
   return part !== "probes" && part !== "short" && part !== "recovery" && part !== "heal";
 }
 
-function suitsProgram({ part, scenario }: LabCase, offers: Offers): boolean {
-  const has = (name: string): boolean => offers[name] === "offered";
+function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): boolean {
+  const has = (name: string): boolean => capabilities[name] === "offered";
   // A program that produced no final state would only repeat its errors in the extra cases.
   if (!has("hash") && !has("dump")) return part === "published";
-  if (part === "thorough" && !hasOwnFlag(scenario.lab, offers)) return false;
+  if (part === "thorough" && !hasOwnFlag(scenario.lab, capabilities)) return false;
   if (part === "recovery" && has("digests")) return false;
   // All replicas are equal after a heal, so the replica flag may look ignored even if it works.
   // Running the case is safe, because a program that does ignore the flag still passes.
   const mayHave = (name: string): boolean =>
-    part === "heal" && name === catchUpFlagsOf(scenario.lab)?.replica && offers[name] === "ignored";
+    part === "heal" &&
+    name === catchUpFlagsOf(scenario.lab)?.replica &&
+    capabilities[name] === "ignored";
   return ownFlagsOf(scenario).every((name) => has(name) || mayHave(name));
 }
 
 /** A program with none of Assay's own flags may also refuse values beyond the published ranges. */
-function hasOwnFlag(lab: Lab, offers: Offers): boolean {
-  return ownFlagsIn(lab, Object.keys(lab.parameters)).some((flag) => offers[flag] === "offered");
+function hasOwnFlag(lab: Lab, capabilities: Capabilities): boolean {
+  return ownFlagsIn(lab, Object.keys(lab.parameters)).some(
+    (flag) => capabilities[flag] === "offered",
+  );
 }
 
 function planOutputs<TCase extends LabCase>(
   cases: readonly TCase[],
-  offers: Offers,
+  capabilities: Capabilities,
 ): SuitePlan<TCase> {
   const probe: CasePlan = { outputs: ["hash", "dump"], isProbe: true };
   const finalState: CasePlan = {
-    outputs: [lacks(offers, "hash") ? "dump" : "hash"],
-    dumpsIfWrong: !lacks(offers, "dump"),
+    outputs: [lacks(capabilities, "hash") ? "dump" : "hash"],
+    dumpsIfWrong: !lacks(capabilities, "dump"),
   };
   const choosePlan = (testCase: TCase): CasePlan => {
     if (comparesEveryOutput(testCase)) return EVERY_OUTPUT;

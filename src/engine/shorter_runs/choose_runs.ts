@@ -2,7 +2,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import { ownFlagsOf } from "../../labs/scenario_flags.ts";
 import { loadAutoSuite } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
-import { lacks, type Offers } from "../verdict/offers.ts";
+import { type Capabilities, lacks } from "../verdict/capabilities.ts";
 import type { HashProbe } from "./wrong_length.ts";
 
 /** Chooses failing runs that can be shortened. */
@@ -18,7 +18,7 @@ const MAX_VARIED_STEPS = 1_000;
 /** The smallest of `failing` that can be shortened; else one other run that fails and can be. */
 export async function chooseRuns(
   failing: readonly Scenario[],
-  offers: Offers,
+  capabilities: Capabilities,
   probe: HashProbe,
 ): Promise<Scenario[]> {
   const sorted = failing.toSorted((a, b) => scenarioSize(a) - scenarioSize(b));
@@ -30,11 +30,11 @@ export async function chooseRuns(
       (total > 0 && total + scenarioSize(scenario) > MAX_TOTAL_SIZE)
     )
       break;
-    if (!canShorten(scenario, offers)) continue;
+    if (!canShorten(scenario, capabilities)) continue;
     chosen.push(scenario);
     total += scenarioSize(scenario);
   }
-  return chosen.length > 0 ? chosen : findOtherRun(sorted, offers, probe);
+  return chosen.length > 0 ? chosen : findOtherRun(sorted, capabilities, probe);
 }
 
 /** Steps times nodes: few of both make a step easy to read. */
@@ -42,9 +42,9 @@ export function scenarioSize({ steps, parameters }: Scenario): number {
   return steps * Number(parameters["nodes"] ?? 1);
 }
 
-function canShorten(scenario: Scenario, offers: Offers): boolean {
+function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
   const assayFlags = ownFlagsOf(scenario);
-  const isUsable = (flag: string) => assayFlags.includes(flag) || offers[flag] === "offered";
+  const isUsable = (flag: string) => assayFlags.includes(flag) || capabilities[flag] === "offered";
   // One length may keep the commands' ticks by chance.
   return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
     const shorter = scenario.shortened(Math.max(0, steps));
@@ -61,10 +61,10 @@ interface Candidate {
 
 async function findOtherRun(
   failing: readonly Scenario[],
-  offers: Offers,
+  capabilities: Capabilities,
   probe: HashProbe,
 ): Promise<Scenario[]> {
-  const candidates = await candidatesFor(failing.slice(0, VARIED_RUNS), offers);
+  const candidates = await candidatesFor(failing.slice(0, VARIED_RUNS), capabilities);
   const find = async (): Promise<number | null> => {
     const needed = candidates.flatMap(({ scenario, original }) =>
       original ? [scenario, original] : scenario,
@@ -72,7 +72,8 @@ async function findOtherRun(
     if (!probe.prepare(needed)) return null;
     for (const [index, candidate] of candidates.entries()) {
       if (!probe.prepare([])) return null;
-      if ((await fails(candidate, probe)) && canShorten(candidate.scenario, offers)) return index;
+      if ((await fails(candidate, probe)) && canShorten(candidate.scenario, capabilities))
+        return index;
     }
     return candidates.length;
   };
@@ -98,10 +99,14 @@ async function fails(
 }
 
 /** The same runs with their schedule spelled out, similar runs with a steady one, and the short runs of `auto`; the smallest first. */
-async function candidatesFor(failing: readonly Scenario[], offers: Offers): Promise<Candidate[]> {
+async function candidatesFor(
+  failing: readonly Scenario[],
+  capabilities: Capabilities,
+): Promise<Candidate[]> {
   const pinned = failing.flatMap((original) => {
     const scenario = original.pinned();
-    const isUsable = scenario !== null && !ownFlagsOf(scenario).some((flag) => lacks(offers, flag));
+    const isUsable =
+      scenario !== null && !ownFlagsOf(scenario).some((flag) => lacks(capabilities, flag));
     return isUsable ? { scenario, original } : [];
   });
   const similar = failing
@@ -110,7 +115,9 @@ async function candidatesFor(failing: readonly Scenario[], offers: Offers): Prom
   const auto = failing[0] && (await loadAutoSuite(failing[0].lab));
   const short = (auto?.cases ?? [])
     .filter(({ part }) => part === "short" || part === "recovery")
-    .filter(({ scenario }) => ownFlagsOf(scenario).every((flag) => offers[flag] === "offered"))
+    .filter(({ scenario }) =>
+      ownFlagsOf(scenario).every((flag) => capabilities[flag] === "offered"),
+    )
     .map(({ scenario, listed }) => ({ scenario, expected: listed.sha256 }));
   return [...pinned, ...similar, ...short].sort(
     (a, b) => scenarioSize(a.scenario) - scenarioSize(b.scenario),
@@ -121,8 +128,8 @@ async function candidatesFor(failing: readonly Scenario[], offers: Offers): Prom
 export function endedInStep(
   scenario: Scenario,
   step: number | null,
-  offers: Offers,
+  capabilities: Capabilities,
 ): Scenario | null {
   const run = step === null ? null : scenario.shortened(step + 1);
-  return run && ownFlagsOf(run).every((flag) => offers[flag] === "offered") ? run : null;
+  return run && ownFlagsOf(run).every((flag) => capabilities[flag] === "offered") ? run : null;
 }

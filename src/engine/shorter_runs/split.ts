@@ -4,7 +4,7 @@ import { observeStep } from "../../diagnose/events/observed_step.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { GroupDifference, Split } from "../../report/exam/exam.ts";
 import { describeActions } from "../../report/exam/shorter_run_words.ts";
-import type { Offers } from "../verdict/offers.ts";
+import type { Capabilities } from "../verdict/capabilities.ts";
 import { chooseRuns } from "./choose_runs.ts";
 import { findWrongRunLength, type HashProbe } from "./wrong_length.ts";
 
@@ -19,11 +19,11 @@ export interface PeerProbe extends HashProbe {
 export async function findSplit(
   peers: readonly [PeerProbe, PeerProbe],
   differing: readonly Scenario[],
-  offers: Offers,
+  capabilities: Capabilities,
   compare: (scenario: Scenario) => Promise<GroupDifference | null>,
 ): Promise<Split | null> {
   const probe = { ...peers[1], peerHash: peers[0].hash };
-  for (const scenario of await chooseRuns(differing, offers, probe)) {
+  for (const scenario of await chooseRuns(differing, capabilities, probe)) {
     const wrongLength = await findWrongRunLength(scenario, probe);
     const difference = wrongLength && (await compare(wrongLength.wrong));
     if (!wrongLength || !difference) continue;

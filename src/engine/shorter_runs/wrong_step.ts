@@ -17,26 +17,28 @@ import {
 import type { Report } from "../../report/schema.ts";
 import { findStateContext } from "../divergence_context.ts";
 import type { ProgramProbe, ReproducibleDivergence } from "../program_probe.ts";
-import { lacks, type Offers } from "../verdict/offers.ts";
+import { type Capabilities, lacks } from "../verdict/capabilities.ts";
 import { chooseRuns } from "./choose_runs.ts";
 import { findWrongRunLength, type WrongRunLength } from "./wrong_length.ts";
 
 /** The step in which each of a few failing runs turns wrong, found by running it shorter. */
 export async function findWrongSteps(
   failing: readonly Scenario[],
-  offers: Offers,
+  capabilities: Capabilities,
   probe: ProgramProbe,
 ): Promise<Map<Scenario, ReproducibleDivergence>> {
   const runs: WrongRun[] = [];
-  for (const scenario of await chooseRuns(failing, offers, probe)) {
+  for (const scenario of await chooseRuns(failing, capabilities, probe)) {
     const wrongLength = await findWrongRunLength(scenario, probe);
     if (wrongLength === null) continue;
-    const printed = lacks(offers, "dump") ? null : await probe.dump(wrongLength.wrong, "--dump");
+    const printed = lacks(capabilities, "dump")
+      ? null
+      : await probe.dump(wrongLength.wrong, "--dump");
     runs.push({ ...wrongLength, scenario, printed });
   }
   const steps = new Map<Scenario, ReproducibleDivergence>();
   for (const run of probe.isPending?.() ? [] : runs)
-    steps.set(run.wrong, await describeStep(run, offers, probe));
+    steps.set(run.wrong, await describeStep(run, capabilities, probe));
   return steps;
 }
 
@@ -49,7 +51,7 @@ interface WrongRun extends WrongRunLength {
 
 async function describeStep(
   run: WrongRun,
-  offers: Offers,
+  capabilities: Capabilities,
   probe: ProgramProbe,
 ): Promise<ReproducibleDivergence> {
   const { scenario, wrong, right, printed, sha256 } = run;
@@ -63,12 +65,12 @@ async function describeStep(
   const state = steps === 0 ? wrong : afterStep(wrong, String(steps - 1));
   const report = dump && (await probe.check(state, dump, "bugs"));
   const ofField =
-    report && stateDivergence(lab, report, "", findStateContext(state, report, offers));
-  const described = ofField ?? hashDivergence(wrong, step, offers["events"] === "offered");
+    report && stateDivergence(lab, report, "", findStateContext(state, report, capabilities));
+  const described = ofField ?? hashDivergence(wrong, step, capabilities["events"] === "offered");
   const source = ofField && !isPrinted ? " A dump with this value has your hash." : "";
   const node = report?.first_divergence?.node ?? null;
   const commandOf = ({ flags }: Scenario) =>
-    `${probe.program} ${flags}${lacks(offers, "hash") ? " --dump" : ""}`;
+    `${probe.program} ${flags}${lacks(capabilities, "hash") ? " --dump" : ""}`;
   // Other causes fit one short dump by chance.
   const diagnosis = reordered && diagnoseOrder(wrong, step.after, reordered);
   const event_rule = steps === 0 ? null : findFirstRule(lab, step, node);

@@ -14,7 +14,7 @@ import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { buildCauseFields, chooseCause, type ExamCause, type Inquiry } from "../choose_cause.ts";
-import type { Offers } from "../verdict/offers.ts";
+import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
@@ -45,7 +45,7 @@ export async function explainSuite(
   lab: Lab,
   exam: Exam,
   results: readonly ScenarioResult[],
-  offers: Offers,
+  capabilities: Capabilities,
   context: SimulatedContext,
 ): Promise<Explanation> {
   const { posted, diagnoses } = context;
@@ -61,7 +61,7 @@ export async function explainSuite(
   if (first === undefined) return diagnoses ? checkDeterminism(sorted, context) : {};
   const others = results.filter((caseResult) => caseResult !== first);
   const chosenCause: ExamCause = diagnoses
-    ? await chooseCause(lab, [first, ...others], createProgramDriver(sorted, offers, context))
+    ? await chooseCause(lab, [first, ...others], createProgramDriver(sorted, capabilities, context))
     : {};
   const { diagnosis, divergence } = chosenCause;
   // Drop the suggested follow-up runs. They serve a proof, which only `assay exam` attempts.
@@ -139,7 +139,7 @@ function findBrokenDump(
 /** The driver for a job. It checks determinism on just one execution, and can't prove a cause. */
 function createProgramDriver(
   sorted: readonly ScenarioResult[],
-  offers: Offers,
+  capabilities: Capabilities,
   context: SimulatedContext,
 ): Inquiry {
   const { posted, runContext } = context;
@@ -148,14 +148,14 @@ function createProgramDriver(
     runContext,
     required: context.required,
     hashProbe: async () =>
-      (await import("./posted_divergence.ts")).createPostedProbe(sorted, offers, context),
+      (await import("./posted_divergence.ts")).createPostedProbe(sorted, capabilities, context),
     isUnexplained: posted.note(UNEXPLAINED) !== undefined,
     isOver: () => posted.isPending,
     findDifferingRuns: async () => checkDeterminism(sorted, context).differing_runs,
     async findDivergences() {
       posted.keepNote(UNEXPLAINED, "1");
       const { findDivergence } = await import("./posted_divergence.ts");
-      return findDivergence(sorted, offers, context);
+      return findDivergence(sorted, capabilities, context);
     },
   };
 }

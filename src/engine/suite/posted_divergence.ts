@@ -6,8 +6,8 @@ import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { DivergenceFinder } from "../divergence_finder.ts";
 import { type ProgramProbe, toFirstEvent } from "../program_probe.ts";
 import { isBinary } from "../verdict/answers.ts";
-import type { Offers } from "../verdict/offers.ts";
-import { lacks } from "../verdict/offers.ts";
+import type { Capabilities } from "../verdict/capabilities.ts";
+import { lacks } from "../verdict/capabilities.ts";
 import { locateWrongDigests } from "../verdict/printed_digests.ts";
 import { readHash, readOptionalDump } from "../verdict/read_outputs.ts";
 import { verify } from "../verify.ts";
@@ -29,7 +29,7 @@ import type { SimulatedContext } from "./suite_exam.ts";
 /** Finds the first wrong event or state of a posted suite, as an exam does. */
 export async function findDivergence(
   results: readonly ScenarioResult[],
-  offers: Offers,
+  capabilities: Capabilities,
   context: SimulatedContext,
 ): Promise<DivergenceFinder> {
   const { posted, runContext } = context;
@@ -47,7 +47,10 @@ export async function findDivergence(
     // The log shows the final dump of whichever case has the clearest divergence.
     if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
   }
-  const finder = new DivergenceFinder(createPostedProbe(results, offers, context), offers);
+  const finder = new DivergenceFinder(
+    createPostedProbe(results, capabilities, context),
+    capabilities,
+  );
   await finder.searchSuite(wrong, context);
   return finder;
 }
@@ -71,7 +74,7 @@ function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null
 
 export function createPostedProbe(
   results: readonly ScenarioResult[],
-  offers: Offers,
+  capabilities: Capabilities,
   context: SimulatedContext,
 ): ProgramProbe {
   const { posted, runContext, origin } = context;
@@ -84,7 +87,7 @@ export function createPostedProbe(
       output === "dump" ? dumpRequest(posted, testCase) : requestFor(testCase, output, "");
     return indexes.has(flags) ? request : { ...request, name: `${textKey(flags)}.${output}` };
   };
-  const state = lacks(offers, "hash") ? "dump" : "hash";
+  const state = lacks(capabilities, "hash") ? "dump" : "hash";
   return {
     program: formatExecutionCommand(posted, { flags: "" }),
     origin,

@@ -25,7 +25,7 @@ import { commandForVerdict, verdictToCase } from "../verdict/decide_case.ts";
 import {
   createTally,
   decideSuite,
-  knownOffers,
+  knownCapabilities,
   type SuiteTally,
   suiteOutcome,
   summarizeTally,
@@ -120,7 +120,7 @@ async function decideScenarios(
   if (suiteOutcome(exam.totals) === "passed") return exam;
 
   const { explainSuite } = await import("./explain_suite.ts");
-  const explanation = await explainSuite(lab, exam, results, knownOffers(tally), context);
+  const explanation = await explainSuite(lab, exam, results, knownCapabilities(tally), context);
   if (posted.isPending) return null;
   return { ...exam, ...explanation, cases: concludedCases(cases, explanation.conclusion ?? null) };
 }

@@ -3,7 +3,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import type { FlagSettings } from "../verdict/offers.ts";
+import type { FlagSettings } from "../verdict/capabilities.ts";
 import type { PostedSuite } from "./posted_suite.ts";
 
 /** Code shared by the exams of posted suites. */

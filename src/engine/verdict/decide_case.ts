@@ -2,7 +2,13 @@ import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
 import type { Case, OutputName, RunFailure } from "../../report/exam/exam.ts";
 import { outcomeOf } from "../../report/exam/outcome.ts";
-import { type FlagSettings, lacks, NO_SETTINGS, type Offers, offersAfter } from "./offers.ts";
+import {
+  type Capabilities,
+  type FlagSettings,
+  lacks,
+  NO_SETTINGS,
+  updateCapabilities,
+} from "./capabilities.ts";
 import {
   badOutput,
   type CaseOutputs,
@@ -27,7 +33,7 @@ export interface CaseVerdict
 /** Facts about the program from the other cases of a suite. */
 export interface ProgramTraits extends FlagSettings {
   /** An output that is supported in one case is required in all, or some would go unchecked. */
-  readonly offers: Offers;
+  readonly capabilities: Capabilities;
   /**
    * Whether --dump worked only in cases with a wrong hash. Those cases fail anyway, and reporting a
    * missing dump for all the others would bury them.
@@ -39,14 +45,14 @@ export interface ProgramTraits extends FlagSettings {
    */
   readonly ignored?: readonly string[];
   /** The capabilities that the probes detected. */
-  readonly opening: Offers;
+  readonly opening: Capabilities;
   /** Whether the program accepted a valid input; null if it was given none. */
   readonly acceptsInput: boolean | null;
 }
 
 export const UNKNOWN_TRAITS: ProgramTraits = {
   ...NO_SETTINGS,
-  offers: {},
+  capabilities: {},
   opening: {},
   acceptsInput: null,
 };
@@ -63,12 +69,12 @@ const PASSED: CaseVerdict = {
 export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseVerdict {
   if (outputs.input === "invalid") return decideRejection(outputs.dump, traits);
   const [hash, dump, digests] = OUTPUT_NAMES.map((name) => givenOutput(outputs, name));
-  const offers = offersAfter(traits.offers, outputs);
+  const capabilities = updateCapabilities(traits.capabilities, outputs);
   const state = hash ?? dump;
-  if (state === undefined) return decideWithoutState(outputs, offers);
+  if (state === undefined) return decideWithoutState(outputs, capabilities);
 
   const mayDecline = (name: OutputName) =>
-    lacks(offers, name) ||
+    lacks(capabilities, name) ||
     (name === "dump" &&
       isDeclined(outputs.dump) &&
       traits.dumpsOnlyFailures &&
@@ -80,7 +86,7 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
   if (failedOutputName === "hash" && isDeclined(outputs.hash))
     return decideFailedOutput(outputs, failedOutputName);
   const listing = digests?.check && { listing: digests.check };
-  const wrongState = decideState(outputs, offers, hash, dump);
+  const wrongState = decideState(outputs, capabilities, hash, dump);
   if (wrongState !== null) return { ...wrongState, ...listing };
   if (failedOutputName !== undefined) return decideFailedOutput(outputs, failedOutputName);
   if (digests?.isExpected === false) return { ...mismatch("digests", state, null), ...listing };
@@ -88,7 +94,7 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
   const unmet = OUTPUT_NAMES.find(
     (name) =>
       traits.required.includes(name) &&
-      (offers[name] !== "offered" || outputs[name]?.kind === "skipped"),
+      (capabilities[name] !== "offered" || outputs[name]?.kind === "skipped"),
   );
   if (unmet !== undefined) return decideUnmetRequirement(outputs, unmet);
   const ignored = outputs.flags?.find((flag) => traits.ignored?.includes(flag));
@@ -142,11 +148,12 @@ const NO_ANSWER = badOutput("neither a hash nor a dump was given");
  * Decides a case with neither a hash nor a dump. Reports a crash in preference to a refusal,
  * because it is more informative.
  */
-function decideWithoutState(outputs: CaseOutputs, offers: Offers): CaseVerdict {
+function decideWithoutState(outputs: CaseOutputs, capabilities: Capabilities): CaseVerdict {
   const failed = OUTPUT_NAMES.filter((name) => failureIn(outputs, name) !== null);
   const name = failed.find((outputName) => !isDeclined(outputs[outputName])) ?? failed[0] ?? "dump";
   const failure = failureIn(outputs, name) ?? NO_ANSWER;
-  const lacksFlag = outputs.refusesFlags && outputs.flags?.some((flag) => lacks(offers, flag));
+  const lacksFlag =
+    outputs.refusesFlags && outputs.flags?.some((flag) => lacks(capabilities, flag));
   if (!lacksFlag || failure.kind === "refused") return runFailure(name, failure);
   return runFailure(name, {
     ...failure,
@@ -171,7 +178,7 @@ function decideRejection(dump: Output | undefined, { acceptsInput }: ProgramTrai
 /** The verdict on a wrong final state; null if hash and dump are as expected, and agree with each other. */
 function decideState(
   outputs: CaseOutputs,
-  offers: Offers,
+  capabilities: Capabilities,
   hash?: GivenOutput,
   dump?: GivenOutput,
 ): CaseVerdict | null {
@@ -188,7 +195,7 @@ function decideState(
   );
   // The note is only a detail, because the report's next step asks for --dump where it would help.
   const detail_notes = verdict.note === null ? [] : [verdict.note];
-  if (lacks(offers, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
+  if (lacks(capabilities, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
   const reason = errorSummary(failure?.stderr ?? "");
   return reason === "" ? verdict : { ...verdict, note: `${verdict.note} (${reason})` };
 }

@@ -2,16 +2,16 @@ import { errorSummary } from "../../base/text/error_output.ts";
 import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
 import { countBadCases, decideExamStatus } from "../../report/exam/exam_status.ts";
-import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
-import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
 import {
   buildSettingsFields,
+  type Capabilities,
   type FlagSettings,
+  initialCapabilities,
   missingFlags,
-  type Offers,
-  offersAfter,
-  untriedOffers,
-} from "./offers.ts";
+  updateCapabilities,
+} from "./capabilities.ts";
+import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
+import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
 import {
   type CaseOutputs,
   type GivenOutput,
@@ -53,17 +53,17 @@ export function createTally(
   { required, without }: FlagSettings,
   probeOutputs: readonly CaseOutputs[] = [],
 ): SuiteTally {
-  const opening = probeOutputs.reduce(offersAfter, untriedOffers({ without }));
+  const opening = probeOutputs.reduce(updateCapabilities, initialCapabilities({ without }));
   // Keep only the outputs. A scenario flag is reported as refused only if a counted case uses it.
   const outputs = Object.entries(opening).filter(([name]) =>
     OUTPUT_NAMES.some((outputName) => outputName === name),
   );
-  return { ...EMPTY_TALLY, required, without, opening, offers: Object.fromEntries(outputs) };
+  return { ...EMPTY_TALLY, required, without, opening, capabilities: Object.fromEntries(outputs) };
 }
 
 /** The capabilities learned from both the probes and the cases, for planning more executions. */
-export function knownOffers({ opening, offers }: SuiteTally): Offers {
-  return { ...opening, ...offers };
+export function knownCapabilities({ opening, capabilities }: SuiteTally): Capabilities {
+  return { ...opening, ...capabilities };
 }
 
 export interface SuiteVerdict {
@@ -112,7 +112,7 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
     ...tally,
     ...(dump && !isDeclined(dump) && { dumpsOnlyFailures }),
     compared,
-    offers: offersAfter(tally.offers, outputs),
+    capabilities: updateCapabilities(tally.capabilities, outputs),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
     ...(outputs.assumesDumpFlag && isDeclined(outputs.dump) && { refusedDumpFlag: true }),
     ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
@@ -131,7 +131,7 @@ export function summarizeTally(
   if (tally.isStopped) notes.push(STOPPED_NOTE);
   return {
     compared,
-    ...missingFlags(tally.offers, tally.without),
+    ...missingFlags(tally.capabilities, tally.without),
     ...buildSettingsFields(tally),
     ...(notes.length > 0 && { notes }),
   };

@@ -6,8 +6,8 @@ import { readFlagSettings } from "../../../src/engine/plan/flag_settings.ts";
 import { casesOf } from "../../../src/engine/plan/suite_case.ts";
 import { requestSuite } from "../../../src/engine/plan/suite_request.ts";
 import { verifySimulatedSuite } from "../../../src/engine/suite/simulated_suite.ts";
+import { commonCapabilities } from "../../../src/engine/verdict/capabilities.ts";
 import { suiteOutcome } from "../../../src/engine/verdict/decide_suite.ts";
-import { commonOffers } from "../../../src/engine/verdict/offers.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { playJob } from "../verdict/played_job.ts";
@@ -78,7 +78,7 @@ describe.each([
     };
   }
 
-  const offers = fc.subarray(OPTIONAL);
+  const capabilities = fc.subarray(OPTIONAL);
   const selections = fc.constantFrom(auto, auto, ...lab.suites).chain((suite) =>
     fc.record({
       suite: fc.constant(suite),
@@ -92,7 +92,7 @@ describe.each([
     let failures = 0;
     const property = fc.property(
       fc.constantFrom(...shared),
-      offers,
+      capabilities,
       outputs,
       fc.boolean(),
       async ({ suite, one }, has, output, crashes) => {
@@ -116,7 +116,7 @@ describe.each([
   test("a missing requirement never passes", async () => {
     const property = fc.property(
       selections,
-      offers,
+      capabilities,
       fc.constantFrom(...OPTIONAL),
       fc.boolean(),
       async ({ suite, selected }, some, missing, ignores) => {
@@ -132,8 +132,8 @@ describe.each([
   test("a requirement that is met never fails a correct program", async () => {
     const property = fc.property(
       selections,
-      offers,
-      offers,
+      capabilities,
+      capabilities,
       async ({ suite, selected }, required, more) => {
         const program = { has: [...required, ...more] };
         fc.pre((await examine(program, suite, { selected })).passes);
@@ -208,7 +208,7 @@ test("several programs offer what each of them does", () => {
     { hash: "offered", dump: "missing", outage: "offered" },
     { hash: "offered", dump: "offered" },
   ];
-  expect(commonOffers(all)).toEqual({ hash: "offered", dump: "missing" });
+  expect(commonCapabilities(all)).toEqual({ hash: "offered", dump: "missing" });
 });
 
 test.each([

@@ -30,13 +30,18 @@ test.each([
   ["its hash, and they are required", HASH, [HASH], ["digests"], ["trouble"], "missing"],
   ["its hash in only one case", HASH, [HASH, DIGESTS], [], ["trouble", "passed"], "offered"],
   ["broken digests", HASH, ["0=a\n1=b\n"], [], ["trouble"], "offered"],
-])("with --digests, a program prints %s", async (_, usual, answers, required, outcomes, offer) => {
-  const cases = await Promise.all(answers.map((answer) => outputsWith(usual, answer)));
-  const { verdicts, tally } = decideSuite(cases, { ...EMPTY_TALLY, required });
-  expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
-  expect(tally.offers.digests).toBe(offer);
-  expect(verdicts.filter(({ outcome, note }) => outcome === "passed" && note !== null)).toEqual([]);
-});
+])(
+  "with --digests, a program prints %s",
+  async (_, usual, answers, required, outcomes, support) => {
+    const cases = await Promise.all(answers.map((answer) => outputsWith(usual, answer)));
+    const { verdicts, tally } = decideSuite(cases, { ...EMPTY_TALLY, required });
+    expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
+    expect(tally.capabilities.digests).toBe(support);
+    expect(verdicts.filter(({ outcome, note }) => outcome === "passed" && note !== null)).toEqual(
+      [],
+    );
+  },
+);
 
 test("a pass has a note if --digests prints anything else", async () => {
   const { verdicts } = decideSuite([await outputsWith(HASH, "something else")]);

@@ -7,7 +7,7 @@ import { expected } from "../../../src/engine/expected.ts";
 import { casesOf } from "../../../src/engine/plan/suite_case.ts";
 import { requestSuite } from "../../../src/engine/plan/suite_request.ts";
 import { verifySimulatedSuite } from "../../../src/engine/suite/simulated_suite.ts";
-import { NO_SETTINGS } from "../../../src/engine/verdict/offers.ts";
+import { NO_SETTINGS } from "../../../src/engine/verdict/capabilities.ts";
 import {
   afterStep,
   basicScenarios,

@@ -47,7 +47,10 @@ test("an exam passes every correct program and no wrong one, and agrees with the
       outcomesOf(result).map((outcome, i) =>
         job.verdicts[i].listing ? outcome === "passed" : outcome,
       );
-    expect([comparable(exam), exam.tally.offers]).toEqual([comparable(job), job.tally.offers]);
+    expect([comparable(exam), exam.tally.capabilities]).toEqual([
+      comparable(job),
+      job.tally.capabilities,
+    ]);
   });
   await fc.assert(property, { seed: 2, numRuns: 100 });
 });

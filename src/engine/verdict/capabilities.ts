@@ -5,13 +5,13 @@ import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.
  * `dump` and `outage`. A capability is `missing` only if the program declined it every time it was
  * tried. Untried capabilities have no entry.
  */
-export type Offers = Readonly<Record<string, Offer>>;
+export type Capabilities = Readonly<Record<string, Support>>;
 
 /**
  * `ignored` means that a scenario flag had no effect, just like an unknown flag. The program may
  * still support it, if the flag wasn't bound to change the output.
  */
-type Offer = (typeof BY_STRENGTH)[number];
+type Support = (typeof BY_STRENGTH)[number];
 
 const BY_STRENGTH = ["missing", "ignored", "offered"] as const;
 
@@ -43,56 +43,63 @@ export function buildSettingsFields({
 /**
  * For commands that don't run a program: assumes that it has only a hash and the required flags.
  */
-export function assumedOffers({ required }: FlagSettings): Offers {
+export function assumedCapabilities({ required }: FlagSettings): Capabilities {
   return Object.fromEntries(["hash", ...required].map((name) => [name, "offered"]));
 }
 
 /** What is known about a program's capabilities before its first execution. */
-export function untriedOffers({ without }: Pick<FlagSettings, "without">): Offers {
+export function initialCapabilities({ without }: Pick<FlagSettings, "without">): Capabilities {
   return Object.fromEntries(without.map((name) => [name, "missing"]));
 }
 
 /** The capabilities that several programs share. A flag is missing if any of them lacks it. */
-export function commonOffers(all: readonly Offers[]): Offers {
-  const names = new Set(all.flatMap((offers) => Object.keys(offers)));
+export function commonCapabilities(all: readonly Capabilities[]): Capabilities {
+  const names = new Set(all.flatMap((capabilities) => Object.keys(capabilities)));
   const common = [...names].flatMap((name) => {
-    const weakest = BY_STRENGTH.find((offer) => all.some((offers) => offers[name] === offer));
-    const isKnown = weakest !== "offered" || all.every((offers) => name in offers);
+    const weakest = BY_STRENGTH.find((support) =>
+      all.some((capabilities) => capabilities[name] === support),
+    );
+    const isKnown = weakest !== "offered" || all.every((capabilities) => name in capabilities);
     return weakest && isKnown ? [[name, weakest] as const] : [];
   });
   return Object.fromEntries(common);
 }
 
 /** Updates the capabilities with the evidence from one more case. */
-export function offersAfter(before: Offers, outputs: CaseOutputs): Offers {
-  let offers = before;
+export function updateCapabilities(before: Capabilities, outputs: CaseOutputs): Capabilities {
+  let capabilities = before;
   const { flags = [], refusesFlags } = outputs;
   const declined = hasState(outputs) ? "ignored" : "missing";
   for (const name of refusesFlags === undefined ? [] : flags)
-    offers = withOffer(offers, name, refusesFlags ? declined : "offered");
+    capabilities = withSupport(capabilities, name, refusesFlags ? declined : "offered");
   // Without a final state, the program may have failed before it reached its output code.
-  if (!hasState(outputs) || refusesFlags) return offers;
+  if (!hasState(outputs) || refusesFlags) return capabilities;
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
     if (output !== undefined && output.kind !== "skipped")
-      offers = withFlagResult(offers, name, isDeclined(output));
+      capabilities = withFlagResult(capabilities, name, isDeclined(output));
   }
-  return offers;
+  return capabilities;
 }
 
 /** Records whether the program supported a flag in one execution. */
-export function withFlagResult(offers: Offers, name: string, isMissing: boolean): Offers {
-  return withOffer(offers, name, isMissing ? "missing" : "offered");
+export function withFlagResult(
+  capabilities: Capabilities,
+  name: string,
+  isMissing: boolean,
+): Capabilities {
+  return withSupport(capabilities, name, isMissing ? "missing" : "offered");
 }
 
-function withOffer(offers: Offers, name: string, offer: Offer): Offers {
-  const known = offers[name];
-  const isStronger = known === undefined || BY_STRENGTH.indexOf(offer) > BY_STRENGTH.indexOf(known);
-  return isStronger ? { ...offers, [name]: offer } : offers;
+function withSupport(capabilities: Capabilities, name: string, support: Support): Capabilities {
+  const known = capabilities[name];
+  const isStronger =
+    known === undefined || BY_STRENGTH.indexOf(support) > BY_STRENGTH.indexOf(known);
+  return isStronger ? { ...capabilities, [name]: support } : capabilities;
 }
 
-export function lacks(offers: Offers, name: string): boolean {
-  return offers[name] === "missing" || offers[name] === "ignored";
+export function lacks(capabilities: Capabilities, name: string): boolean {
+  return capabilities[name] === "missing" || capabilities[name] === "ignored";
 }
 
 /** The flags that select an output, in the order in which a user should implement them. */
@@ -103,14 +110,16 @@ export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
  * (`refused_flags`). Flags in `without` are omitted, because they were never tried.
  */
 export function missingFlags(
-  offers: Offers,
+  capabilities: Capabilities,
   without: readonly string[] = [],
 ): { lacks: string[]; refused_flags?: string[] } {
   const toFlags = (names: readonly string[]) =>
     names
-      .filter((name) => lacks(offers, name) && !without.includes(name))
+      .filter((name) => lacks(capabilities, name) && !without.includes(name))
       .map((name) => `--${name}`);
-  const others = Object.keys(offers).filter((name) => ![...OUTPUT_FLAGS, "hash"].includes(name));
+  const others = Object.keys(capabilities).filter(
+    (name) => ![...OUTPUT_FLAGS, "hash"].includes(name),
+  );
   const refused_flags = toFlags(others.sort());
   return { lacks: toFlags(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
 }
