@@ -4,7 +4,7 @@ import type { EventDifferenceDocument, EventsReport } from "../report/runs/event
 import type { Report } from "../report/schema.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { answersAsWithoutFlag, isSameOutput } from "./verdict/answers.ts";
-import { type Start, sizeOfOutput } from "./verdict/outputs.ts";
+import { type Execution, sizeOfOutput } from "./verdict/outputs.ts";
 
 /** Gets more output of a program, by starting it or from a CI job. */
 export interface ProgramProbe extends HashProbe {
@@ -14,7 +14,7 @@ export interface ProgramProbe extends HashProbe {
   /** Whether a job must first send more, so that results would be thrown away. */
   isPending?(): boolean;
   /** Runs the program with one more flag, or with none. Undefined if a job must first do that. */
-  start(scenario: Scenario, flag: string): Promise<Start | undefined>;
+  execute(scenario: Scenario, flag: string): Promise<Execution | undefined>;
   firstEvent(scenario: Scenario): Promise<FirstEvent>;
   /** The output with --dump or --dump-after; null if there is none. */
   dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
@@ -32,12 +32,12 @@ export function toFirstEvent({ listing, first_difference }: EventsReport): First
 
 /** Whether a program without Assay's events prints something else for --events, and so has that flag. */
 export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Promise<boolean> {
-  const run = (flag: string) => probe.start(scenario, flag);
-  const start = await run("--events");
-  if (start?.kind !== "output" || sizeOfOutput(start) === 0) return false;
+  const run = (flag: string) => probe.execute(scenario, flag);
+  const execution = await run("--events");
+  if (execution?.kind !== "output" || sizeOfOutput(execution) === 0) return false;
   // Most programs that ignore the flag print their hash, and that execution is already known.
-  if (isSameOutput(start, await run(""))) return false;
-  return !(await answersAsWithoutFlag(run, "--events", start));
+  if (isSameOutput(execution, await run(""))) return false;
+  return !(await answersAsWithoutFlag(run, "--events", execution));
 }
 
 export interface ReproducibleDivergence {

@@ -15,7 +15,7 @@ export interface OutputTraits {
   readonly mayPrintHash?: boolean;
   /** With `mayPrintHash`: a program that never prints a hash may crash without `--dump`. */
   readonly mayNeedDump?: boolean;
-  /** The case has the rules of 0.8, so `{dump}` in its flags is plain text. See start_rules.ts. */
+  /** The case has the rules of 0.8, so `{dump}` in its flags is plain text. See execution_rules.ts. */
   readonly hasFormerRules?: boolean | undefined;
   /** The lab's files don't say which rules the case has. */
   readonly mayHaveFormerRules?: boolean;

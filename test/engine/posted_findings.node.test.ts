@@ -13,7 +13,7 @@ function playSizes(sizes: readonly number[], found: unknown) {
       for (const [i, size] of sizes.entries()) {
         const request = { name: `${i}.events`, flags: String(size) };
         findings.push(
-          posted.start(request) && (await posted.analyseOnce(request, async () => found)),
+          posted.execute(request) && (await posted.analyseOnce(request, async () => found)),
         );
       }
       posted.deliverFindings();
@@ -52,8 +52,8 @@ test("noted outputs count towards the limit of all outputs", async () => {
 test("a damaged note is refused", async () => {
   const [request, bytes] = [{ name: "0.events", flags: "" }, new Uint8Array(1000)];
   const output = { sha256: "", size: bytes.length, head: new Uint8Array() };
-  const starts = new Map([[request.name, { code: 0, stderr: "", output }]]);
-  const post = (files, notes) => new PostedSuite({ program: "p", starts, files, notes }, false);
+  const executions = new Map([[request.name, { code: 0, stderr: "", output }]]);
+  const post = (files, notes) => new PostedSuite({ program: "p", executions, files, notes }, false);
   const first = post(new Map([[request.name, bytes]]), new Map());
   await first.analyseOnce(request, async () => ({ tick: 3 }));
   const [[name, word]] = first.instructions.notes;

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { byteString } from "../../base/text/byte_characters.ts";
-import type { PostedResults, PostedStart } from "../../engine/suite/posted_suite.ts";
+import type { PostedExecution, PostedResults } from "../../engine/suite/posted_suite.ts";
 import { HEAD_BYTES } from "../../engine/verdict/outputs.ts";
 import type { FormPart } from "./multipart.ts";
 
@@ -34,7 +34,7 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
   if (program.length > LIMITS.job_command)
     refuse(`PROGRAM has more than ${LIMITS.job_command} characters`);
   const notes = new Map(wordPairs(take("notes")));
-  const starts = readStarts(take("starts"), take("sums"));
+  const executions = readExecutions(take("starts"), take("sums"));
   const isPart = files.delete("part");
   // Only the outputs of starts that ended well are compared. The post for the verdict has the real starts.
   for (const [name, bytes] of isPart ? files : []) {
@@ -43,11 +43,11 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
       size: bytes.length,
       head: bytes.subarray(0, HEAD_BYTES),
     };
-    starts.set(name, { code: 0, stderr: "", output });
+    executions.set(name, { code: 0, stderr: "", output });
   }
   return {
     program,
-    starts,
+    executions,
     files,
     notes,
     isPart,
@@ -63,7 +63,7 @@ function readProtocol(text: string): number {
   return Number(text);
 }
 
-function readStarts(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedStart> {
+function readExecutions(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedExecution> {
   const [hashes, sizes] = [new Map<string, string>(), new Map<string, number>()];
   for (const [value, name] of wordPairs(sums)) {
     if (/^[0-9a-f]{64}$/.test(value)) hashes.set(name, value);
@@ -76,25 +76,25 @@ function readStarts(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedStar
     at = end + 1;
     return [start, end];
   };
-  const starts = new Map<string, PostedStart>();
+  const executions = new Map<string, PostedExecution>();
   while (at < bytes.length) {
     const [name, code] = [byteString(bytes, ...next()), byteString(bytes, ...next())];
     const [head, errors] = [bytes.subarray(...next()), bytes.subarray(...next())];
-    if (starts.has(name) || !/^\d{1,3}$/.test(code))
+    if (executions.has(name) || !/^\d{1,3}$/.test(code))
       refuse(
         `the record of the run ${JSON.stringify(name.slice(0, 80))} is damaged or given twice`,
       );
-    if (starts.size === LIMITS.job_starts)
+    if (executions.size === LIMITS.job_starts)
       refuse(`more than ${LIMITS.job_starts} runs of the program`);
     const [sha256, size] = [hashes.get(name), sizes.get(name)];
     const output = sha256 === undefined || size === undefined ? null : { sha256, size, head };
-    starts.set(name, {
+    executions.set(name, {
       code: Number(code),
       stderr: errors.length === 0 ? "" : DECODER.decode(errors),
       output,
     });
   }
-  return starts;
+  return executions;
 }
 
 /** The two words of each line. In binary mode, sha256sum puts a star before the name. */

@@ -4,8 +4,12 @@ import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { startName } from "../../engine/suite/posted_starts.ts";
-import type { PostedOutput, PostedResults, PostedStart } from "../../engine/suite/posted_suite.ts";
+import { executionName } from "../../engine/suite/posted_executions.ts";
+import type {
+  PostedExecution,
+  PostedOutput,
+  PostedResults,
+} from "../../engine/suite/posted_suite.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { FormPart } from "./multipart.ts";
 
@@ -26,25 +30,25 @@ export async function readSuiteForm(
   parts: readonly FormPart[],
   suite: FormSuite,
 ): Promise<PostedResults> {
-  const starts = new Map<string, PostedStart>();
+  const executions = new Map<string, PostedExecution>();
   for (const [index, fields] of groupByCase(parts, suite)) {
     const exit = fields.get("exit");
     const stderr = DECODER.decode(fields.get("stderr")?.bytes);
     for (const [field, part] of fields) {
       if (field === "exit" || field === "stderr") continue;
-      starts.set(startName(index, field), {
+      executions.set(executionName(index, field), {
         code: 0,
         stderr: "",
         output: await outputOf(field, part, suite),
       });
     }
     if (exit === undefined && stderr === "") continue;
-    const name = startName(index, fields.has("hash") && !fields.has("dump") ? "hash" : "dump");
+    const name = executionName(index, fields.has("hash") && !fields.has("dump") ? "hash" : "dump");
     const code = exit === undefined ? 0 : exitCodeOf(exit);
-    const output = starts.get(name)?.output ?? null;
-    if (output !== null || code !== 0) starts.set(name, { code, stderr, output });
+    const output = executions.get(name)?.output ?? null;
+    if (output !== null || code !== 0) executions.set(name, { code, stderr, output });
   }
-  return { program: null, starts, files: new Map(), notes: new Map() };
+  return { program: null, executions, files: new Map(), notes: new Map() };
 }
 
 /** The parts of each case by field. Throws a Problem that names unknown and doubled parts. */

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import type { Instructions, StartRequest } from "../../engine/suite/posted_suite.ts";
+import type { ExecutionRequest, Instructions } from "../../engine/suite/posted_suite.ts";
 import { PERTURBATION } from "../../engine/verdict/perturbation.ts";
 import { DUMP_PLACEHOLDER, namesDumpPath, needsDumpFlag } from "../../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
@@ -16,7 +16,7 @@ export function renderInstructions(
   { runs, sends, notes, parts }: Instructions,
 ): string {
   const lines = [...notes].map(([name, word]) => `note ${name} ${word}`);
-  let fetched: StartRequest["input"];
+  let fetched: ExecutionRequest["input"];
   for (const { name, flags, input, isPerturbed, readsFile, hasFormerRules } of runs.values()) {
     if (input && input !== fetched) lines.push(`input ${copyName(input)} ${inputHref(lab, input)}`);
     fetched = input;

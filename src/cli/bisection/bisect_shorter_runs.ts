@@ -23,8 +23,8 @@ export async function lacksDumpAfter(
   { flags }: Scenario,
 ): Promise<boolean> {
   const flag = "--dump-after 0";
-  const start = await runProgram(examination, `${flags} ${flag}`);
-  return !isBinary(start) && lacksFlag(examination, flags, flag, start);
+  const execution = await runProgram(examination, `${flags} ${flag}`);
+  return !isBinary(execution) && lacksFlag(examination, flags, flag, execution);
 }
 
 export async function bisectByShorterRuns(

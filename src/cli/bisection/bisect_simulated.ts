@@ -167,7 +167,7 @@ export class SimulatedSteps implements SteppedCase {
       report = await target.oracle.onDigests(scenario, feed, true);
     } catch (error) {
       if (error instanceof ProgramFailure) {
-        if (await lacksFlag(target, flags, "--digests", error.start)) return null;
+        if (await lacksFlag(target, flags, "--digests", error.execution)) return null;
         throw failureWithFlag("--digests", error.trouble);
       }
       // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes an OracleError.

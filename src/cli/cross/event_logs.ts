@@ -97,16 +97,16 @@ async function saveLog(
   const handle = await open(file, "w");
   let left: number = LIMITS.compared_log_bytes;
   try {
-    const start = await program.stream(testCase, FLAG, async (chunk) => {
+    const execution = await program.stream(testCase, FLAG, async (chunk) => {
       await handle.appendFile(chunk.subarray(0, left));
       left -= chunk.length;
       if (left < 0) throw new LogIsFull();
     });
-    const failure = start.kind === "trouble" ? start.trouble : null;
+    const failure = execution.kind === "trouble" ? execution.trouble : null;
     // Each further run would wait for the timeout again.
     const isLacking =
       failure?.kind !== "timed-out" &&
-      (await answersAsWithoutFlag((more) => program.startWith(testCase, more), FLAG, start));
+      (await answersAsWithoutFlag((more) => program.executeWith(testCase, more), FLAG, execution));
     if (isLacking) return { kind: "lacking" };
     if (failure === null) return { kind: "saved", file, isWhole: true };
     return { kind: "failed", note: `${name}: with ${FLAG}, ${failure.message}` };

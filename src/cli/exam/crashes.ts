@@ -1,5 +1,5 @@
 import { errorSummary } from "../../base/text/error_output.ts";
-import { readFailedStart } from "../../engine/verdict/read_outputs.ts";
+import { readFailedExecution } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { runProgram } from "../program/program.ts";
@@ -27,7 +27,7 @@ export async function summariseCrashes(
     const flags = `${scenario.flags}${output}`;
     const result = await runProgram(examination, flags);
     if (result.kind === "output") return false;
-    const { failure } = readFailedStart(result, output.trim() || undefined);
+    const { failure } = readFailedExecution(result, output.trim() || undefined);
     // A different exit code or signal may come from a different bug.
     if (failure.message !== first.trouble.message) return false;
     smallest = { scenario, flags, trouble: failure };

@@ -62,7 +62,7 @@ function probeOf(examination: Examination, shouldContinue: () => boolean): Progr
   return {
     ...hashProbeOf(examination, shouldContinue),
     program: examination.program,
-    start: ({ flags }, flag) => runProgram(examination, `${flags} ${flag}`.trim()),
+    execute: ({ flags }, flag) => runProgram(examination, `${flags} ${flag}`.trim()),
     firstEvent: (scenario) => firstEventIn(examination, scenario),
     async dump({ flags }, flag) {
       const printed = await runProgram(examination, `${flags} ${flag}`);

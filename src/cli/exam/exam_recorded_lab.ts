@@ -175,7 +175,7 @@ export async function collectAndCompare(
     const list = await expected.digestsFor(actual.digests);
     if (list) digests = await checkDigestList(list, actual.digests);
   }
-  const withDump = () => program.startWith(recordedCase, "--dump");
+  const withDump = () => program.executeWith(recordedCase, "--dump");
   const { manifest } = context.expectedDumps;
   return {
     outputs: await withDoubtOnRules(manifest, recordedCase, { ...compared, digests }, withDump),

@@ -38,7 +38,9 @@ export async function firstEventIn(timed: TimedProgram, scenario: Scenario): Pro
   try {
     const eventCheck = await checkProgramEvents(timed, scenario, range, false);
     if (!("trouble" in eventCheck)) return toFirstEvent(eventCheck);
-    return (await lacksFlag(timed, scenario.flags, "--events", eventCheck.start)) ? "none" : null;
+    return (await lacksFlag(timed, scenario.flags, "--events", eventCheck.execution))
+      ? "none"
+      : null;
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return "none";

@@ -1,6 +1,7 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
 import type { AnyLab, DigestList, ReferenceDump } from "../../labs/any_lab.ts";
+import { adviceOnRules } from "../../recorded/execution_rules.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   createAnnotator,
@@ -9,7 +10,6 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
-import { adviceOnRules } from "../../recorded/start_rules.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";

@@ -86,7 +86,7 @@ export function findUninitialisedMemoryOf(
 ): Promise<DifferingRuns | null> {
   return findUninitialisedMemory(
     program.dumpCommand(testCase),
-    (isPerturbed) => program.startForDump(testCase, { isPerturbed }),
+    (isPerturbed) => program.executeForDump(testCase, { isPerturbed }),
     async (a, b) => (await changedBetween(lab.layout, a, b, settings)) === null,
   );
 }

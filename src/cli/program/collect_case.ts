@@ -1,6 +1,10 @@
 import { areEqual } from "../../base/bytes.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
-import { type CaseStarts, planRecordedCase, stateIn } from "../../engine/verdict/case_starts.ts";
+import {
+  type CaseExecutions,
+  planRecordedCase,
+  stateIn,
+} from "../../engine/verdict/case_executions.ts";
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import {
   decideSuite,
@@ -8,10 +12,10 @@ import {
   needsValidInput,
   type SuiteVerdict,
 } from "../../engine/verdict/decide_suite.ts";
-import type { CaseOutputs, Start } from "../../engine/verdict/outputs.ts";
+import type { Executor } from "../../engine/verdict/execution_plan.ts";
+import type { CaseOutputs, Execution } from "../../engine/verdict/outputs.ts";
 import { givenOutput, isEmpty } from "../../engine/verdict/outputs.ts";
 import { type ReadDigests, readDigestList, readState } from "../../engine/verdict/read_outputs.ts";
-import type { Starter } from "../../engine/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { askingFor } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -27,11 +31,11 @@ interface CollectOptions {
   /** False for a dump that is stored, because its ignored bytes may be uninitialised. */
   readonly isPerturbed?: boolean;
   /** Earlier executions of this case. */
-  readonly known?: CaseStarts;
+  readonly known?: CaseExecutions;
 }
 
 export interface CollectedCase extends Collected {
-  readonly starts: CaseStarts;
+  readonly executions: CaseExecutions;
   /** The duration of the execution that produced the dump. */
   readonly seconds: number;
 }
@@ -45,33 +49,33 @@ export async function collectCase(
   let digests: DigestList | null = null;
   const planned = planRecordedCase(testCase, wantsDigests, program.command);
   const mayChoose = planned.required === "either";
-  const run: Starter = async ({ flags, output }, before) => {
-    if (output === null) return { start: await program.startWith({ ...testCase, flags }) };
+  const run: Executor = async ({ flags, output }, before) => {
+    if (output === null) return { execution: await program.executeWith({ ...testCase, flags }) };
     if (output === "digests") {
-      const start = await program.startWith(testCase, "--digests");
-      let read = await readDigestList(start, dumpIn(before));
+      const execution = await program.executeWith(testCase, "--digests");
+      let read = await readDigestList(execution, dumpIn(before));
       // Several lines in another format count as digests if there is one for each step.
-      if (countSteps && read.list === null && hasSeveralLines(start, dumpIn(before)))
-        read = await readDigestList(start, dumpIn(before), await countSteps());
+      if (countSteps && read.list === null && hasSeveralLines(execution, dumpIn(before)))
+        read = await readDigestList(execution, dumpIn(before), await countSteps());
       digests = read.list;
-      return { start, output: read.output };
+      return { execution, output: read.output };
     }
     const began = performance.now();
-    const start = await (mayChoose
-      ? program.startWith(testCase, output === "dump" ? "--dump" : "", isPerturbed)
-      : program.startForDump(testCase, { isPerturbed }));
+    const execution = await (mayChoose
+      ? program.executeWith(testCase, output === "dump" ? "--dump" : "", isPerturbed)
+      : program.executeForDump(testCase, { isPerturbed }));
     seconds = (performance.now() - began) / 1000;
-    return { start, output: await readState(start, output, mayChoose) };
+    return { execution, output: await readState(execution, output, mayChoose) };
   };
-  const { outputs, starts } = await program.collector.collect(planned, run, known);
+  const { outputs, executions } = await program.collector.collect(planned, run, known);
   const hash = givenOutput(outputs, "hash");
   const dump = givenOutput(outputs, "dump")
-    ? dumpIn(starts)
+    ? dumpIn(executions)
     : hash
       ? Buffer.from(hash.sha256)
       : null;
-  const collected = { outputs, starts, dump, digests, seconds };
-  if (countSteps !== undefined || !isEmpty(starts.digests?.start)) return collected;
+  const collected = { outputs, executions, dump, digests, seconds };
+  if (countSteps !== undefined || !isEmpty(executions.digests?.execution)) return collected;
   return {
     ...collected,
     outputs: { ...outputs, digests: undefined },
@@ -80,14 +84,15 @@ export async function collectCase(
 }
 
 /** Whether the program printed more than one line, and not just its dump again. */
-function hasSeveralLines(start: Start, dump: Uint8Array | null): boolean {
-  if (start.kind === "trouble" || (dump !== null && areEqual(start.stdout, dump))) return false;
-  return /[\r\n]/.test(latin1Text(start.stdout).trim());
+function hasSeveralLines(execution: Execution, dump: Uint8Array | null): boolean {
+  if (execution.kind === "trouble" || (dump !== null && areEqual(execution.stdout, dump)))
+    return false;
+  return /[\r\n]/.test(latin1Text(execution.stdout).trim());
 }
 
-function dumpIn(starts: CaseStarts): Uint8Array | null {
-  const start = stateIn(starts)?.start;
-  return start?.kind === "output" ? start.stdout : null;
+function dumpIn(executions: CaseExecutions): Uint8Array | null {
+  const execution = stateIn(executions)?.execution;
+  return execution?.kind === "output" ? execution.stdout : null;
 }
 
 /** Reads digests that decide no verdict, such as those of a reference. null for an input file, or a case that seems to have no steps. */
@@ -97,8 +102,8 @@ export async function collectDigests(
   dump: Uint8Array | null = null,
 ): Promise<ReadDigests | null> {
   if (testCase.input !== undefined || program.settings.without.includes("digests")) return null;
-  const start = await program.startWith(testCase, "--digests");
-  return isEmpty(start) ? null : readDigestList(start, dump);
+  const execution = await program.executeWith(testCase, "--digests");
+  return isEmpty(execution) ? null : readDigestList(execution, dump);
 }
 
 /** The digests that a program prints; null if it prints none, or none that can be read. */
@@ -136,9 +141,9 @@ export async function decideWithValidInput(
   const stride = Math.ceil(valid.length / MAX_VALID_INPUTS);
   let acceptsInput = false;
   for (const testCase of valid.filter((_, i) => i % stride === 0)) {
-    const start = await program.startForDump(testCase);
-    acceptsInput = start.kind === "output";
-    if (start.kind === "output" || start.trouble.kind === "timed-out") break;
+    const execution = await program.executeForDump(testCase);
+    acceptsInput = execution.kind === "output";
+    if (execution.kind === "output" || execution.trouble.kind === "timed-out") break;
   }
   return decideSuite(outputs, { ...before, acceptsInput });
 }

@@ -1,15 +1,15 @@
 import { LIMITS } from "../../base/limits.ts";
 import { answersAsWithoutFlag } from "../../engine/verdict/answers.ts";
-import type { PlannedCase, StartResult } from "../../engine/verdict/case_starts.ts";
+import type { ExecutionResult, PlannedCase } from "../../engine/verdict/case_executions.ts";
+import { type Executor, OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import {
   type CaseOutputs,
+  type Execution,
   OUTPUT_NAMES,
   type Output,
-  type Start,
 } from "../../engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import { readHash, readOptionalDump } from "../../engine/verdict/read_outputs.ts";
-import { OutputCollector, type Starter } from "../../engine/verdict/start_plan.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";
@@ -52,28 +52,28 @@ export async function collectScenario(
   const wanted = (plan.outputs ?? OUTPUT_NAMES).filter((name) => name !== "digests" || hasDigests);
   let digests: DigestList | null = null;
 
-  const startForDigests = async (): Promise<StartResult> => {
-    const start = await runProgram(timed, `${flags} --digests`, LIMITS.file_bytes);
-    const { output, list } = await readPrintedDigests(start);
+  const executeForDigests = async (): Promise<ExecutionResult> => {
+    const execution = await runProgram(timed, `${flags} --digests`, LIMITS.file_bytes);
+    const { output, list } = await readPrintedDigests(execution);
     digests = list;
-    return { start, output };
+    return { execution, output };
   };
-  const run: Starter = async ({ flags, output: name, isPerturbed }) => {
-    if (name === "digests") return digestChecker?.compare(scenario) ?? startForDigests();
-    const start = await runProgram(
+  const run: Executor = async ({ flags, output: name, isPerturbed }) => {
+    if (name === "digests") return digestChecker?.compare(scenario) ?? executeForDigests();
+    const execution = await runProgram(
       { ...timed, isPerturbed },
       name === "dump" ? `${flags} --dump` : flags,
     );
-    if (name === null) return { start };
+    if (name === null) return { execution };
     const output = await (name === "dump"
-      ? readOptionalDump(start)
-      : readHash(start, scenario, isCorrect));
-    if (output.kind !== "given" || isCorrect === undefined) return { start, output };
-    return { start, output: { ...output, isExpected: await isCorrect(output.sha256) } };
+      ? readOptionalDump(execution)
+      : readHash(execution, scenario, isCorrect));
+    if (output.kind !== "given" || isCorrect === undefined) return { execution, output };
+    return { execution, output: { ...output, isExpected: await isCorrect(output.sha256) } };
   };
   const plannedCase = { ...plan, flags, scenario, required: "hash", outputs: wanted } as const;
-  const { outputs, starts } = await collector.collect(plannedCase, run);
-  const dump = outputs.dump?.kind === "given" ? starts.dump?.start.stdout : null;
+  const { outputs, executions } = await collector.collect(plannedCase, run);
+  const dump = outputs.dump?.kind === "given" ? executions.dump?.execution.stdout : null;
   return { outputs, dump: dump ?? null, digests };
 }
 
@@ -85,9 +85,13 @@ export function lacksFlag(
   timed: TimedProgram,
   flags: string,
   flag: string,
-  start: Start,
+  execution: Execution,
 ): Promise<boolean> {
-  return answersAsWithoutFlag((more) => runProgram(timed, `${flags} ${more}`.trim()), flag, start);
+  return answersAsWithoutFlag(
+    (more) => runProgram(timed, `${flags} ${more}`.trim()),
+    flag,
+    execution,
+  );
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */

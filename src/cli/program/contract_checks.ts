@@ -63,9 +63,9 @@ class ContractRunner {
   }
 
   /** The finding on an optional flag. It is only a fault if the program has the flag, by the rule of an exam. */
-  async unlessAbsent(flag: string, start: ProgramResult, finding: Finding): Promise<Finding> {
+  async unlessAbsent(flag: string, execution: ProgramResult, finding: Finding): Promise<Finding> {
     const isAbsent =
-      finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, start));
+      finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, execution));
     const [name = ""] = flag.split(" ");
     const message = this.timed.without.includes(name.slice(2))
       ? `${name} was left out, as you asked`

@@ -1,8 +1,8 @@
 import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
 import { decideCase } from "../../engine/verdict/decide_case.ts";
 import { decideSuite } from "../../engine/verdict/decide_suite.ts";
+import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
-import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";

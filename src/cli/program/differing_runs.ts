@@ -2,10 +2,10 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import {
   type CaseOutputs,
+  type Execution,
   givenOutput,
   OUTPUT_NAMES,
   type Output,
-  type Start,
 } from "../../engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import { readDumpOutput, readHash } from "../../engine/verdict/read_outputs.ts";
@@ -55,7 +55,7 @@ export async function findDifferingStates(
   const differing = reportVariation(timed, flags, "print different hashes");
   if (new Set(hashes.map(String)).size > 1) return differing;
   // The failed run had perturbed memory, which may be all that sets it apart.
-  if (await differsFromFailed(hashes, failed.hash, (start) => readHash(start, scenario)))
+  if (await differsFromFailed(hashes, failed.hash, (execution) => readHash(execution, scenario)))
     return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
   if (failed.dump == null || failed.dump === failed.hash) return null;
   const args = `${flags} --dump`;
@@ -93,7 +93,7 @@ export async function findDifferingDigests(
   const step = firstDifferentLine(outputs.map(String));
   if (step !== null)
     return reportVariation(timed, args, `differ first in ${lab.step_name} ${step}`);
-  const read = async (start: Start) => (await readPrintedDigests(start)).output;
+  const read = async (execution: Execution) => (await readPrintedDigests(execution)).output;
   return (await differsFromFailed(outputs.slice(0, 1), failed.digests, read))
     ? reportVariation(timed, args, "print different digests")
     : null;
@@ -108,7 +108,7 @@ function reportVariation({ program }: TimedProgram, args: string, how: string): 
 async function differsFromFailed(
   reruns: readonly Buffer[],
   failedSha256: string | null | undefined,
-  read: (start: Start) => Promise<Output>,
+  read: (execution: Execution) => Promise<Output>,
 ): Promise<boolean> {
   if (failedSha256 == null) return false;
   const outputs = await Promise.all(

@@ -2,13 +2,13 @@ import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { StartResult } from "../../engine/verdict/case_starts.ts";
+import type { ExecutionResult } from "../../engine/verdict/case_executions.ts";
 import type { Output } from "../../engine/verdict/outputs.ts";
-import { checkedDigests, type Start, uncheckedOutput } from "../../engine/verdict/outputs.ts";
+import { checkedDigests, type Execution, uncheckedOutput } from "../../engine/verdict/outputs.ts";
 import { locateWrongDigests, PrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import {
   digestsByHash,
-  readFailedStart,
+  readFailedExecution,
   unreadableDigests,
 } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -34,7 +34,7 @@ export class DigestChecker {
     this.oracle = oracle;
   }
 
-  async compare(scenario: Scenario): Promise<StartResult> {
+  async compare(scenario: Scenario): Promise<ExecutionResult> {
     const { steps, listed } = scenario;
     const expected_sha256 = listed?.digests_sha256 || null;
     const stream = new DigestStream(this.timed, scenario);
@@ -42,7 +42,10 @@ export class DigestChecker {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
       const feed = steps > LIMITS.kept_lines ? stream.feed : await stream.buffer(expected_sha256);
       if (expected_sha256 !== null && stream.sha256 === expected_sha256)
-        return { start: stream.start, output: digestsByHash(expected_sha256, expected_sha256) };
+        return {
+          execution: stream.execution,
+          output: digestsByHash(expected_sha256, expected_sha256),
+        };
       const report = await this.oracle.onDigests(scenario, feed, false);
       const check = {
         // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
@@ -53,9 +56,9 @@ export class DigestChecker {
         extra_lines: stream.digests.lines - steps,
       } as const;
       if (check.verdict === "mismatch") this.reports.set(check, report);
-      return { start: stream.start, output: checkedDigests(check) };
+      return { execution: stream.execution, output: checkedDigests(check) };
     } catch (error) {
-      return { start: stream.start, output: uncomparedOutput(error, stream) };
+      return { execution: stream.execution, output: uncomparedOutput(error, stream) };
     }
   }
 
@@ -65,10 +68,10 @@ export class DigestChecker {
   }
 }
 
-function uncomparedOutput(error: unknown, { start, digests }: DigestStream): Output {
-  if (start.kind === "trouble") return readFailedStart(start, "--digests");
+function uncomparedOutput(error: unknown, { execution, digests }: DigestStream): Output {
+  if (execution.kind === "trouble") return readFailedExecution(execution, "--digests");
   if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-  if (digests.parseError !== null) return unreadableDigests(digests.parseError, start.stderr);
+  if (digests.parseError !== null) return unreadableDigests(digests.parseError, execution.stderr);
   const why = `the oracle gave no report on the digests: ${error.message}`;
   // An oracle that answers may be too old for digests, or the run beyond its limits.
   return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
@@ -78,7 +81,7 @@ function uncomparedOutput(error: unknown, { start, digests }: DigestStream): Out
 class DigestStream {
   readonly digests = new PrintedDigests();
   /** An empty output until the program has ended. */
-  start: Start = { kind: "output", stdout: new Uint8Array(), stderr: "" };
+  execution: Execution = { kind: "output", stdout: new Uint8Array(), stderr: "" };
   /** null until everything was printed. */
   sha256: string | null = null;
   private readonly timed: TimedProgram;
@@ -125,8 +128,8 @@ class DigestStream {
   }
 
   private async run(sink: Sink): Promise<void> {
-    this.start = await runProgram(this.timed, `${this.scenario.flags} --digests`, sink);
-    if (this.start.kind === "trouble") throw new ProgramFailure(this.start.trouble);
+    this.execution = await runProgram(this.timed, `${this.scenario.flags} --digests`, sink);
+    if (this.execution.kind === "trouble") throw new ProgramFailure(this.execution.trouble);
   }
 
   private hashed(lines: string): Uint8Array {

@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
-import { type LauncherEvent, runLauncher, type StartRequest } from "./launcher_process.ts";
+import { type LauncherEvent, type LaunchRequest, runLauncher } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
 
@@ -176,7 +176,7 @@ class Launcher {
       for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
       const words = plainWords(line);
-      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies StartRequest);
+      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies LaunchRequest);
       const group = await pending.group.promise;
       for (const stream of pending.streams) {
         const pipe = unread.shift();

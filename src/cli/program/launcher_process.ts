@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 
 /** The code of the launcher process, and its messages. launcher.ts starts it. */
 
-export interface StartRequest {
+export interface LaunchRequest {
   readonly id: number;
   readonly line: string;
   /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
@@ -63,7 +63,7 @@ export function runLauncher(
     env,
     stdin,
     pipes,
-  }: StartRequest): Promise<void> => {
+  }: LaunchRequest): Promise<void> => {
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
     // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
@@ -98,7 +98,7 @@ export function runLauncher(
       }
     }
   };
-  process.on("message", (message: StartRequest | { readonly ended: number }) => {
+  process.on("message", (message: LaunchRequest | { readonly ended: number }) => {
     if ("ended" in message) groups.delete(message.ended);
     else start(message).catch((error) => send({ id: message.id, error: String(error) }));
   });

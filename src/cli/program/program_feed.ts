@@ -1,18 +1,21 @@
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { FailedStart } from "../../engine/verdict/outputs.ts";
+import type { FailedExecution } from "../../engine/verdict/outputs.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A program failed before it had printed everything. */
 export class ProgramFailure extends Error {
   readonly trouble: RunFailure;
-  readonly start: FailedStart;
+  readonly execution: FailedExecution;
 
-  constructor(failure: RunFailure, start: FailedStart = { kind: "trouble", trouble: failure }) {
+  constructor(
+    failure: RunFailure,
+    execution: FailedExecution = { kind: "trouble", trouble: failure },
+  ) {
     super(failure.message);
     this.name = "ProgramFailure";
     this.trouble = failure;
-    this.start = start;
+    this.execution = execution;
   }
 }
 

@@ -10,8 +10,8 @@ import {
   withFlagResult,
 } from "../../engine/verdict/capabilities.ts";
 import { commandForVerdict, decideCase, UNKNOWN_TRAITS } from "../../engine/verdict/decide_case.ts";
+import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
-import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf, ownFlagsOf } from "../../labs/scenario_flags.ts";

@@ -5,10 +5,10 @@ import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { UsageError } from "../usage.ts";
-import type { StartSettings } from "./program.ts";
+import type { ExecutionSettings } from "./program.ts";
 
 /** How a command runs the programs under test. */
-export interface ProgramSettings extends StartSettings, FlagSettings {}
+export interface ProgramSettings extends ExecutionSettings, FlagSettings {}
 
 /** Reads --timeout, --without and --require. */
 export function settingsOf(
@@ -26,7 +26,7 @@ export function invocationFields(line: CommandLine): Pick<Exam, "assay" | "timeo
 }
 
 /** Throws a UsageError if the scenario that the user names needs a flag of --without. */
-export function checkScenarioFlags(scenario: Scenario, { without }: StartSettings): void {
+export function checkScenarioFlags(scenario: Scenario, { without }: ExecutionSettings): void {
   const name = leftOutFlagOf(scenario, without);
   if (name !== undefined) {
     throw new UsageError(

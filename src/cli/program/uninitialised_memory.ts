@@ -8,16 +8,16 @@ type MemoryFinding = ReturnType<typeof uninitialisedMemory>;
 /** Reports uninitialised memory if, and only if, switching the perturbation switches the output of `command`. */
 export async function findUninitialisedMemory(
   command: string,
-  start: (isPerturbed: boolean) => Promise<ProgramResult>,
+  execute: (isPerturbed: boolean) => Promise<ProgramResult>,
   areSame: (a: Uint8Array, b: Uint8Array) => boolean | Promise<boolean> = areEqual,
 ): Promise<MemoryFinding | null> {
   if (process.env[PERTURBATION.name] !== undefined) return null;
   const agree = (a: ProgramResult, b: ProgramResult) =>
     a.kind === "output" && b.kind === "output" ? areSame(a.stdout, b.stdout) : a.kind === b.kind;
-  const [perturbed, plain] = [await start(true), await start(false)];
+  const [perturbed, plain] = [await execute(true), await execute(false)];
   if (await agree(perturbed, plain)) return null;
   for (const isPerturbed of SWITCHES) {
-    if (!(await agree(await start(isPerturbed), isPerturbed ? perturbed : plain))) return null;
+    if (!(await agree(await execute(isPerturbed), isPerturbed ? perturbed : plain))) return null;
   }
   return uninitialisedMemory(command);
 }

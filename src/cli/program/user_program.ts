@@ -11,10 +11,10 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
+import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { requireDump } from "../../engine/verdict/read_outputs.ts";
-import { OutputCollector } from "../../engine/verdict/start_plan.ts";
 import {
   askingFor,
   DUMP_FILE,
@@ -37,12 +37,12 @@ import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import {
+  type ExecutionSettings,
   type ProgramResult,
   programEnvironment,
   refusalIfLeftOut,
   runProgram,
   type Sink,
-  type StartSettings,
 } from "./program.ts";
 
 type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
@@ -57,10 +57,10 @@ interface DumpOptions {
 export class UserProgram {
   readonly command: string;
   readonly collector: OutputCollector;
-  readonly settings: StartSettings;
+  readonly settings: ExecutionSettings;
   private readonly environment = { ...programEnvironment() };
 
-  constructor(command: string, settings: StartSettings) {
+  constructor(command: string, settings: ExecutionSettings) {
     this.collector = new OutputCollector({ without: settings.without });
     this.command = command;
     this.settings = settings;
@@ -68,34 +68,34 @@ export class UserProgram {
 
   /** Runs a case and returns the dump: the final one, or that after a step. */
   async dump(testCase: CaseArguments, after: number | null = null): Promise<Buffer | RunFailure> {
-    const start = await this.startForDump(testCase, { after });
-    return start.kind === "output" ? start.stdout : start.trouble;
+    const execution = await this.executeForDump(testCase, { after });
+    return execution.kind === "output" ? execution.stdout : execution.trouble;
   }
 
   /** `stdout` is the dump, wherever the program wrote it, or the hash that stands in for it. An empty dump is a failure, unless the case has an input. */
-  async startForDump(
+  async executeForDump(
     wanted: CaseArguments,
     { after = null, isPerturbed = false }: DumpOptions = {},
   ): Promise<ProgramResult> {
     const testCase = this.permitted(wanted);
-    const start = await this.run(
+    const execution = await this.run(
       testCase,
       this.dumpFlag(testCase, after),
       readWrittenDump,
       isPerturbed,
     );
-    if (start.kind === "output" && testCase.printsHash && after === null) {
-      const read = await readPrintedHash(null, start.stdout);
+    if (execution.kind === "output" && testCase.printsHash && after === null) {
+      const read = await readPrintedHash(null, execution.stdout);
       return read.kind === "hash"
-        ? start
-        : { kind: "trouble", trouble: badOutput(read.message, start.stderr) };
+        ? execution
+        : { kind: "trouble", trouble: badOutput(read.message, execution.stderr) };
     }
     const isAsked =
       after === null ? needsDumpFlag(this.command, testCase) : !this.writesFile(testCase);
-    const dump = requireDump(start, testCase, isAsked ? outputFlag(after) : null);
+    const dump = requireDump(execution, testCase, isAsked ? outputFlag(after) : null);
     const mayChoose = after === null && requiredOutput(this.command, testCase) === "either";
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
-    const plain = await this.startWith(testCase, "", isPerturbed);
+    const plain = await this.executeWith(testCase, "", isPerturbed);
     return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
   }
 
@@ -105,7 +105,7 @@ export class UserProgram {
   }
 
   /** Runs a case, perhaps with one more flag. */
-  startWith(testCase: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
+  executeWith(testCase: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
     return this.run(testCase, flag, undefined, isPerturbed);
   }
 

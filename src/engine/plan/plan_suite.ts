@@ -6,11 +6,11 @@ import {
   ownFlagsOf,
 } from "../../labs/scenario_flags.ts";
 import { type Capabilities, type FlagSettings, lacks } from "../verdict/capabilities.ts";
-import type { PlannedCase } from "../verdict/case_starts.ts";
+import type { PlannedCase } from "../verdict/case_executions.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 import type { LabCase } from "./suite_case.ts";
 
-/** Chooses the cases of an exam and their outputs, for every command and for the job. start_plan.ts then plans each case. */
+/** Chooses the cases of an exam and their outputs, for every command and for the job. execution_plan.ts then plans each case. */
 
 /** The suite that the user asked for, as built by suite_request.ts. */
 export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSettings {

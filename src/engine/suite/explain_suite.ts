@@ -23,7 +23,7 @@ import {
   findDifferingJobRuns,
   formatExecutionCommand,
   requestFor,
-} from "./posted_starts.ts";
+} from "./posted_executions.ts";
 import {
   byLength,
   decidingDump,

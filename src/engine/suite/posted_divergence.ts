@@ -16,13 +16,13 @@ import { verifyEvents } from "../verify_events.ts";
 import { searchedRuns, wrongRunOfCase } from "../wrong_runs.ts";
 import { textKey } from "./output_note.ts";
 import {
-  asStart,
   dumpRequest,
+  executionName,
   formatExecutionCommand,
   requestFor,
-  startName,
-} from "./posted_starts.ts";
-import type { PostedSuite, StartRequest } from "./posted_suite.ts";
+  toExecution,
+} from "./posted_executions.ts";
+import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
 import { decidingDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
@@ -67,9 +67,11 @@ export async function compareHealedDigests(
     await addFirstWrongStep(failure, failure.result, context);
 }
 
-function outputOf(posted: PostedSuite, request: StartRequest): Uint8Array | null {
-  const start = posted.start(request);
-  return start && asStart(start).kind === "trouble" ? null : posted.requestBytes(request);
+function outputOf(posted: PostedSuite, request: ExecutionRequest): Uint8Array | null {
+  const execution = posted.execute(request);
+  return execution && toExecution(execution).kind === "trouble"
+    ? null
+    : posted.requestBytes(request);
 }
 
 export function createPostedProbe(
@@ -81,7 +83,7 @@ export function createPostedProbe(
   const indexes = new Map(results.map(({ flags, index }) => [flags, index]));
   const numbered = ({ flags }: Scenario) => ({ flags, index: indexes.get(flags) ?? 0 });
   /** A case of the suite isn't run again. */
-  const requestOf = (scenario: Scenario, output: "hash" | "dump"): StartRequest => {
+  const requestOf = (scenario: Scenario, output: "hash" | "dump"): ExecutionRequest => {
     const [testCase, { flags }] = [numbered(scenario), scenario];
     const request =
       output === "dump" ? dumpRequest(posted, testCase) : requestFor(testCase, output, "");
@@ -96,14 +98,14 @@ export function createPostedProbe(
     prepare: (scenarios) =>
       !posted.hasHungOften &&
       (posted.isJob || scenarios.length === 0) &&
-      !scenarios.map((scenario) => posted.start(requestOf(scenario, state))).includes(undefined),
+      !scenarios.map((scenario) => posted.execute(requestOf(scenario, state))).includes(undefined),
     async hash(scenario) {
-      const postedExecution = posted.start(requestOf(scenario, state));
+      const postedExecution = posted.execute(requestOf(scenario, state));
       const output =
         postedExecution &&
         (await (state === "hash"
-          ? readHash(asStart(postedExecution), scenario)
-          : readOptionalDump(asStart(postedExecution))));
+          ? readHash(toExecution(postedExecution), scenario)
+          : readOptionalDump(toExecution(postedExecution))));
       return output?.kind === "given" ? output.sha256 : null;
     },
     async remember(key, find) {
@@ -115,18 +117,18 @@ export function createPostedProbe(
       if (remembered !== null) posted.keepNote(name, String(remembered));
       return remembered;
     },
-    async start(scenario, flag) {
+    async execute(scenario, flag) {
       const output = flag.replaceAll("-", "");
       const request =
         flag === "" ? requestOf(scenario, "hash") : requestFor(numbered(scenario), output, flag);
-      const postedExecution = posted.start(request);
-      return postedExecution && asStart(postedExecution);
+      const postedExecution = posted.execute(request);
+      return postedExecution && toExecution(postedExecution);
     },
     async firstEvent(scenario) {
       const request = requestFor(numbered(scenario), "events");
       // Event logs are large, so a job sends one only once its size is known.
-      const start = posted.start(request);
-      if (start === undefined || asStart(start).kind === "trouble") return "none";
+      const execution = posted.execute(request);
+      if (execution === undefined || toExecution(execution).kind === "trouble") return "none";
       const firstEvent = await posted.analyseOnce(request, async (events) => {
         const whole = { from: 0, until: scenario.steps, stride: 1 };
         const report = await unlessUnreadable(
@@ -140,11 +142,11 @@ export function createPostedProbe(
       if (flag === "--dump") return outputOf(posted, requestOf(scenario, "dump"));
       const testCase = numbered(scenario);
       const request = requestFor(testCase, `state${textKey(`${testCase.flags} ${flag}`)}`, flag);
-      const postedExecution = posted.start(request);
+      const postedExecution = posted.execute(request);
       // A program that doesn't know the flag prints a message, or the same as without it.
-      const plain = posted.find(startName(testCase.index, "hash"))?.output?.sha256;
+      const plain = posted.find(executionName(testCase.index, "hash"))?.output?.sha256;
       return postedExecution &&
-        (!isBinary(asStart(postedExecution)) || postedExecution.output?.sha256 === plain)
+        (!isBinary(toExecution(postedExecution)) || postedExecution.output?.sha256 === plain)
         ? null
         : outputOf(posted, request);
     },

@@ -7,7 +7,7 @@ import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
 import { formatFinding, formatNote, parseFinding, parseNote } from "./output_note.ts";
 
 /** An execution of the program that the exam needs. */
-export interface StartRequest {
+export interface ExecutionRequest {
   /** Unique in the suite, and usable as a file name: `3.dump`. */
   readonly name: string;
   readonly flags: string;
@@ -20,7 +20,7 @@ export interface StartRequest {
 }
 
 /** `output` is null if the program wrote no file. */
-export interface PostedStart {
+export interface PostedExecution {
   readonly code: number;
   readonly stderr: string;
   readonly output: PostedOutput | null;
@@ -40,7 +40,7 @@ export interface PostedResults {
    * sends everything in one request.
    */
   readonly program: string | null;
-  readonly starts: ReadonlyMap<string, PostedStart>;
+  readonly executions: ReadonlyMap<string, PostedExecution>;
   /** The full outputs that the job was asked to upload. */
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** State from earlier responses, which the job sends back. */
@@ -55,7 +55,7 @@ export interface PostedResults {
 
 /** What a job must do before its next request. */
 export interface Instructions {
-  readonly runs: Map<string, StartRequest>;
+  readonly runs: Map<string, ExecutionRequest>;
   readonly sends: Set<string>;
   readonly notes: Map<string, string>;
   /** The names of the outputs to send in each partial post. */
@@ -84,7 +84,7 @@ export class PostedSuite {
   readonly program: string;
   private readonly results: PostedResults;
   private readonly maxComparisons: number;
-  private hungStarts: number | undefined;
+  private hungExecutions: number | undefined;
   private comparisons = 0;
   /** The outputs that the exam uses, directly or through a saved finding, and their total size. */
   private readonly used = new Set<string>();
@@ -102,39 +102,39 @@ export class PostedSuite {
     this.maxComparisons = hasSmallParts ? LIMITS.small_suite_part : LIMITS.suite_part;
   }
 
-  has({ name }: StartRequest): boolean {
-    return this.results.starts.has(name);
+  has({ name }: ExecutionRequest): boolean {
+    return this.results.executions.has(name);
   }
 
   /** Whether so many executions timed out that the diagnosis should stop requesting more. */
   get hasHungOften(): boolean {
-    this.hungStarts ??= [...this.results.starts.values()].filter(
+    this.hungExecutions ??= [...this.results.executions.values()].filter(
       ({ code }) => code === SHELL.timedOut,
     ).length;
-    return this.hungStarts >= LIMITS.timed_out_cases;
+    return this.hungExecutions >= LIMITS.timed_out_cases;
   }
 
   /** Looks up an execution's result, without requesting it if it is missing. */
-  find(name: string): PostedStart | undefined {
-    return this.results.starts.get(name);
+  find(name: string): PostedExecution | undefined {
+    return this.results.executions.get(name);
   }
 
   /** Returns an execution's result. If it is missing, instructs the job to run the program. */
-  start(request: StartRequest): PostedStart | undefined {
-    const start = this.results.starts.get(request.name);
-    if (start === undefined && this.isJob && !this.isPart) {
+  execute(request: ExecutionRequest): PostedExecution | undefined {
+    const execution = this.results.executions.get(request.name);
+    if (execution === undefined && this.isJob && !this.isPart) {
       this.instructions.runs.set(request.name, request);
       this.isPending = true;
     }
-    return start;
+    return execution;
   }
 
   /**
    * Returns a full output. If it is missing, instructs the job to upload it, unless that would
    * exceed the request size limit.
    */
-  requestBytes(request: StartRequest): Uint8Array | null {
-    const output = this.start(request)?.output;
+  requestBytes(request: ExecutionRequest): Uint8Array | null {
+    const output = this.execute(request)?.output;
     if (output && output.head.length === output.size) return output.head;
     if (output === null || !this.isJob) return null;
     if (!this.use(request.name)) return null;
@@ -149,7 +149,7 @@ export class PostedSuite {
    * possible, the result is saved as a note, so that the job uploads the output only once.
    */
   async analyseOnce<Finding>(
-    request: StartRequest,
+    request: ExecutionRequest,
     read: (bytes: Uint8Array) => Promise<Finding>,
   ): Promise<Finding | undefined> {
     // Include the engine version, because a deployment may change the format of findings.
@@ -197,7 +197,7 @@ export class PostedSuite {
    * the per-request limit are postponed to the next request.
    */
   async compareOnce(
-    request: StartRequest,
+    request: ExecutionRequest,
     compare: () => Promise<Output | undefined>,
   ): Promise<Output | undefined> {
     const note = this.note(request.name);
@@ -210,14 +210,17 @@ export class PostedSuite {
   }
 
   /** For use inside {@link compareOnce}: calls `read` if the execution's result has been posted. */
-  async withStart(request: StartRequest, read: (start: PostedStart) => Promise<Output>) {
-    const start = this.start(request);
-    return start === undefined ? PENDING : read(start);
+  async withExecution(
+    request: ExecutionRequest,
+    read: (execution: PostedExecution) => Promise<Output>,
+  ) {
+    const execution = this.execute(request);
+    return execution === undefined ? PENDING : read(execution);
   }
 
   /** For use inside {@link compareOnce}: calls `compare` if the full output has been posted. */
-  async withBytes(request: StartRequest, compare: (bytes: Uint8Array) => Promise<Output>) {
-    const size = this.start(request)?.output?.size ?? null;
+  async withBytes(request: ExecutionRequest, compare: (bytes: Uint8Array) => Promise<Output>) {
+    const size = this.execute(request)?.output?.size ?? null;
     const max = LIMITS.recorded_body_bytes;
     if (size === null)
       return uncheckedOutput("the hash alone can't decide; send the output itself");
@@ -236,14 +239,14 @@ export class PostedSuite {
     return true;
   }
 
-  private postpone(request: StartRequest): Output {
+  private postpone(request: ExecutionRequest): Output {
     if (!this.isJob) {
       const detail = `more than ${this.maxComparisons} outputs must be compared in full; use /post_dumps.sh, which sends them in parts`;
       throw new Problem("work-limit-exceeded", [{ detail }]);
     }
     this.isPending = true;
-    const { starts, files, postsParts } = this.results;
-    const size = starts.get(request.name)?.output?.size ?? null;
+    const { executions, files, postsParts } = this.results;
+    const size = executions.get(request.name)?.output?.size ?? null;
     if (size === null || size > LIMITS.recorded_body_bytes) return PENDING;
     if (postsParts) this.addToPart(request.name, size);
     // If this request needed files, the next one likely does too.

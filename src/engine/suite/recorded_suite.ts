@@ -2,6 +2,7 @@ import { textSha256 } from "../../base/sha256.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { askingFor, needsDumpFlag, requiredOutput } from "../../recorded/case_output.ts";
 import { digestText } from "../../recorded/digest_list.ts";
+import { adviceOnRules } from "../../recorded/execution_rules.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
@@ -10,7 +11,6 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
-import { adviceOnRules } from "../../recorded/start_rules.ts";
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
@@ -18,14 +18,15 @@ import { postCommand } from "../../report/words/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
 import {
-  type CaseStarts,
+  type CaseExecutions,
+  type ExecutionResult,
   planRecordedCase,
-  type StartResult,
   stateIn,
-} from "../verdict/case_starts.ts";
+} from "../verdict/case_executions.ts";
 import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { verdictToCase } from "../verdict/decide_case.ts";
 import { createTally, decideSuite, summarizeTally } from "../verdict/decide_suite.ts";
+import { OutputCollector, type PlannedExecution } from "../verdict/execution_plan.ts";
 import { withDoubtOnRules } from "../verdict/former_rules.ts";
 import type { CaseOutputs, Output } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -33,14 +34,12 @@ import {
   checkDigestList,
   digestsByHash,
   readDigestList,
-  readFailedStart,
+  readFailedExecution,
   readState,
   requireDump,
 } from "../verdict/read_outputs.ts";
-import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import { hashReport, type KnownDump } from "./hash_report.ts";
 import {
-  asStart,
   dumpRequest,
   expectedHashIn,
   findDifferingJobRuns,
@@ -48,9 +47,10 @@ import {
   type NumberedCase,
   plannedRequest,
   requestFor,
+  toExecution,
   withPostedParts,
-} from "./posted_starts.ts";
-import type { StartRequest } from "./posted_suite.ts";
+} from "./posted_executions.ts";
+import type { ExecutionRequest } from "./posted_suite.ts";
 import { requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 
 type StateName = "hash" | "dump";
@@ -140,8 +140,8 @@ class CaseReader {
         (planned, before) => this.read(testCase, planned, before),
       );
       const doubted = await withDoubtOnRules(this.lab.manifest, testCase, outputs, async () => {
-        const start = posted.start(requestFor(testCase, "former", "--dump"));
-        return start && asStart(start);
+        const execution = posted.execute(requestFor(testCase, "former", "--dump"));
+        return execution && toExecution(execution);
       });
       read.push(withPostedParts(posted, doubted));
     }
@@ -163,9 +163,9 @@ class CaseReader {
 
   private async read(
     testCase: SuiteCase,
-    planned: PlannedStart,
-    before: CaseStarts,
-  ): Promise<StartResult | null> {
+    planned: PlannedExecution,
+    before: CaseExecutions,
+  ): Promise<ExecutionResult | null> {
     const { posted } = this.context;
     const request = plannedRequest(posted, testCase, planned);
     let output: Output | undefined;
@@ -173,14 +173,14 @@ class CaseReader {
       output = await this.readDigests(testCase, stateIn(before)?.output);
       if (output === undefined || !posted.has(request)) return null;
     } else if (planned.output !== null) output = await this.readState(testCase, planned.output);
-    const postedExecution = posted.start(request);
+    const postedExecution = posted.execute(request);
     return postedExecution === undefined
       ? null
-      : { start: asStart(postedExecution, testCase), output };
+      : { execution: toExecution(postedExecution, testCase), output };
   }
 
   /** The execution that gives the final state: as `output`, or else in the case's usual form. */
-  stateRequest(testCase: SuiteCase, output?: OutputName | null): StartRequest {
+  stateRequest(testCase: SuiteCase, output?: OutputName | null): ExecutionRequest {
     const request =
       output === "hash" || this.asPosted(testCase).printsHash
         ? requestFor(testCase, "hash", "")
@@ -227,11 +227,11 @@ class CaseReader {
   private async readState(testCase: SuiteCase, output: StateName): Promise<Output | undefined> {
     const { posted } = this.context;
     const request = this.stateRequest(testCase, output);
-    const start = posted.start(request);
-    if (start === undefined) return undefined;
+    const execution = posted.execute(request);
+    if (execution === undefined) return undefined;
     const mayChoose = requiredOutput(posted.program, testCase) === "either";
     const flag = needsDumpFlag(posted.program, testCase) ? "--dump" : null;
-    const ended = asStart(start, testCase);
+    const ended = toExecution(execution, testCase);
     const mayBeEmpty = mayChoose || output === "hash";
     const dump = await readState(
       mayBeEmpty ? ended : requireDump(ended, testCase, flag),
@@ -286,17 +286,17 @@ class CaseReader {
     const request = requestFor(testCase, "digests");
     // An older manifest doesn't say whether a case has digests.
     const listed = this.lab.manifest?.cases.get(testCase.name)?.digests_sha256;
-    const postedExecution = listed || posted.has(request) ? posted.start(request) : undefined;
+    const postedExecution = listed || posted.has(request) ? posted.execute(request) : undefined;
     if (listed && postedExecution === undefined) return undefined;
     if (dump?.kind === "failed" || (postedExecution === undefined && !posted.isJob))
       return undefined;
-    const start = postedExecution && asStart(postedExecution);
-    if (start?.kind === "trouble") return readFailedStart(start, "--digests");
-    if (listed && start?.sha256 === listed) return digestsByHash(listed, listed);
+    const execution = postedExecution && toExecution(postedExecution);
+    if (execution?.kind === "trouble") return readFailedExecution(execution, "--digests");
+    if (listed && execution?.sha256 === listed) return digestsByHash(listed, listed);
     const compared = await posted.compareOnce(request, async () => {
       const expected = await readGoldenDigests(this.lab, testCase);
       if (expected === null) return undefined;
-      return posted.withStart(request, async ({ output, stderr }) => {
+      return posted.withExecution(request, async ({ output, stderr }) => {
         const sha256 = await textSha256(digestText(expected));
         if (output?.sha256 === sha256) return digestsByHash(sha256, sha256);
         return posted.withBytes(request, async (stdout) => {
@@ -309,11 +309,11 @@ class CaseReader {
         });
       });
     });
-    const isDump = dump?.kind === "given" && start?.sha256 === dump.sha256;
+    const isDump = dump?.kind === "given" && execution?.sha256 === dump.sha256;
     return isDump && compared?.kind === "failed" ? { ...compared, isUnrelated: true } : compared;
   }
 
-  private commandOf(request: StartRequest): string {
+  private commandOf(request: ExecutionRequest): string {
     const { posted, origin } = this.context;
     const { input } = request;
     const download =

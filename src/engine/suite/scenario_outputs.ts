@@ -4,35 +4,35 @@ import { writesFile } from "../../recorded/case_output.ts";
 import type { Case, OutputName } from "../../report/exam/exam.ts";
 import type { CasePlan, SuitePlan } from "../plan/plan_suite.ts";
 import type { ListedCase } from "../plan/suite_case.ts";
-import type { StartResult } from "../verdict/case_starts.ts";
+import type { ExecutionResult } from "../verdict/case_executions.ts";
+import { OutputCollector, type PlannedExecution } from "../verdict/execution_plan.ts";
 import {
   badOutput,
   type CaseOutputs,
+  type Execution,
   failedOutput,
   isCut,
   type Output,
-  type Start,
 } from "../verdict/outputs.ts";
 import { PrintedDigests, readPrintedDigests } from "../verdict/printed_digests.ts";
 import {
   digestsByHash,
-  readFailedStart,
+  readFailedExecution,
   readHash,
   readOptionalDump,
 } from "../verdict/read_outputs.ts";
-import { OutputCollector, type PlannedStart } from "../verdict/start_plan.ts";
 import { TimeoutLimit } from "../verdict/timeouts.ts";
 import {
-  asStart,
   dumpRequest,
+  executionName,
   expectedHashIn,
   type NumberedCase,
   plannedRequest,
   requestFor,
-  startName,
+  toExecution,
   withPostedParts,
-} from "./posted_starts.ts";
-import type { PostedSuite, StartRequest } from "./posted_suite.ts";
+} from "./posted_executions.ts";
+import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
 
 /** Reads the posted outputs of a built-in suite, and compares them with the suite's hashes. Simulates nothing. */
 
@@ -58,14 +58,14 @@ export function byLength(
   );
 }
 
-export function hashRequest(testCase: ScenarioCase): StartRequest {
+export function hashRequest(testCase: ScenarioCase): ExecutionRequest {
   return requestFor(testCase, "hash", "");
 }
 
 /** The execution whose dump decided a case. */
-function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): StartRequest {
+function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): ExecutionRequest {
   const request = dumpRequest(posted, testCase);
-  const perturbed = { ...request, name: startName(testCase.index, "perturbed") };
+  const perturbed = { ...request, name: executionName(testCase.index, "perturbed") };
   return posted.has(perturbed) ? perturbed : request;
 }
 
@@ -146,47 +146,57 @@ export class ScenarioReader {
     return withPostedParts(this.posted, outputs);
   }
 
-  private async read(testCase: ScenarioCase, planned: PlannedStart): Promise<StartResult | null> {
+  private async read(
+    testCase: ScenarioCase,
+    planned: PlannedExecution,
+  ): Promise<ExecutionResult | null> {
     const request = plannedRequest(this.posted, testCase, planned);
-    const postedExecution = this.posted.start(request);
+    const postedExecution = this.posted.execute(request);
     if (postedExecution === undefined) return null;
-    const start = asStart(postedExecution);
-    if (planned.output === null) return { start };
+    const execution = toExecution(postedExecution);
+    if (planned.output === null) return { execution };
     if (planned.output === "digests")
-      return { start, output: await this.readDigests(testCase, request, start) };
+      return { execution, output: await this.readDigests(testCase, request, execution) };
     const output = await (planned.output === "hash"
-      ? this.readHash(testCase, request, start)
-      : readOptionalDump(start));
-    if (output?.kind !== "given") return { start, output };
-    return { start, output: { ...output, isExpected: output.sha256 === testCase.listed.sha256 } };
+      ? this.readHash(testCase, request, execution)
+      : readOptionalDump(execution));
+    if (output?.kind !== "given") return { execution, output };
+    return {
+      execution,
+      output: { ...output, isExpected: output.sha256 === testCase.listed.sha256 },
+    };
   }
 
-  private async readHash(testCase: ScenarioCase, request: StartRequest, start: Start) {
+  private async readHash(testCase: ScenarioCase, request: ExecutionRequest, execution: Execution) {
     const { posted } = this;
     const isCorrect = async (sha256: string) => sha256 === testCase.listed.sha256;
-    if (start.kind === "trouble" || !isCut(start))
-      return readHash(start, testCase.scenario, isCorrect);
-    if (start.sha256 === testCase.listed.sha256)
+    if (execution.kind === "trouble" || !isCut(execution))
+      return readHash(execution, testCase.scenario, isCorrect);
+    if (execution.sha256 === testCase.listed.sha256)
       return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
     return posted.compareOnce(request, () =>
       posted.withBytes(request, (stdout) =>
-        readHash({ ...start, stdout }, testCase.scenario, isCorrect),
+        readHash({ ...execution, stdout }, testCase.scenario, isCorrect),
       ),
     );
   }
 
-  private async readDigests(testCase: ScenarioCase, request: StartRequest, start: Start) {
+  private async readDigests(
+    testCase: ScenarioCase,
+    request: ExecutionRequest,
+    execution: Execution,
+  ) {
     const { posted } = this;
-    if (start.kind === "trouble") return readFailedStart(start, "--digests");
-    const [expected, { sha256 = "" }] = [testCase.listed.digests_sha256, start];
+    if (execution.kind === "trouble") return readFailedExecution(execution, "--digests");
+    const [expected, { sha256 = "" }] = [testCase.listed.digests_sha256, execution];
     if (sha256 === expected) this.form = "exact";
-    if (sha256 === expected || start.size === null) return digestsByHash(expected, sha256);
+    if (sha256 === expected || execution.size === null) return digestsByHash(expected, sha256);
 
     const compare = async (stdout: Uint8Array): Promise<Output> => {
-      const { output } = await readPrintedDigests({ ...start, stdout });
+      const { output } = await readPrintedDigests({ ...execution, stdout });
       return output.kind === "given" ? digestsByHash(expected, output.sha256) : output;
     };
-    if (!isCut(start) || beginsWrongly(start.stdout)) return compare(start.stdout);
+    if (!isCut(execution) || beginsWrongly(execution.stdout)) return compare(execution.stdout);
     if (this.form === "exact" || this.form === "awaited") return digestsByHash(expected, sha256);
     const output = await posted.compareOnce(request, () => posted.withBytes(request, compare));
     if (posted.note(request.name) !== undefined)

@@ -32,7 +32,7 @@ import {
 } from "../verdict/decide_suite.ts";
 import { type CaseOutputs, type Output, withReport } from "../verdict/outputs.ts";
 import { hashReport, subjectOfScenario } from "./hash_report.ts";
-import { formatExecutionCommand } from "./posted_starts.ts";
+import { formatExecutionCommand } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
 import { requireSameSuite, type SimulatedContext } from "./suite_exam.ts";

@@ -2,7 +2,7 @@ import { isText } from "../../base/pasted/contents.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
 import { describeProcessEnd, isErrorExit } from "./ending.ts";
-import { HEAD_BYTES, type Start, sizeOfOutput } from "./outputs.ts";
+import { type Execution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
 
 /**
  * The two ways in which a program shows that it doesn't have a flag: it plainly refuses it, or it answers as it does to an unknown
@@ -15,17 +15,18 @@ export const UNKNOWN_FLAG = "--no-such-flag";
 const NOT_IMPLEMENTED = /not ?(yet )?implemented|unimplemented/i;
 
 /** An error exit with no part of an output and no crash. A panic or exception that says "not implemented" is one too. */
-export function isPlainRefusal(start: Start): boolean {
-  if (start.kind === "output" || start.ending === undefined || hasPartOfOutput(start)) return false;
-  const { stderr } = start.trouble;
+export function isPlainRefusal(execution: Execution): boolean {
+  if (execution.kind === "output" || execution.ending === undefined || hasPartOfOutput(execution))
+    return false;
+  const { stderr } = execution.trouble;
   const crash = crashIn(stderr);
-  if (crash === null) return isErrorExit(start.ending, stderr);
+  if (crash === null) return isErrorExit(execution.ending, stderr);
   return crash !== "sanitizer" && NOT_IMPLEMENTED.test(errorSummary(stderr));
 }
 
 /** Whether a program printed more than a message, such as its usage. */
-export function hasPartOfOutput(start: Start): boolean {
-  return sizeOfOutput(start) !== 0 && (isBinary(start) || !isProse(outputHead(start)));
+export function hasPartOfOutput(execution: Execution): boolean {
+  return sizeOfOutput(execution) !== 0 && (isBinary(execution) || !isProse(outputHead(execution)));
 }
 
 /** A hash as programs get it wrong: hex digits of any number, an address, base64, or a list of bytes. */
@@ -38,19 +39,19 @@ export function isProse(text: string): boolean {
   return hasWords && !/^\s*(\d+[\s,]+\S+\s*(\n|$)|\{"kind")/.test(text) && !LIKE_A_HASH.test(text);
 }
 
-export function isBinary(start: Start): boolean {
-  const { length } = outputHead(start);
-  const hasNul = length < Math.min(sizeOfOutput(start) ?? HEAD_BYTES, HEAD_BYTES);
-  return hasNul || !isText(start.stdout?.subarray(0, length) ?? new Uint8Array());
+export function isBinary(execution: Execution): boolean {
+  const { length } = outputHead(execution);
+  const hasNul = length < Math.min(sizeOfOutput(execution) ?? HEAD_BYTES, HEAD_BYTES);
+  return hasNul || !isText(execution.stdout?.subarray(0, length) ?? new Uint8Array());
 }
 
 /** The first bytes of the output. They end before a NUL, which a shell can't hold. */
-export function outputHead({ stdout }: Start): string {
+export function outputHead({ stdout }: Execution): string {
   return stdout ? (latin1Text(stdout.subarray(0, HEAD_BYTES)).split("\0", 1)[0] as string) : "";
 }
 
 /** Whether two executions succeeded and printed the same output, as far as it is known. */
-export function isSameOutput(a: Start, b: Start | undefined): boolean {
+export function isSameOutput(a: Execution, b: Execution | undefined): boolean {
   if (a.kind !== "output" || b?.kind !== "output") return false;
   if (a.sha256 !== undefined && b.sha256 !== undefined) return a.sha256 === b.sha256;
   return sizeOfOutput(a) === sizeOfOutput(b) && outputHead(a) === outputHead(b);
@@ -60,17 +61,17 @@ export function isSameOutput(a: Start, b: Start | undefined): boolean {
  * Whether an execution with `flag` has the same exit code, output and panic line as the one with
  * {@link UNKNOWN_FLAG}, apart from the flag names.
  */
-export function isSameAnswer(start: Start, flag: string, unknown: Start): boolean {
+export function isSameAnswer(execution: Execution, flag: string, unknown: Execution): boolean {
   // Go's `flag` names a flag with one dash.
   const mask = (text: string) =>
     text.replaceAll(UNKNOWN_FLAG.slice(2), "FLAG").replaceAll(flag.slice(2), "FLAG");
-  if (mask(describeAnswer(start)) !== mask(describeAnswer(unknown))) return false;
+  if (mask(describeAnswer(execution)) !== mask(describeAnswer(unknown))) return false;
 
-  const [size, unknownSize] = [sizeOfOutput(start) ?? 0, sizeOfOutput(unknown) ?? 0];
+  const [size, unknownSize] = [sizeOfOutput(execution) ?? 0, sizeOfOutput(unknown) ?? 0];
   const mentions = (unknownSize - size) / (UNKNOWN_FLAG.length - flag.length);
   if (mentions < 0 || !Number.isInteger(mentions)) return false;
   // The two executions may come from different cases, so mask their hashes.
-  const [head = "", unknownHead = ""] = [start, unknown].map((compared) =>
+  const [head = "", unknownHead = ""] = [execution, unknown].map((compared) =>
     mask(outputHead(compared)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
   );
   if (unknownSize <= HEAD_BYTES) return head === unknownHead;
@@ -86,23 +87,23 @@ export function isSameAnswer(start: Start, flag: string, unknown: Start): boolea
  * yet to do that.
  */
 export async function answersAsWithoutFlag(
-  run: (more: string) => Promise<Start | undefined>,
+  run: (more: string) => Promise<Execution | undefined>,
   flag: string,
-  start: Start,
+  execution: Execution,
 ): Promise<boolean> {
-  if (isPlainRefusal(start)) return true;
+  if (isPlainRefusal(execution)) return true;
   const [name = "", ...value] = flag.split(" ");
   const unknown = await run([UNKNOWN_FLAG, ...value].join(" "));
-  if (unknown !== undefined && isSameAnswer(start, name, unknown)) return true;
-  return start.kind === "output" && isSameOutput(start, await run(""));
+  if (unknown !== undefined && isSameAnswer(execution, name, unknown)) return true;
+  return execution.kind === "output" && isSameOutput(execution, await run(""));
 }
 
 /** Ids of threads and processes, and addresses. */
 const VARYING = /\(\d+\)|==\d+==|0x[0-9a-f]+/g;
 
-function describeAnswer(start: Start): string {
-  if (start.kind === "output") return "";
-  const { ending, trouble } = start;
+function describeAnswer(execution: Execution): string {
+  if (execution.kind === "output") return "";
+  const { ending, trouble } = execution;
   const reason = crashIn(trouble.stderr) === null ? "" : errorSummary(trouble.stderr);
   return `${ending ? describeProcessEnd(ending) : trouble.kind}: ${reason.replace(VARYING, "")}`;
 }

@@ -1,16 +1,16 @@
 import { crashIn } from "../../base/text/error_output.ts";
+import { formerHashOf, UNDECIDED } from "../../recorded/execution_rules.ts";
 import type { Manifest } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { formerHashOf, UNDECIDED } from "../../recorded/start_rules.ts";
-import { type CaseOutputs, givenOutput, type Start, uncheckedOutput } from "./outputs.ts";
+import { type CaseOutputs, type Execution, givenOutput, uncheckedOutput } from "./outputs.ts";
 import { readDumpOutput } from "./read_outputs.ts";
 
-/** Verdicts on cases that 0.8.0 may have recorded. See src/recorded/start_rules.ts. */
+/** Verdicts on cases that 0.8.0 may have recorded. See src/recorded/execution_rules.ts. */
 
 /** Whether a program may have failed only because it needs --dump. A sanitizer's report is a bug anyway. */
-export function mayBeMissingFlag(start: Start): boolean {
-  if (start.kind !== "trouble") return false;
-  const { kind, stderr } = start.trouble;
+export function mayBeMissingFlag(execution: Execution): boolean {
+  if (execution.kind !== "trouble") return false;
+  const { kind, stderr } = execution.trouble;
   return (kind === "crashed" || kind === "refused") && crashIn(stderr) !== "sanitizer";
 }
 
@@ -19,13 +19,13 @@ export async function withDoubtOnRules(
   manifest: Manifest | null,
   testCase: RecordedCase,
   outputs: CaseOutputs,
-  startWithDumpFlag: () => Promise<Start | undefined>,
+  executeWithDumpFlag: () => Promise<Execution | undefined>,
 ): Promise<CaseOutputs> {
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
   const former = formerHashOf(manifest, testCase);
   if (former === null || state?.isExpected !== false) return outputs;
-  const start = state.sha256 === former ? undefined : await startWithDumpFlag();
-  const dumpOutput = start ? await readDumpOutput(start) : state;
+  const execution = state.sha256 === former ? undefined : await executeWithDumpFlag();
+  const dumpOutput = execution ? await readDumpOutput(execution) : state;
   if (dumpOutput.kind !== "given" || dumpOutput.sha256 !== former) return outputs;
   return { required: "dump", dump: uncheckedOutput(UNDECIDED) };
 }

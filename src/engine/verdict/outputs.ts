@@ -5,9 +5,9 @@ import type { ProcessEnd } from "./ending.ts";
 /** The outputs that a runner collects. read_outputs.ts makes them, and decide_case.ts says what they mean. */
 
 /** The result of one execution of a program. `ending` is missing if the runner stopped it. */
-export type Start<Bytes = Uint8Array> = GoodStart<Bytes> | FailedStart;
+export type Execution<Bytes = Uint8Array> = SuccessfulExecution<Bytes> | FailedExecution;
 
-interface GoodStart<Bytes> {
+interface SuccessfulExecution<Bytes> {
   readonly kind: "output";
   readonly stdout: Bytes;
   readonly stderr: string;
@@ -17,7 +17,7 @@ interface GoodStart<Bytes> {
   readonly size?: number | null;
 }
 
-export interface FailedStart {
+export interface FailedExecution {
   readonly kind: "trouble";
   readonly trouble: RunFailure;
   readonly ending?: ProcessEnd | undefined;
@@ -29,17 +29,17 @@ export interface FailedStart {
 /** Every runner keeps this much of the beginning of an output. */
 export const HEAD_BYTES = 80;
 
-export function sizeOfOutput({ stdout, size = stdout?.length ?? 0 }: Start): number | null {
+export function sizeOfOutput({ stdout, size = stdout?.length ?? 0 }: Execution): number | null {
   return size;
 }
 
 /** Whether the program ended well, and printed nothing. */
-export function isEmpty(start: Start | undefined): boolean {
-  return start?.kind === "output" && sizeOfOutput(start) === 0;
+export function isEmpty(execution: Execution | undefined): boolean {
+  return execution?.kind === "output" && sizeOfOutput(execution) === 0;
 }
 
-export function isCut(start: Start): boolean {
-  return sizeOfOutput(start) !== (start.stdout?.length ?? 0);
+export function isCut(execution: Execution): boolean {
+  return sizeOfOutput(execution) !== (execution.stdout?.length ?? 0);
 }
 
 /** A hash, a dump or digests that the program gave. */

@@ -3,8 +3,8 @@ import { LineSplitter } from "../../base/text/line_splitter.ts";
 import { parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
-import type { Start } from "./outputs.ts";
-import { type ReadDigests, readFailedStart, unreadableDigests } from "./read_outputs.ts";
+import type { Execution } from "./outputs.ts";
+import { type ReadDigests, readFailedExecution, unreadableDigests } from "./read_outputs.ts";
 
 /** The UTF-8 bytes, read as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
@@ -59,12 +59,13 @@ export class PrintedDigests {
 }
 
 /** Reads a whole output. Its hash is that of the lines in the contract's format. */
-export async function readPrintedDigests(start: Start): Promise<ReadDigests> {
-  if (start.kind === "trouble") return { output: readFailedStart(start, "--digests"), list: null };
+export async function readPrintedDigests(execution: Execution): Promise<ReadDigests> {
+  if (execution.kind === "trouble")
+    return { output: readFailedExecution(execution, "--digests"), list: null };
   const digests = new PrintedDigests();
-  const text = digests.push(start.stdout) + digests.finish();
+  const text = digests.push(execution.stdout) + digests.finish();
   if (digests.parseError !== null)
-    return { output: unreadableDigests(digests.parseError, start.stderr), list: null };
+    return { output: unreadableDigests(digests.parseError, execution.stderr), list: null };
   return {
     output: { kind: "given", sha256: await textSha256(text), isExpected: null },
     list: { first: 0, words: text.match(/\w{64}/g) ?? [] },

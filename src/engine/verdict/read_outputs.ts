@@ -17,39 +17,39 @@ import type { CaseKind } from "./ending.ts";
 import {
   badOutput,
   checkedDigests,
+  type Execution,
+  type FailedExecution,
   type FailedOutput,
-  type FailedStart,
   failedOutput,
   type GivenOutput,
   HEAD_BYTES,
   isCut,
   type Output,
-  type Start,
 } from "./outputs.ts";
 import { readPrintedHash } from "./printed_hash.ts";
 
 /** Parses the output of an execution as a hash, a dump or digests. */
 
 /** `flag` is the optional flag that the program was started with. */
-export function readFailedStart(start: FailedStart, flag?: string): FailedOutput {
-  let { trouble } = start;
-  if (trouble.kind === "refused" && hasPartOfOutput(start)) {
+export function readFailedExecution(execution: FailedExecution, flag?: string): FailedOutput {
+  let { trouble } = execution;
+  if (trouble.kind === "refused" && hasPartOfOutput(execution)) {
     const message =
       "the program ended with exit code 2 after it began its output; expected exit code 0";
     trouble = { ...trouble, kind: "crashed", message };
   }
   const message = flag === undefined ? trouble.message : `with ${flag}, ${trouble.message}`;
-  return failedOutput({ ...trouble, message }, isPlainRefusal(start));
+  return failedOutput({ ...trouble, message }, isPlainRefusal(execution));
 }
 
 /** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
 export async function readHash(
-  start: Start,
+  execution: Execution,
   scenario: Scenario | null,
   isCorrect?: (sha256: string) => Promise<boolean>,
 ): Promise<GivenOutput | FailedOutput> {
-  if (start.kind === "trouble") return readFailedStart(start);
-  const read = await readPrintedHash(scenario, start.stdout);
+  if (execution.kind === "trouble") return readFailedExecution(execution);
+  const read = await readPrintedHash(scenario, execution.stdout);
   if (read.kind === "hash")
     return { kind: "given", sha256: read.sha256, isExpected: null, text: read.sha256 };
   const { intended } = read;
@@ -59,17 +59,17 @@ export async function readHash(
     message += `; ${what} is ${(await isCorrect(intended.sha256)) ? "correct" : "wrong"}`;
   }
   const isOther =
-    intended?.as === "dump" || (!isBinary(start) && isProse(latin1Text(start.stdout)));
-  return failedOutput(badOutput(message, start.stderr), isOther);
+    intended?.as === "dump" || (!isBinary(execution) && isProse(latin1Text(execution.stdout)));
+  return failedOutput(badOutput(message, execution.stderr), isOther);
 }
 
-export async function readDumpOutput(start: Start): Promise<GivenOutput | FailedOutput> {
-  if (start.kind === "trouble") return readFailedStart(start);
-  const head = start.stdout.subarray(0, HEAD_BYTES);
-  const hasWholeHead = !isCut(start) || head.length === HEAD_BYTES;
+export async function readDumpOutput(execution: Execution): Promise<GivenOutput | FailedOutput> {
+  if (execution.kind === "trouble") return readFailedExecution(execution);
+  const head = execution.stdout.subarray(0, HEAD_BYTES);
+  const hasWholeHead = !isCut(execution) || head.length === HEAD_BYTES;
   return {
     kind: "given",
-    sha256: start.sha256 ?? (await sha256Hex(start.stdout)),
+    sha256: execution.sha256 ?? (await sha256Hex(execution.stdout)),
     isExpected: null,
     ...(hasWholeHead && isText(head) && { text: new TextDecoder().decode(head) }),
   };
@@ -77,12 +77,17 @@ export async function readDumpOutput(start: Start): Promise<GivenOutput | Failed
 
 /** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if none did. */
 export function requireDump<Bytes extends Uint8Array>(
-  start: Start<Bytes>,
+  execution: Execution<Bytes>,
   caseKind: CaseKind,
   flag: string | null,
-): Start<Bytes> {
-  if (start.kind === "trouble" || start.stdout.length > 0 || isCut(start) || caseKind.input)
-    return start;
+): Execution<Bytes> {
+  if (
+    execution.kind === "trouble" ||
+    execution.stdout.length > 0 ||
+    isCut(execution) ||
+    caseKind.input
+  )
+    return execution;
   const message =
     flag === null
       ? "the program wrote an empty dump"
@@ -91,16 +96,16 @@ export function requireDump<Bytes extends Uint8Array>(
 }
 
 /** Reads the answer to --dump of a program that may have only a hash. */
-export async function readOptionalDump(start: Start): Promise<GivenOutput | FailedOutput> {
-  if (start.kind === "trouble") return readFailedStart(start, "--dump");
-  if (isCut(start)) return readDumpOutput(start);
+export async function readOptionalDump(execution: Execution): Promise<GivenOutput | FailedOutput> {
+  if (execution.kind === "trouble") return readFailedExecution(execution, "--dump");
+  if (isCut(execution)) return readDumpOutput(execution);
   const failed = (what: string) => {
     const message = `with --dump, the program prints ${what}; expected the bytes of its dump`;
-    return failedOutput(badOutput(message, start.stderr));
+    return failedOutput(badOutput(message, execution.stderr));
   };
-  const head = latin1Text(start.stdout.subarray(0, HEAD_BYTES));
+  const head = latin1Text(execution.stdout.subarray(0, HEAD_BYTES));
   if (head === "") return failed("nothing");
-  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDumpOutput(start);
+  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDumpOutput(execution);
 }
 
 /**
@@ -108,17 +113,17 @@ export async function readOptionalDump(start: Start): Promise<GivenOutput | Fail
  * without --dump may print anything.
  */
 export async function readState(
-  start: Start,
+  execution: Execution,
   output: "hash" | "dump",
   mayChoose: boolean,
 ): Promise<GivenOutput | FailedOutput> {
-  if (output === "dump") return mayChoose ? readOptionalDump(start) : readDumpOutput(start);
-  if (!mayChoose || start.kind === "trouble") return readHash(start, null);
-  const sha256 = isCut(start) ? null : printedHashOf({ mayPrintHash: true }, start.stdout);
+  if (output === "dump") return mayChoose ? readOptionalDump(execution) : readDumpOutput(execution);
+  if (!mayChoose || execution.kind === "trouble") return readHash(execution, null);
+  const sha256 = isCut(execution) ? null : printedHashOf({ mayPrintHash: true }, execution.stdout);
   if (sha256 !== null) return { kind: "given", sha256, isExpected: null, text: sha256 };
-  const printed = isBinary(start) ? "binary data" : JSON.stringify(outputHead(start));
+  const printed = isBinary(execution) ? "binary data" : JSON.stringify(outputHead(execution));
   const message = `the program printed ${printed}; expected a hash of 64 hex digits, or a dump with --dump`;
-  return failedOutput(badOutput(message, start.stderr), true);
+  return failedOutput(badOutput(message, execution.stderr), true);
 }
 
 /** `list` is null unless the output was given. */
@@ -132,12 +137,13 @@ export interface ReadDigests {
  * program may print again if it ignores --digests. `steps` is the number of steps, if known.
  */
 export async function readDigestList(
-  start: Start,
+  execution: Execution,
   dump: Uint8Array | null = null,
   steps: number | null = null,
 ): Promise<ReadDigests> {
-  if (start.kind === "trouble") return { output: readFailedStart(start, "--digests"), list: null };
-  const { stdout } = start;
+  if (execution.kind === "trouble")
+    return { output: readFailedExecution(execution, "--digests"), list: null };
+  const { stdout } = execution;
   const isUtf8 = encodingOf(stdout) === "utf-8";
   // A character for each byte, so that every byte of a digest is preserved.
   const text = isUtf8
@@ -150,7 +156,7 @@ export async function readDigestList(
     (dump !== null && areEqual(stdout, dump)) || !isText(new TextEncoder().encode(text));
   const isUnrelated = stdout.length > 0 && (isOther || !list.looksLikeDigests);
   return {
-    output: { ...unreadableDigests(list.parseError, start.stderr), isUnrelated },
+    output: { ...unreadableDigests(list.parseError, execution.stderr), isUnrelated },
     list: null,
   };
 }

@@ -61,10 +61,10 @@ describe.each([
   ) {
     const settings = { required, without };
     const request = await requestSuite(lab, suite === auto ? auto : null, selected, settings);
-    const starts: string[] = [];
+    const executions: string[] = [];
     const { result: exam, requests } = await playJob(
       (line) => {
-        starts.push(line);
+        executions.push(line);
         return answerOf(program, line);
       },
       (posted) =>
@@ -73,7 +73,7 @@ describe.each([
     return {
       exam,
       requests,
-      starts,
+      executions,
       passes: suiteOutcome(exam.totals, exam.not_run > 0) === "passed",
     };
   }
@@ -177,8 +177,8 @@ describe.each([
         false,
         [expect.stringContaining(`--without ${name} `)],
       ]);
-      const { passes, starts, exam } = await examine(program, auto, { without: [name] });
-      expect([passes, starts.filter(hasFlag), exam.without]).toEqual([true, [], [`--${name}`]]);
+      const { passes, executions, exam } = await examine(program, auto, { without: [name] });
+      expect([passes, executions.filter(hasFlag), exam.without]).toEqual([true, [], [`--${name}`]]);
     },
   );
 
@@ -193,8 +193,8 @@ describe.each([
 
   test("a hanging program is started five times, and rules out no bug", async () => {
     const suite = lab.suites.find((one) => one.id === "thorough");
-    const { exam, starts } = await examine({ fault: () => ({ code: 124 }) }, suite);
-    expect([starts.length, exam.totals.trouble, exam.not_run]).toEqual([
+    const { exam, executions } = await examine({ fault: () => ({ code: 124 }) }, suite);
+    expect([executions.length, exam.totals.trouble, exam.not_run]).toEqual([
       5,
       5,
       suite.scenarios.length - 5,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { deriveCaseOutputs } from "../../../src/engine/verdict/case_starts.ts";
+import { deriveCaseOutputs } from "../../../src/engine/verdict/case_executions.ts";
 import { decideSuite, EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
 import { readDigestList, readState } from "../../../src/engine/verdict/read_outputs.ts";
 
@@ -12,14 +12,14 @@ const startOf = (text: string) =>
 
 /** A case of a program that prints `usual` without a flag, and with an unknown one. */
 async function outputsWith(usual: string, withDigests: string) {
-  const [start, digests] = [startOf(usual), startOf(withDigests)];
+  const [execution, digests] = [startOf(usual), startOf(withDigests)];
   return deriveCaseOutputs(
     { flags: "1", required: "either", outputs: ["hash", "dump", "digests"] },
     {
-      hash: { start, output: await readState(start, "hash", true) },
-      dump: { start, output: await readState(start, "dump", true) },
-      digests: { start: digests, output: (await readDigestList(digests)).output },
-      unknown: { start },
+      hash: { execution, output: await readState(execution, "hash", true) },
+      dump: { execution, output: await readState(execution, "dump", true) },
+      digests: { execution: digests, output: (await readDigestList(digests)).output },
+      unknown: { execution },
     },
   );
 }

@@ -3,7 +3,7 @@ import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import type { Answer } from "./drawn_program.ts";
 
 /** What the job posts about a start. */
-export function postedStart({ code = 0, stdout = "", stderr = "", standsFor }: Answer) {
+export function postedExecution({ code = 0, stdout = "", stderr = "", standsFor }: Answer) {
   const bytes = Buffer.from(stdout);
   const head = Buffer.from(bytes.toString("latin1", 0, 80).split("\0")[0], "latin1");
   return {
@@ -15,19 +15,19 @@ export function postedStart({ code = 0, stdout = "", stderr = "", standsFor }: A
 
 /** Follows the instructions of `examine` as the job does, but starts no process: `program` answers each line of flags. */
 export async function playJob(program: (flags: string) => Answer | Promise<Answer>, examine) {
-  const [starts, outputs, notes] = [new Map(), new Map(), new Map()];
+  const [executions, outputs, notes] = [new Map(), new Map(), new Map()];
   let files = new Map();
   /** The names of the whole outputs in each post. */
   const posts: string[][] = [];
   for (let requests = 1; requests < 10; requests++) {
-    const posted = new PostedSuite({ program: "program", starts, files, notes }, true);
+    const posted = new PostedSuite({ program: "program", executions, files, notes }, true);
     posts.push([...files.keys()]);
     const result = await examine(posted);
     if (!posted.isPending) return { result, requests, posts };
     for (const { name, flags } of posted.instructions.runs.values()) {
       const answer = await program(flags);
       outputs.set(name, Buffer.from(answer.stdout ?? ""));
-      starts.set(name, postedStart(answer));
+      executions.set(name, postedExecution(answer));
       if (answer.code === 124) break;
     }
     for (const [name, word] of posted.instructions.notes) notes.set(name, word);

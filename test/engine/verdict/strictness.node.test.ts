@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { asStart, expectedHashIn } from "../../../src/engine/suite/posted_starts.ts";
+import { expectedHashIn, toExecution } from "../../../src/engine/suite/posted_executions.ts";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/answers.ts";
 import {
@@ -7,13 +7,13 @@ import {
   decideSuite,
   EMPTY_TALLY,
 } from "../../../src/engine/verdict/decide_suite.ts";
-import { postedStart } from "./played_job.ts";
+import { postedExecution } from "./played_job.ts";
 
 /** The shortcuts and excuses through which a wrong program could pass. */
 
 const HASH = "ab".repeat(32);
 const USAGE = "usage: kvctl --seed N --ops N --keys N --scenario NAME\n".repeat(2);
-const startOf = (answer) => asStart(postedStart(answer));
+const startOf = (answer) => toExecution(postedExecution(answer));
 
 test.each([
   [{}, true],
@@ -23,9 +23,9 @@ test.each([
   [{ stdout: `${HASH}\n` }, false],
   [{ stdout: `${HASH.slice(0, -1)}c` }, false],
 ])("a look-up passes the expected hash with %j: %s", (change, passes) => {
-  const starts = new Map([["0.hash", postedStart({ stdout: HASH, ...change })]]);
+  const executions = new Map([["0.hash", postedExecution({ stdout: HASH, ...change })]]);
   const posted = new PostedSuite(
-    { program: "P", starts, files: new Map(), notes: new Map() },
+    { program: "P", executions, files: new Map(), notes: new Map() },
     true,
   );
   expect(expectedHashIn(posted, 0, HASH) !== null).toBe(passes);

@@ -10,25 +10,25 @@ import { copyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, classifyRunFailure } from "../verdict/ending.ts";
+import type { PlannedExecution } from "../verdict/execution_plan.ts";
 import {
   badOutput,
   type CaseOutputs,
+  type Execution,
   type GivenOutput,
   OUTPUT_NAMES,
-  type Start,
 } from "../verdict/outputs.ts";
 import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
-import type { PlannedStart } from "../verdict/start_plan.ts";
-import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
+import type { ExecutionRequest, PostedExecution, PostedSuite } from "./posted_suite.ts";
 
 /** Requests and reads the executions that an exam needs, in any kind of lab. */
 
 /** A case by its position in the suite. */
-export interface NumberedCase extends Pick<StartRequest, "flags" | "input">, OutputTraits {
+export interface NumberedCase extends Pick<ExecutionRequest, "flags" | "input">, OutputTraits {
   readonly index: number;
 }
 
-export function startName(index: number, output: string): string {
+export function executionName(index: number, output: string): string {
   return `${index}.${output}`;
 }
 
@@ -36,17 +36,17 @@ export function requestFor(
   testCase: NumberedCase,
   output: string,
   flag = `--${output}`,
-): StartRequest {
+): ExecutionRequest {
   const { index, flags, input, hasFormerRules } = testCase;
   return {
-    name: startName(index, output),
+    name: executionName(index, output),
     flags: `${flags} ${flag}`.trim(),
     input,
     hasFormerRules,
   };
 }
 
-export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): StartRequest {
+export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): ExecutionRequest {
   const flag = needsDumpFlag(program, testCase) ? "--dump" : "";
   return { ...requestFor(testCase, "dump", flag), readsFile: writesFile(program, testCase) };
 }
@@ -54,7 +54,7 @@ export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): S
 /** A command that the user can paste to repeat an execution. */
 export function formatExecutionCommand(
   { program }: PostedSuite,
-  request: Omit<StartRequest, "name">,
+  request: Omit<ExecutionRequest, "name">,
 ): string {
   const command =
     `${program.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE)} ${withDumpPath(request)}`.trim();
@@ -62,7 +62,10 @@ export function formatExecutionCommand(
 }
 
 /** `stdout` may be only the beginning of the output. */
-export function asStart({ code, stderr, output }: PostedStart, caseKind: CaseKind = {}): Start {
+export function toExecution(
+  { code, stderr, output }: PostedExecution,
+  caseKind: CaseKind = {},
+): Execution {
   const ending = { code, signal: null };
   const trouble = classifyRunFailure(ending, stderr, caseKind);
   const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
@@ -83,7 +86,7 @@ export function expectedHashIn(
   index: number,
   sha256: string,
 ): GivenOutput | null {
-  const { code, stderr, output } = posted.find(startName(index, "hash")) ?? {};
+  const { code, stderr, output } = posted.find(executionName(index, "hash")) ?? {};
   if (code !== 0 || stderr !== "" || output?.size !== sha256.length) return null;
   for (let at = 0; at < sha256.length; at++)
     if (output.head[at] !== sha256.charCodeAt(at)) return null;
@@ -94,14 +97,14 @@ export function expectedHashIn(
 export function plannedRequest(
   posted: PostedSuite,
   numbered: NumberedCase,
-  { name, flags, output, isPerturbed }: PlannedStart,
-): StartRequest {
+  { name, flags, output, isPerturbed }: PlannedExecution,
+): ExecutionRequest {
   const testCase = { ...numbered, flags };
   const request =
     output === "dump"
       ? dumpRequest(posted, testCase)
       : requestFor(testCase, name, output === "digests" ? "--digests" : "");
-  return { ...request, name: startName(testCase.index, name), isPerturbed };
+  return { ...request, name: executionName(testCase.index, name), isPerturbed };
 }
 
 /** A client that isn't a job chooses its parts itself, so it offers each that it posts. */
@@ -120,14 +123,15 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
  */
 export function findDifferingJobRuns(
   posted: PostedSuite,
-  request: StartRequest,
+  request: ExecutionRequest,
 ): Pick<Exam, "differing_runs"> {
   const settings = [true, false, ...SWITCHES];
   const reruns = settings.map((isPerturbed, i) =>
-    posted.start({ ...request, name: `${request.name}.${i}`, isPerturbed }),
+    posted.execute({ ...request, name: `${request.name}.${i}`, isPerturbed }),
   );
   if (reruns.includes(undefined)) return {};
-  const hashOf = (start?: PostedStart) => (start?.code === 0 ? start.output?.sha256 : undefined);
+  const hashOf = (execution?: PostedExecution) =>
+    execution?.code === 0 ? execution.output?.sha256 : undefined;
   const answers = reruns.map(hashOf);
   const failed = posted.find(request.name) ?? reruns[0];
   if (answers.every((answer) => answer === hashOf(failed))) return {};

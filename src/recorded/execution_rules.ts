@@ -7,7 +7,7 @@ import {
   type OutputTraits,
   printedHashOf,
 } from "./case_output.ts";
-import type { Manifest, ManifestCase, StartRules } from "./manifest.ts";
+import type { ExecutionRules, Manifest, ManifestCase } from "./manifest.ts";
 import { recordingProgram } from "./manifest.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
@@ -27,7 +27,7 @@ function hasPlaceholder({ flags }: { readonly flags: string }): boolean {
 }
 
 /** Returns the traits of a case with these flags. One that isn't recorded follows those that are like it. */
-export async function readStartRules(
+export async function readExecutionRules(
   manifest: Manifest | null,
   output: OutputTraits,
   table: readonly RecordedCase[],
@@ -36,8 +36,8 @@ export async function readStartRules(
   const rulesDiffer = (testCase: { readonly flags: string }) =>
     hasPlaceholder(testCase) ? !output.printsDump : output.mayPrintHash && !output.mayNeedDump;
   const entries = [...(manifest?.cases ?? [])].filter(([, recording]) => rulesDiffer(recording));
-  const byFlags = new Map<string, StartRules | undefined>();
-  const byKind = new Map<boolean, StartRules | undefined>();
+  const byFlags = new Map<string, ExecutionRules | undefined>();
+  const byKind = new Map<boolean, ExecutionRules | undefined>();
   for (const kind of [true, false]) {
     const alike = entries.filter(([, recording]) => hasPlaceholder(recording) === kind);
     // Reading a file is a subrequest, so one dump speaks for all.
@@ -55,7 +55,7 @@ export async function readStartRules(
   };
 }
 
-function rulesOf(recording: ManifestCase): StartRules | undefined {
+function rulesOf(recording: ManifestCase): ExecutionRules | undefined {
   if (recording.rules !== undefined) return recording.rules;
   if (hasPlaceholder(recording)) return recording.digests_sha256 === undefined ? "0.8" : undefined;
   return recording.size_bytes === null ? "0.9" : undefined;

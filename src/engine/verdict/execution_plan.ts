@@ -2,15 +2,15 @@ import { bareFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
 import { UNKNOWN_FLAG } from "./answers.ts";
 import {
-  type CaseStarts,
+  type CaseExecutions,
   deriveCaseOutputs,
+  type ExecutionName,
+  type ExecutionResult,
   isDoubtful,
   isDumpDue,
   type PlannedCase,
   REPEATS,
-  type StartName,
-  type StartResult,
-} from "./case_starts.ts";
+} from "./case_executions.ts";
 import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
 
 /**
@@ -18,8 +18,8 @@ import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
  * instructions for a job.
  */
 
-export interface PlannedStart {
-  readonly name: StartName;
+export interface PlannedExecution {
+  readonly name: ExecutionName;
   /** Excludes the flag that selects `output`, because that depends on the program's command. */
   readonly flags: string;
   /** The output to ask for and read; null if only the program's reaction matters. */
@@ -34,7 +34,7 @@ interface PlanOptions {
    * An earlier case that was also run with an unknown flag. That one execution is usually enough to
    * recognise unsupported flags in every case.
    */
-  readonly probed?: CaseStarts | undefined;
+  readonly probed?: CaseExecutions | undefined;
   /**
    * Whether each case needs its own execution with an unknown flag, for example because the
    * program's error message echoes all its arguments.
@@ -42,7 +42,7 @@ interface PlanOptions {
   readonly probesEveryCase?: boolean;
 }
 
-function bareStartsOf({ outputs }: PlannedCase): StartName[] {
+function planBareExecutions({ outputs }: PlannedCase): ExecutionName[] {
   return outputs.includes("dump")
     ? ["bare", "bare-unknown", "bare-dump"]
     : ["bare", "bare-unknown"];
@@ -51,44 +51,44 @@ function bareStartsOf({ outputs }: PlannedCase): StartName[] {
 /** Returns the executions that a case needs next, or its outputs if it needs no more. */
 export function planCase(
   testCase: PlannedCase,
-  starts: CaseStarts,
+  executions: CaseExecutions,
   { isAtOnce = false, probed, probesEveryCase }: PlanOptions,
-): PlannedStart[] | CaseOutputs {
-  const planMissing = (names: readonly StartName[]) =>
-    names.filter((name) => !(name in starts)).map((name) => plannedStart(testCase, name));
+): PlannedExecution[] | CaseOutputs {
+  const planMissing = (names: readonly ExecutionName[]) =>
+    names.filter((name) => !(name in executions)).map((name) => planExecution(testCase, name));
   const [leading] = planMissing(testCase.outputs.slice(0, 1));
   if (leading !== undefined) return [leading];
-  if (hasHung(starts[testCase.outputs[0] as OutputName]))
-    return deriveCaseOutputs(testCase, starts, probed);
-  const atOnce: StartName[] = [
+  if (hasHung(executions[testCase.outputs[0] as OutputName]))
+    return deriveCaseOutputs(testCase, executions, probed);
+  const atOnce: ExecutionName[] = [
     ...testCase.outputs,
-    ...(testCase.isProbe ? bareStartsOf(testCase) : []),
+    ...(testCase.isProbe ? planBareExecutions(testCase) : []),
   ];
   if ((probed === undefined || probesEveryCase) && testCase.outputs.length > 1)
     atOnce.push("unknown");
   const together = isAtOnce ? planMissing(atOnce) : [];
   if (together.length > 0) return together;
-  const outputs = deriveCaseOutputs(testCase, starts, probed);
-  const next = planMissing([...followingStarts(testCase, starts, outputs)]);
+  const outputs = deriveCaseOutputs(testCase, executions, probed);
+  const next = planMissing([...followingExecutions(testCase, executions, outputs)]);
   if (next.length === 0) return outputs;
   return isAtOnce ? next : next.slice(0, 1);
 }
 
-function* followingStarts(
+function* followingExecutions(
   testCase: PlannedCase,
-  starts: CaseStarts,
+  executions: CaseExecutions,
   outputs: CaseOutputs,
-): Generator<StartName> {
+): Generator<ExecutionName> {
   const { hash, dump, flags = [] } = outputs;
-  if (testCase.outputs.some((name) => wasKilled(starts[name]) && !isDeclined(outputs[name])))
+  if (testCase.outputs.some((name) => wasKilled(executions[name]) && !isDeclined(outputs[name])))
     return;
-  if (testCase.isProbe) yield* bareStartsOf(testCase);
+  if (testCase.isProbe) yield* planBareExecutions(testCase);
   if (testCase.dumpsIfWrong && hash?.kind === "given" && hash.isExpected === false) yield "dump";
   const isDue = { dump: isDumpDue(testCase, hash), digests: hasState(outputs) };
   for (const name of ["dump", "digests"] as const) {
     if (!isDue[name] || !testCase.outputs.includes(name)) continue;
     yield name;
-    if (isDoubtful(testCase, starts, name) && !isDeclined(outputs[name])) yield "unknown";
+    if (isDoubtful(testCase, executions, name) && !isDeclined(outputs[name])) yield "unknown";
   }
   // Custom labs skip this: there, every execution for the final state has perturbed memory, and the
   // exam reruns failures itself.
@@ -105,21 +105,21 @@ function* followingStarts(
   if (dump !== undefined) yield "bare-dump";
 }
 
-function hasHung(result: StartResult | null | undefined): boolean {
-  return result?.start.kind === "trouble" && result.start.trouble.kind === "timed-out";
+function hasHung(result: ExecutionResult | null | undefined): boolean {
+  return result?.execution.kind === "trouble" && result.execution.trouble.kind === "timed-out";
 }
 
 /**
  * Whether the execution was killed, by Ctrl-C or for lack of memory. That says nothing about the
  * program's flags, and the user shouldn't have to wait for more executions.
  */
-function wasKilled(result: StartResult | null | undefined): boolean {
-  return result?.start.kind === "trouble" && result.start.ending?.signal === "SIGKILL";
+function wasKilled(result: ExecutionResult | null | undefined): boolean {
+  return result?.execution.kind === "trouble" && result.execution.ending?.signal === "SIGKILL";
 }
 
-export function plannedStart(testCase: PlannedCase, name: StartName): PlannedStart {
+export function planExecution(testCase: PlannedCase, name: ExecutionName): PlannedExecution {
   const isPerturbed = name === testCase.outputs[0] || name === "perturbed";
-  const start = (output: OutputName | null, flags = testCase.flags) => ({
+  const planWith = (output: OutputName | null, flags = testCase.flags) => ({
     name,
     flags,
     output,
@@ -129,19 +129,19 @@ export function plannedStart(testCase: PlannedCase, name: StartName): PlannedSta
   switch (name) {
     case "dump":
     case "perturbed":
-      return start("dump");
+      return planWith("dump");
     case "digests":
-      return start("digests");
+      return planWith("digests");
     case "unknown":
-      return start(null, `${testCase.flags} ${UNKNOWN_FLAG}`.trim());
+      return planWith(null, `${testCase.flags} ${UNKNOWN_FLAG}`.trim());
     case "bare":
-      return start(null, bare());
+      return planWith(null, bare());
     case "bare-dump":
-      return start(null, `${bare()} --dump`);
+      return planWith(null, `${bare()} --dump`);
     case "bare-unknown":
-      return start(null, `${bare()} ${UNKNOWN_FLAG} 1`);
+      return planWith(null, `${bare()} ${UNKNOWN_FLAG} 1`);
     default:
-      return start("hash");
+      return planWith("hash");
   }
 }
 
@@ -149,7 +149,10 @@ export function plannedStart(testCase: PlannedCase, name: StartName): PlannedSta
  * Runs the program or looks up a posted result, then parses and compares the output. Returns null
  * if no result is available.
  */
-export type Starter = (planned: PlannedStart, before: CaseStarts) => Promise<StartResult | null>;
+export type Executor = (
+  planned: PlannedExecution,
+  before: CaseExecutions,
+) => Promise<ExecutionResult | null>;
 
 interface CollectorOptions extends Pick<PlanOptions, "isAtOnce"> {
   /** The optional outputs that the program is never asked for. */
@@ -159,7 +162,7 @@ interface CollectorOptions extends Pick<PlanOptions, "isAtOnce"> {
 /** Collects one program's outputs, case by case, by running what {@link planCase} asks for. */
 export class OutputCollector {
   private readonly isAtOnce: boolean;
-  private probed: CaseStarts | undefined;
+  private probed: CaseExecutions | undefined;
   private probesEveryCase = false;
   private readonly without: readonly string[];
 
@@ -171,22 +174,22 @@ export class OutputCollector {
   /** Runs a case to completion. Executions that are already in `known` aren't repeated. */
   async collect(
     wanted: PlannedCase,
-    run: Starter,
-    known: CaseStarts = {},
-  ): Promise<{ readonly outputs: CaseOutputs; readonly starts: CaseStarts }> {
+    run: Executor,
+    known: CaseExecutions = {},
+  ): Promise<{ readonly outputs: CaseOutputs; readonly executions: CaseExecutions }> {
     const outputs = wanted.outputs.filter(
       (name) => name === wanted.required || !this.without.includes(name),
     );
     const testCase = { ...wanted, outputs };
-    const starts = { ...known };
+    const executions = { ...known };
     for (;;) {
       const { isAtOnce, probed, probesEveryCase } = this;
-      const next = planCase(testCase, starts, { isAtOnce, probed, probesEveryCase });
-      if (!Array.isArray(next)) return { outputs: next, starts };
-      for (const planned of next) starts[planned.name] = await run(planned, starts);
-      if (!("unknown" in starts)) continue;
-      this.probed ??= starts;
-      this.probesEveryCase ||= this.probed !== starts;
+      const next = planCase(testCase, executions, { isAtOnce, probed, probesEveryCase });
+      if (!Array.isArray(next)) return { outputs: next, executions };
+      for (const planned of next) executions[planned.name] = await run(planned, executions);
+      if (!("unknown" in executions)) continue;
+      this.probed ??= executions;
+      this.probesEveryCase ||= this.probed !== executions;
     }
   }
 }

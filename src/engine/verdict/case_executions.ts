@@ -8,16 +8,16 @@ import { mayBeMissingFlag } from "./former_rules.ts";
 import {
   badOutput,
   type CaseOutputs,
+  type Execution,
   failedOutput,
   hasState,
   isDeclined,
   isEmpty,
   type Output,
-  type Start,
   sizeOfOutput,
 } from "./outputs.ts";
 
-/** Derives a case's outputs from its executions, which start_plan.ts chooses. */
+/** Derives a case's outputs from its executions, which execution_plan.ts chooses. */
 
 export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "assumesDumpFlag"> {
   readonly flags: string;
@@ -61,7 +61,7 @@ export function planRecordedCase(
 /** Repeats of the hash execution. Two runs of a nondeterministic program may agree by chance. */
 export const REPEATS = ["again", "again2", "again3", "again4"] as const;
 
-export type StartName =
+export type ExecutionName =
   | OutputName
   | (typeof REPEATS)[number]
   /** The dump once more, with perturbed memory. */
@@ -74,16 +74,16 @@ export type StartName =
   | "bare-unknown";
 
 /** An execution and its output, interpreted without regard to the case's other executions. */
-export interface StartResult {
-  readonly start: Start;
+export interface ExecutionResult {
+  readonly execution: Execution;
   readonly output?: Output | undefined;
 }
 
 /** An entry is null if the runner can't provide that execution, or can't yet. */
-export type CaseStarts = Readonly<Partial<Record<StartName, StartResult | null>>>;
+export type CaseExecutions = Readonly<Partial<Record<ExecutionName, ExecutionResult | null>>>;
 
 /** The execution that reveals the most about the final state. */
-export function stateIn({ dump, hash }: CaseStarts): StartResult | null | undefined {
+export function stateIn({ dump, hash }: CaseExecutions): ExecutionResult | null | undefined {
   return [dump, hash].find((result) => result?.output?.kind === "given") ?? dump ?? hash;
 }
 
@@ -93,27 +93,29 @@ export function stateIn({ dump, hash }: CaseStarts): StartResult | null | undefi
  */
 export function deriveCaseOutputs(
   testCase: PlannedCase,
-  starts: CaseStarts,
-  probed?: CaseStarts,
+  executions: CaseExecutions,
+  probed?: CaseExecutions,
 ): CaseOutputs {
   const optional = (name: OutputName): Output | undefined => {
-    const result = starts[name];
+    const result = executions[name];
     const isUnknown =
-      isDoubtful(testCase, starts, name) &&
-      [starts, probed].some((other) => answersAsToUnknownFlag(testCase, starts, name, other));
-    const isRedirected = testCase.writesFile && name === "digests" && isEmpty(result?.start);
+      isDoubtful(testCase, executions, name) &&
+      [executions, probed].some((other) =>
+        answersAsToUnknownFlag(testCase, executions, name, other),
+      );
+    const isRedirected = testCase.writesFile && name === "digests" && isEmpty(result?.execution);
     // The program may have a flag of that name for another purpose, such as saving a file.
     const changesNothing =
       result &&
-      starts.hash?.output?.kind === "given" &&
-      isSameOutput(result.start, starts.hash.start);
+      executions.hash?.output?.kind === "given" &&
+      isSameOutput(result.execution, executions.hash.execution);
     const output =
       isUnknown || isRedirected || changesNothing ? declined(name, result?.output) : result?.output;
     return testCase.isLarge ? withRefusedSize(result, output) : output;
   };
-  const hash = hashOf(testCase, starts);
+  const hash = hashOf(testCase, executions);
   const dump = isDumpDue(testCase, hash)
-    ? (starts.perturbed?.output ?? optional("dump"))
+    ? (executions.perturbed?.output ?? optional("dump"))
     : undefined;
   const flags = testCase.scenario ? optionalFlagsOf(testCase.scenario) : [];
   const outputs = {
@@ -127,12 +129,12 @@ export function deriveCaseOutputs(
   return hasState(outputs)
     ? {
         ...outputs,
-        digests: withIgnoredDigests(starts, optional("digests")),
-        refusesFlags: ignoresFlags(starts),
+        digests: withIgnoredDigests(executions, optional("digests")),
+        refusesFlags: ignoresFlags(executions),
       }
     : {
         ...outputs,
-        refusesFlags: refusesFlags(starts, flags),
+        refusesFlags: refusesFlags(executions, flags),
         assumesDumpFlag: testCase.assumesDumpFlag,
       };
 }
@@ -144,29 +146,34 @@ export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): 
 }
 
 /** Whether an answer to an optional flag may be what the program does for any unknown flag, such as a panic or its usage. */
-export function isDoubtful(testCase: PlannedCase, starts: CaseStarts, name: OutputName): boolean {
-  const { start, output } = starts[name] ?? {};
-  if (name === testCase.required || start === undefined) return false;
+export function isDoubtful(
+  testCase: PlannedCase,
+  executions: CaseExecutions,
+  name: OutputName,
+): boolean {
+  const { execution, output } = executions[name] ?? {};
+  if (name === testCase.required || execution === undefined) return false;
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
-  const hash = starts.hash?.output;
+  const hash = executions.hash?.output;
   // In a user's own lab, a dump may be text, from a program that ignores --dump.
   if (testCase.scenario === undefined && hash?.kind !== "given") return false;
-  return !isBinary(start) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
+  return !isBinary(execution) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
 }
 
 function answersAsToUnknownFlag(
   testCase: PlannedCase,
-  starts: CaseStarts,
+  executions: CaseExecutions,
   name: OutputName,
-  probed: CaseStarts | undefined,
+  probed: CaseExecutions | undefined,
 ): boolean {
-  const [result, unknown] = [starts[name], probed?.unknown?.start];
+  const [result, unknown] = [executions[name], probed?.unknown?.execution];
   if (!result || !probed || !unknown) return false;
-  if (isSameAnswer(result.start, `--${name}`, unknown)) return true;
+  if (isSameAnswer(result.execution, `--${name}`, unknown)) return true;
   if (testCase.scenario !== undefined)
     return (
-      isSameOutput(result.start, starts.hash?.start) && isSameOutput(unknown, probed.hash?.start)
+      isSameOutput(result.execution, executions.hash?.execution) &&
+      isSameOutput(unknown, probed.hash?.execution)
     );
   // In a user's own lab, a program that ignores a flag may print something new in each run, such as the time.
   const acceptsUnknown = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
@@ -180,56 +187,68 @@ function declined(name: OutputName, output: Output | undefined): Output {
 }
 
 /** A program that declines --digests and prints its final state has no digests. They aren't unreadable. */
-function withIgnoredDigests(starts: CaseStarts, output: Output | undefined): Output | undefined {
-  const { digests } = starts;
+function withIgnoredDigests(
+  executions: CaseExecutions,
+  output: Output | undefined,
+): Output | undefined {
+  const { digests } = executions;
   if (!digests || output?.kind !== "failed" || !output.isDeclined) return output;
   const printed = (["hash", "dump"] as const).find(
     (name) =>
-      starts[name]?.output?.kind === "given" && isSameOutput(digests.start, starts[name].start),
+      executions[name]?.output?.kind === "given" &&
+      isSameOutput(digests.execution, executions[name].execution),
   );
   if (printed === undefined) return output;
   const message = `with --digests, the program prints its ${printed}; expected a line for each step`;
   return { ...output, failure: { ...output.failure, message }, isIgnored: true };
 }
 
-function hashOf(testCase: PlannedCase, starts: CaseStarts): Output | undefined {
-  if (!starts.hash) return undefined;
-  const { start, output } = starts.hash;
+function hashOf(testCase: PlannedCase, executions: CaseExecutions): Output | undefined {
+  if (!executions.hash) return undefined;
+  const { execution, output } = executions.hash;
   if (output?.kind === "given") {
-    const other = REPEATS.map((name) => starts[name]?.output).find(
+    const other = REPEATS.map((name) => executions[name]?.output).find(
       (again) => again && (again.kind !== "given" || again.sha256 !== output.sha256),
     );
     return other?.kind === "given" ? { ...output, varies: true } : (other ?? output);
   }
-  if (testCase.mayNeedDump && mayBeMissingFlag(start)) return declined("hash", output);
+  if (testCase.mayNeedDump && mayBeMissingFlag(execution)) return declined("hash", output);
   // A program that always writes its dump has no hash, however wrong that dump is.
-  if (isSameOutput(start, starts.dump?.start) && isBinary(start)) return declined("hash", output);
-  return testCase.isLarge ? withRefusedSize(starts.hash, output) : output;
+  if (isSameOutput(execution, executions.dump?.execution) && isBinary(execution))
+    return declined("hash", output);
+  return testCase.isLarge ? withRefusedSize(executions.hash, output) : output;
 }
 
-function withRefusedSize(result: StartResult | null | undefined, output: Output | undefined) {
-  if (output?.kind !== "failed" || !result || !isPlainRefusal(result.start)) return output;
+function withRefusedSize(result: ExecutionResult | null | undefined, output: Output | undefined) {
+  if (output?.kind !== "failed" || !result || !isPlainRefusal(result.execution)) return output;
   return failedOutput({ ...output.failure, kind: "refused" }, true);
 }
 
 /** Whether a program without a final state declines the scenario's optional flags, and does run without them. */
-function refusesFlags(starts: CaseStarts, flags: readonly string[]): boolean | undefined {
-  const bare = [starts.bare, starts["bare-dump"]].flatMap((result) => result?.start ?? []);
+function refusesFlags(executions: CaseExecutions, flags: readonly string[]): boolean | undefined {
+  const bare = [executions.bare, executions["bare-dump"]].flatMap(
+    (result) => result?.execution ?? [],
+  );
   const failsAnyway = bare.length > 0 && bare.every(({ kind }) => kind === "trouble");
-  if (failsAnyway || !(starts.hash ?? starts.dump)) return undefined;
-  const unknown = starts["bare-unknown"]?.start;
-  const declines = (result?: StartResult | null, bare?: StartResult | null): boolean => {
-    if (!result || bare?.start.kind === "trouble" || isSameOutput(result.start, bare?.start))
+  if (failsAnyway || !(executions.hash ?? executions.dump)) return undefined;
+  const unknown = executions["bare-unknown"]?.execution;
+  const declines = (result?: ExecutionResult | null, bare?: ExecutionResult | null): boolean => {
+    if (
+      !result ||
+      bare?.execution.kind === "trouble" ||
+      isSameOutput(result.execution, bare?.execution)
+    )
       return false;
-    const { start } = result;
+    const { execution } = result;
     return flags.some(
-      (flag) => isPlainRefusal(start) || (unknown && isSameAnswer(start, `--${flag}`, unknown)),
+      (flag) =>
+        isPlainRefusal(execution) || (unknown && isSameAnswer(execution, `--${flag}`, unknown)),
     );
   };
-  const mayLackHash = !starts.hash || isDeclined(starts.hash.output);
+  const mayLackHash = !executions.hash || isDeclined(executions.hash.output);
   return (
-    declines(starts.hash, starts.bare) ||
-    (mayLackHash && declines(starts.dump, starts["bare-dump"]))
+    declines(executions.hash, executions.bare) ||
+    (mayLackHash && declines(executions.dump, executions["bare-dump"]))
   );
 }
 
@@ -239,7 +258,9 @@ function ignoresFlags({
   dump,
   "bare-dump": bareDump,
   "bare-unknown": unknown,
-}: CaseStarts): boolean {
-  if (!hash || !isSameOutput(hash.start, unknown?.start)) return false;
-  return hash.output?.kind === "given" || (!!dump && isSameOutput(dump.start, bareDump?.start));
+}: CaseExecutions): boolean {
+  if (!hash || !isSameOutput(hash.execution, unknown?.execution)) return false;
+  return (
+    hash.output?.kind === "given" || (!!dump && isSameOutput(dump.execution, bareDump?.execution))
+  );
 }
