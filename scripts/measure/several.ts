@@ -6,9 +6,9 @@
 
 import { WorkLimitError } from "../../src/base/errors.ts";
 import { buildMutants } from "../../src/build/build_mutants.ts";
-import { ChangedRuns } from "../../src/diagnose/hypotheses/changed_runs.ts";
 import type { Hypothesis } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { combinableHypotheses } from "../../src/diagnose/hypotheses/hypotheses.ts";
+import { MutationRuns } from "../../src/diagnose/hypotheses/mutation_runs.ts";
 import type { Evidence } from "../../src/diagnose/program/evidence.ts";
 import { type SetSearchResult, searchChangeSets } from "../../src/diagnose/program/set_search.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
@@ -57,7 +57,7 @@ console.log(`\nwrongly proven: ${wronglyProven}`);
 process.exitCode = wronglyProven > 0 ? 1 : 0;
 
 async function measure(lab: Lab, kind: Kind): Promise<string> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   const pool = (await combinableHypotheses(lab)).filter(kind.accepts);
   const expectedHashes = new Map<string, RunHashes>();
   for (const one of listedScenarios(lab)) {
@@ -114,7 +114,7 @@ async function hashRun(run: Run): Promise<RunHashes> {
 /** All output of a program with these changes; null if it doesn't end, or if the changes can't be seen. */
 async function evidenceOf(
   lab: Lab,
-  runs: ChangedRuns,
+  runs: MutationRuns,
   members: readonly Hypothesis[],
   expectedHashes: ReadonlyMap<string, RunHashes>,
 ): Promise<Evidence | null> {

@@ -9,7 +9,7 @@ export interface RunContext {
   /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching mutations; 1 by default. */
-  readonly patience?: number;
+  readonly budgetFactor?: number;
   /** Counts the work since the last pause across all runs. A request may need thousands of runs, each too short to trigger a pause. */
   readonly counter: YieldCounter;
   /** Awaited before the work begins. */

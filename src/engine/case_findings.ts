@@ -11,7 +11,7 @@ export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 export function summarizeCaseOutcomes(
   lab: Lab,
   results: readonly (readonly [testCase: LabCase, result: Case])[],
-  opening: Capabilities,
+  probeResults: Capabilities,
 ): CaseFindings {
   const examined = results
     // A job has no large run, and must give the same counts.
@@ -21,5 +21,5 @@ export function summarizeCaseOutcomes(
       result,
       size_bytes: listed?.size_bytes,
     }));
-  return { ...findUntestedHeal(lab, examined, opening), ...findSharedProperty(lab, examined) };
+  return { ...findUntestedHeal(lab, examined, probeResults), ...findSharedProperty(lab, examined) };
 }

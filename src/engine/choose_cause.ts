@@ -23,7 +23,7 @@ import { findIgnoredFlags, findIgnoredRequirements } from "./verdict/ignored_fla
 /** Chooses the single cause to report for a program's failures, in the CLI and in a CI job. */
 
 /** The operations that a runner provides for gathering more evidence about a program. */
-export interface Inquiry {
+export interface ProgramDriver {
   readonly program: string;
   /** A server's budget and cause index. */
   readonly runContext?: RunContext;
@@ -85,22 +85,22 @@ export function buildCauseFields(
 export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],
-  inquiry: Inquiry,
+  driver: ProgramDriver,
 ): Promise<ExamCause> {
-  const differing_runs = await inquiry.findDifferingRuns();
+  const differing_runs = await driver.findDifferingRuns();
   if (differing_runs) return { differing_runs };
-  if (inquiry.isOver()) return {};
+  if (driver.isOver()) return {};
 
   const evidence = collectEvidence(lab, results);
   // The course publishes neither digests nor events, so comparing them implies Assay's rules.
   const mayHaveOtherRules =
     lab.course?.fixes === "published-scenarios" && !results.some(({ result }) => result.listing);
-  const { hasEvents, ...cause } = await searchCause(evidence, results, mayHaveOtherRules, inquiry);
+  const { hasEvents, ...cause } = await searchCause(evidence, results, mayHaveOtherRules, driver);
   if (!mayHaveOtherRules || hasEvents) return cause;
   const isPublishedExam = results.every(({ scenario }) => scenario.published !== null);
-  if (!cause.diagnosis || inquiry.isOver()) return { ...cause, isPublishedExam };
+  if (!cause.diagnosis || driver.isOver()) return { ...cause, isPublishedExam };
   const { weighPublishedHashes } = await import("../diagnose/program/published_cause.ts");
-  const diagnosis = await weighPublishedHashes(cause.diagnosis, evidence, inquiry.runContext);
+  const diagnosis = await weighPublishedHashes(cause.diagnosis, evidence, driver.runContext);
   return { ...cause, diagnosis, isPublishedExam };
 }
 
@@ -113,14 +113,14 @@ async function searchCause(
   evidence: Evidence,
   results: readonly ScenarioOutcome[],
   mayHaveOtherRules: boolean,
-  inquiry: Inquiry,
+  driver: ProgramDriver,
 ): Promise<ExamCause & { readonly hasEvents?: boolean }> {
-  const { runContext, isUnexplained = false } = inquiry;
-  const unbegun = await findUnbegunRun(inquiry.program, evidence.cases);
+  const { runContext, isUnexplained = false } = driver;
+  const unbegun = await findUnbegunRun(driver.program, evidence.cases);
   if (unbegun !== null) return { diagnosis: null, divergence: unbegun };
   const lookUp = (observed: Evidence) => diagnoseSuite(observed, { runContext });
-  const ignored = isUnexplained ? {} : await findIgnored(evidence, mayHaveOtherRules, inquiry);
-  if (inquiry.isOver()) return {};
+  const ignored = isUnexplained ? {} : await findIgnored(evidence, mayHaveOtherRules, driver);
+  if (driver.isOver()) return {};
   if (ignored.ignored_flags) {
     // Reporting a wrong event, or a mutation with the same effect, would distract from the flag.
     const suiteDiagnosis = await lookUp(evidence);
@@ -132,15 +132,15 @@ async function searchCause(
   }
 
   const diagnose = async (observed: Evidence) => {
-    if (inquiry.prove === undefined) return lookUp(observed);
-    const proven = await inquiry.prove(observed);
-    return proven === null || inquiry.isOver() ? proven : withFirstFailureEffects(observed, proven);
+    if (driver.prove === undefined) return lookUp(observed);
+    const proven = await driver.prove(observed);
+    return proven === null || driver.isOver() ? proven : withFirstFailureEffects(observed, proven);
   };
   let diagnosis = isUnexplained ? null : await diagnose(evidence);
-  if (diagnosis === null && inquiry.isOver()) return {};
+  if (diagnosis === null && driver.isOver()) return {};
   if (isKnownBug(diagnosis)) return { diagnosis, hasEvents: diagnosis?.messages !== "unseen" };
 
-  const search = await inquiry.findDivergences();
+  const search = await driver.findDivergences();
   const { timer_fits } = search;
   const [divergence] = search.divergences;
   // Shorter runs compare hashes, which say nothing about the state if they don't match the dump.
@@ -155,10 +155,10 @@ async function searchCause(
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
   const mayFitTimers = timer_fits.length > 0 && !(coversAllSuites(evidence) && isReproduced);
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
-  if ((isUnexplained || mayFitTimers || mayBeRefuted) && !inquiry.isOver())
+  if ((isUnexplained || mayFitTimers || mayBeRefuted) && !driver.isOver())
     diagnosis = (await diagnose(allEvidence)) ?? diagnosis;
   const isOnlyState = divergence?.state_only && divergence.section === null;
-  if (diagnosis?.findings.length === 0 && isOnlyState && !inquiry.isOver()) {
+  if (diagnosis?.findings.length === 0 && isOnlyState && !driver.isOver()) {
     const { withFirstBug } = await import("../diagnose/program/first_bug.ts");
     diagnosis = await withFirstBug(diagnosis, allEvidence, runContext);
   }
@@ -172,7 +172,7 @@ async function searchCause(
 async function findIgnored(
   evidence: Evidence,
   mayHaveOtherRules: boolean,
-  { required, hashProbe }: Inquiry,
+  { required, hashProbe }: ProgramDriver,
 ): Promise<Pick<Exam, "ignored_flags">> {
   const { lab, cases } = evidence;
   const ignored = await findIgnoredFlags(lab, cases);

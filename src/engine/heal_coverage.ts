@@ -8,13 +8,13 @@ import type { Capabilities } from "./verdict/capabilities.ts";
 /** Says how much of a lab's catch-up an exam has tested. */
 
 /**
- * The member of an exam that compared no follower at the moment of a heal; none for any other. `opening` is what the probes showed. Other
+ * The member of an exam that compared no follower at the moment of a heal; none for any other. `probeResults` is what the probes showed. Other
  * runs can't show the flag for a follower, because all replicas are equal after a heal.
  */
 export function findUntestedHeal(
   lab: Lab,
   examined: readonly ExaminedScenario[],
-  opening: Capabilities,
+  probeResults: Capabilities,
 ): Pick<Exam, "untested_heal"> {
   const flags = catchUpFlagsOf(lab);
   if (lab.catch_up === undefined || flags === null) return {};
@@ -25,12 +25,12 @@ export function findUntestedHeal(
   const followers = healed.filter(({ follower }) => follower !== null);
   const { procedure, parameters } = lab.catch_up;
   const isStopped = followers.some(({ stops }) => stops);
-  if (isStopped && opening[flags.replica] !== "ignored") return {};
+  if (isStopped && probeResults[flags.replica] !== "ignored") return {};
 
   const isMissing = (name: string, flag: string) =>
-    opening[flag] === undefined
+    probeResults[flag] === undefined
       ? !examined.some(({ scenario }) => scenario.query.some(([parameter]) => parameter === name))
-      : opening[flag] !== "offered";
+      : probeResults[flag] !== "offered";
   const flag_names = (["replica", "stop"] as const)
     .filter((name) => isMissing(parameters[name], flags[name]))
     .map((name) => `--${flags[name]}`);

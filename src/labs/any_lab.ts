@@ -1,7 +1,7 @@
 import type { Provenance } from "./expected.ts";
 
 /**
- * The interface that all kinds of lab share. The API needs more in src/api/labs/offered_lab.ts, exams in src/cli/exam/examine.ts
+ * The interface that all kinds of lab share. The API needs more in src/api/labs/lab_adapter.ts, exams in src/cli/exam/examine.ts
  * and bisections in src/cli/bisection/bisection.ts. Diagnosis, traces and events need a simulation. There are three kinds:
  *
  * - a simulated lab computes the expected dump (src/engine/local_checker.ts). It also knows bugs and events: labs/lab.ts;

@@ -2,7 +2,7 @@ import { get } from "node:http";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
 import { LIMITS } from "../../src/base/limits.ts";
-import { type Examination, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
+import { type ExamConfig, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { LocalChecker } from "../../src/engine/local_checker.ts";
@@ -56,7 +56,7 @@ async function onThePage(scenario: Scenario, dump: Uint8Array): Promise<Report> 
 
 async function inAnExam(scenario: Scenario, dump: Uint8Array): Promise<Report> {
   const command = program(temporaryFolder(), "program", [scenario], () => dump);
-  const exam: Examination = {
+  const exam: ExamConfig = {
     program: command,
     checker: new LocalChecker(),
     timeoutMilliseconds: 30_000,

@@ -23,7 +23,7 @@ function served(diagnosis_work?: number) {
 }
 
 async function observe(bug: Hypothesis, { scenario, listed }: ListedCase): Promise<CaseEvidence> {
-  const run = bug.start(scenario, { patience: Number.POSITIVE_INFINITY }) ?? scenario.start();
+  const run = bug.start(scenario, { budgetFactor: Number.POSITIVE_INFINITY }) ?? scenario.start();
   const hashes = new StateHashes(run, { bytesOf: (state) => state.digestInput() });
   const digests = await digestListSha256(await hashes.between(0, run.steps));
   const sha256 = await sha256Hex(run.dump());

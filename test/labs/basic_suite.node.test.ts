@@ -7,7 +7,7 @@ import { targetsOf } from "../../scripts/suites/basic/targets.ts";
 import { endingsOf } from "../../scripts/suites/basic/transitions.ts";
 import { Trial } from "../../scripts/suites/basic/trial.ts";
 import { bugsUndetectedBy } from "../../src/diagnose/check/undetected_bugs.ts";
-import { ChangedRuns } from "../../src/diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../src/diagnose/hypotheses/mutation_runs.ts";
 import {
   basicScenarios,
   instantiateScenario,
@@ -67,7 +67,7 @@ test.each(LABS.filter((lab) => lab.timer_constants))(
   "basic of $id catches every timer constant from half to twice the correct one",
   { tags: "deep" },
   async (lab) => {
-    const runs = await ChangedRuns.of(lab);
+    const runs = await MutationRuns.of(lab);
     const trials = basicOf(lab).map((one) => new Trial(runs, one));
     const timers = (await targetsOf(runs)).filter(({ kind }) => kind === "timer");
     expect(timers.map(({ id }) => id)).toContain("timers-50-200-150");
@@ -89,7 +89,7 @@ test("basic of zab has a run that ends just after a NewLeader has brought a hist
 });
 
 test("mutations in groups are caught as they are alone", { tags: "deep" }, async () => {
-  const runs = await ChangedRuns.of(kv);
+  const runs = await MutationRuns.of(kv);
   const targets = await targetsOf(runs);
   const trial = () => new Trial(runs, scenarioById(kv, "K01"));
   const alone = targets.filter((one) => trial().catches(one));

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { basicScenarios, instantiateScenario, scenarioById } from "../../../src/labs/define.ts";
 import { runScenarioSync, simulate, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -111,7 +111,7 @@ async function findSubstitutes(
   kept: readonly Scenario[],
 ): Promise<Scenario[]> {
   if (dropped.length === 0) return [];
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   const [old, own] = [dropped, kept].map((some) => some.map((one) => new Trial(runs, one))) as [
     Trial[],
     Trial[],

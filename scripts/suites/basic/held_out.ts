@@ -1,4 +1,4 @@
-import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { OpenTargets } from "./open_targets.ts";
@@ -27,7 +27,7 @@ export async function compareWithRandom(
   suite: readonly Scenario[],
   { count, seed, groupSize, select = (all) => all }: HeldOutOptions,
 ): Promise<HeldOutResult> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   // Short runs come first: a target that they catch needs no long run.
   const trials = suite.map((scenario) => new Trial(runs, scenario));
   const { caught = [], left = [] } = Object.groupBy(select(await targetsOf(runs)), (target) =>

@@ -1,4 +1,4 @@
-import type { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import type { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import type { Target } from "./targets.ts";
 import type { Trial } from "./trial.ts";
 
@@ -9,14 +9,14 @@ const TRIALS_PER_DEAL = 250;
 
 /** Targets that few scenarios catch. To save runs, mutations run in groups, and only a group that fails is taken apart. */
 export class OpenTargets {
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly open: Set<Target>;
   private readonly groupSize: number;
   private groups: Set<Target>[] = [];
   private trials = 0;
   private deals = 0;
 
-  constructor(runs: ChangedRuns, targets: readonly Target[], groupSize = GROUP_SIZE) {
+  constructor(runs: MutationRuns, targets: readonly Target[], groupSize = GROUP_SIZE) {
     this.runs = runs;
     this.open = new Set(targets);
     this.groupSize = groupSize;

@@ -1,5 +1,5 @@
 import { readMutationTable } from "../../../src/build/build_mutants.ts";
-import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { runScenarioSync, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -58,7 +58,7 @@ export async function searchBasic(lab: Lab, options: BasicOptions): Promise<Scen
 }
 
 async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): Promise<Survey> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   // The classification has seen no effect of these, even with all flags and digests.
   const unseen = new Set(readMutationTable(lab.id)?.unseen);
   const sought = (await targetsOf(runs)).filter(({ id }) => !unseen.has(mutationKey(id)));

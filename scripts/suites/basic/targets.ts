@@ -1,5 +1,8 @@
-import type { ChangedRuns, ProgramChange } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { hypothesesOf } from "../../../src/diagnose/hypotheses/hypotheses.ts";
+import type {
+  InjectedChange,
+  MutationRuns,
+} from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { EXPECTED_TIMING, timingId } from "../../../src/labs/cluster/timing.ts";
 
 export const TARGET_KINDS = ["bug variant", "mutation", "misreading", "timer"] as const;
@@ -9,11 +12,11 @@ export interface Target {
   readonly id: string;
   /** Changes of the layout and the parameters count as misreadings. */
   readonly kind: (typeof TARGET_KINDS)[number];
-  readonly change: ProgramChange;
+  readonly change: InjectedChange;
 }
 
 /** Every mutation is a target of its own, because those of one class may differ in new scenarios. */
-export async function targetsOf({ lab, mutations }: ChangedRuns): Promise<Target[]> {
+export async function targetsOf({ lab, mutations }: MutationRuns): Promise<Target[]> {
   const { bugs, changes } = await hypothesesOf(lab);
   return [
     ...bugs.map(({ id, part }): Target => ({ id, kind: "bug variant", change: part })),

@@ -1,9 +1,9 @@
 import {
-  type ChangedRuns,
-  HIGH_PATIENCE,
+  HIGH_BUDGET_FACTOR,
   isEncodingChange,
+  type MutationRuns,
   scaledLimits,
-} from "../../../src/diagnose/hypotheses/changed_runs.ts";
+} from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { runScenarioSync, workOf } from "../../../src/labs/expected.ts";
 import type { Run, Scenario } from "../../../src/labs/lab.ts";
 import { isRunAborted } from "../../../src/labs/mutations/run.ts";
@@ -12,12 +12,12 @@ import type { Target } from "./targets.ts";
 /** Runs wrong programs in one scenario, and looks only at how they end. */
 export class Trial {
   readonly scenario: Scenario;
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly correct: Run;
   private readonly dump: Uint8Array;
   private readonly results = new Map<Target, boolean>();
 
-  constructor(runs: ChangedRuns, scenario: Scenario) {
+  constructor(runs: MutationRuns, scenario: Scenario) {
     this.runs = runs;
     this.scenario = scenario;
     this.correct = runScenarioSync(scenario);
@@ -49,7 +49,7 @@ export class Trial {
     const changes = targets.map(({ change }) => change);
     const encoding = changes.every(isEncodingChange) ? runs.encodingOf(changes) : null;
     if (encoding !== null) return correct.dump(encoding);
-    const run = runs.start(changes, scenario, scaledLimits(workOf(correct), HIGH_PATIENCE));
+    const run = runs.start(changes, scenario, scaledLimits(workOf(correct), HIGH_BUDGET_FACTOR));
     while (run.step_index < run.steps) run.step();
     return run.dump();
   }

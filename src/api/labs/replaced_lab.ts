@@ -7,9 +7,9 @@ import { servedLabs } from "../http/recorded_labs.ts";
 /** The served labs that replace a built-in one. */
 export async function replacingLabs(c: AppContext, registry: Registry): Promise<LabWithSource[]> {
   const labs = (await servedLabs(c)).map(async (served) => {
-    const { openOfferedLab } = await import("./offer_recorded.ts");
+    const { openLabAdapter } = await import("./recorded_adapter.ts");
     try {
-      const lab = await openOfferedLab(c, registry, served);
+      const lab = await openLabAdapter(c, registry, served);
       return lab.source === null ? [] : lab;
     } catch (error) {
       // A broken lab must not stop requests that don't name it.

@@ -10,8 +10,8 @@ import { type QueryDeclaration, type QueryValues, readQuery } from "../http/quer
 import { servedLabs } from "../http/recorded_labs.ts";
 import { RequestRunContext } from "../http/request_run_context.ts";
 import { NO_SCENARIO } from "../http/scenario_query.ts";
-import { offerSimulated } from "../labs/offer_simulated.ts";
-import type { OfferedLab, OfferedRun } from "../labs/offered_lab.ts";
+import type { LabAdapter, RunAdapter } from "../labs/lab_adapter.ts";
+import { adaptSimulatedLab } from "../labs/simulated_adapter.ts";
 import type { MediaContent } from "./declarations.ts";
 
 /** An accepted request body format. `is` describes it in unsupported-media-type errors. */
@@ -71,8 +71,8 @@ export interface EndpointDoc<
 export interface ParsedRequest<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
   readonly c: AppContext;
   readonly registry: Registry;
-  readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
-  readonly scenario: T extends "run" | "state" ? (Any extends true ? OfferedRun : Scenario) : null;
+  readonly lab: T extends "nothing" ? null : Any extends true ? LabAdapter : Lab;
+  readonly scenario: T extends "run" | "state" ? (Any extends true ? RunAdapter : Scenario) : null;
   readonly query: QueryValues<Q>;
   /** The media type of the body, without parameters; "" if the request has none. */
   readonly bodyType: string;
@@ -138,16 +138,16 @@ async function loadRequestedLab(
   c: AppContext,
   registry: Registry,
   runContext: RequestRunContext,
-): Promise<OfferedLab> {
+): Promise<LabAdapter> {
   const id = c.req.param("lab") ?? "";
   const simulated = registry.find((candidate) => candidate.id === id);
   const labEntry = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
-  if ("load" in labEntry) return offerSimulated(c, registry, await labEntry.load(), runContext);
-  const { offerRecorded } = await import("../labs/offer_recorded.ts");
-  return offerRecorded(c, registry, labEntry, runContext);
+  if ("load" in labEntry) return adaptSimulatedLab(c, registry, await labEntry.load(), runContext);
+  const { adaptRecordedLab } = await import("../labs/recorded_adapter.ts");
+  return adaptRecordedLab(c, registry, labEntry, runContext);
 }
 
-function needsSimulationError({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
+function needsSimulationError({ id }: LabAdapter, { operationId }: EndpointDoc): Problem {
   const item =
     operationId === "scoreSuite"
       ? {
@@ -164,7 +164,7 @@ function needsSimulationError({ id }: OfferedLab, { operationId }: EndpointDoc):
 /** Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
 async function parseRequest(
   c: AppContext,
-  lab: OfferedLab | null,
+  lab: LabAdapter | null,
   { takes, query: declaration, requestBody }: EndpointDoc,
   runContext: RequestRunContext,
   readScenario: ReadScenario | undefined,

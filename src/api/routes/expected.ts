@@ -7,7 +7,7 @@ import { reprDigest } from "../http/digest.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
 import { type CaseMetadata, expectedSchema } from "../labs/documents.ts";
-import type { OfferedRun } from "../labs/offered_lab.ts";
+import type { RunAdapter } from "../labs/lab_adapter.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -113,7 +113,7 @@ const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 
 /** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
 function respondWithDump(
-  { c, scenario }: { c: AppContext; scenario: OfferedRun },
+  { c, scenario }: { c: AppContext; scenario: RunAdapter },
   variant: string,
   render: (expected: ReferenceDump) => Response,
 ): Promise<Response> {

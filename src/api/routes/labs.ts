@@ -31,7 +31,7 @@ export const listLabs = defineEndpoint({
     const labs = (await loadLabs(registry)).map(labSummaryDocument);
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
-    const { recordedLabSummaries } = await import("../labs/offer_recorded.ts");
+    const { recordedLabSummaries } = await import("../labs/recorded_adapter.ts");
     const recorded = await recordedLabSummaries(c, served);
     return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
   },

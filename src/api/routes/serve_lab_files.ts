@@ -7,7 +7,7 @@ import { MANIFEST } from "../../recorded/manifest.ts";
 import { CASES_FILE, goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
-import { withLabFileProblems } from "../labs/offer_recorded.ts";
+import { withLabFileProblems } from "../labs/recorded_adapter.ts";
 
 export async function serveLabFile(
   c: AppContext,

@@ -8,7 +8,7 @@ import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { IF_SPECIFICATION } from "../../report/course/course_words.ts";
 import { visible } from "../../report/words/visible.ts";
-import type { OfferedLab } from "../labs/offered_lab.ts";
+import type { LabAdapter } from "../labs/lab_adapter.ts";
 
 /** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script: see "The job's protocol" in api.md. */
 export function renderInstructions(
@@ -36,7 +36,7 @@ export function renderInstructions(
  * Formats a suite for older copies of post_dumps.sh. Each line begins with its kind, and the script skips unknown kinds. The
  * total comes first, so that a truncated response can't be mistaken for a smaller suite.
  */
-export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
+export function renderJob(lab: LabAdapter, ids: readonly string[]): string {
   if (lab.inputs !== undefined) return renderInputs(lab, lab.inputs);
   requireNoPlaceholder(lab);
   const dumpFlag = needsDumpFlag("", { flags: "", ...lab.recorded?.outputOf("") })
@@ -64,14 +64,14 @@ export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
 }
 
 /** Older copies of the script would pass `{dump}` on as it is, and miss the file. */
-export function requireNoPlaceholder({ id, recorded }: OfferedLab): void {
+export function requireNoPlaceholder({ id, recorded }: LabAdapter): void {
   if (!recorded?.cases.some(namesDumpPath)) return;
   const detail = `${id} has ${DUMP_PLACEHOLDER} in its flags, which this copy of the script can't replace; copy the script again from the oracle's /post_dumps.sh`;
   throw new Problem("invalid-parameters", [{ detail }]);
 }
 
 /** Input files use separate line kinds, so that a script without support for them falls short of the total. */
-function renderInputs({ id: lab, leftOut }: OfferedLab, cases: readonly RecordedCase[]): string {
+function renderInputs({ id: lab, leftOut }: LabAdapter, cases: readonly RecordedCase[]): string {
   const lines = cases.flatMap(({ name, input, isRejected }) => {
     if (input === undefined) return [];
     const words = [visible(name), inputHref(lab, input), copyName(input)].map(encodeWord);

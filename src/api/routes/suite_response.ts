@@ -33,7 +33,7 @@ import type { SUITE_QUERY } from "./suite_schema.ts";
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
 
 /** A suite of either kind of lab. */
-interface OfferedSuite {
+interface ServedSuite {
   readonly names: readonly string[];
   verify(context: SuiteContext): Promise<Exam | null>;
 }
@@ -114,7 +114,7 @@ async function simulatedSuite(
   lab: Lab,
   id: string,
   settings: FlagSettings,
-): Promise<OfferedSuite> {
+): Promise<ServedSuite> {
   const cached = async (scenario: Scenario) =>
     (await getExpectedDump(c, scenario, runContext)).expected;
   const auto = id === AUTO ? await loadAutoSuite(lab) : null;
@@ -128,12 +128,12 @@ async function simulatedSuite(
   };
 }
 
-async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSuite> {
+async function recordedSuite({ lab }: SuiteCall, id: string): Promise<ServedSuite> {
   const { recorded } = lab;
   if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
   const known = new Map((await lab.suite(id)).scenarios.map((scenario) => [scenario.id, scenario]));
   const { verifyRecordedSuite } = await import("../../engine/suite/recorded_suite.ts");
-  const { withLabFileProblems } = await import("../labs/offer_recorded.ts");
+  const { withLabFileProblems } = await import("../labs/recorded_adapter.ts");
   return {
     names: recorded.cases.map(({ name }) => name),
     verify: (context) =>

@@ -10,7 +10,7 @@ import { renderParagraphs } from "../../report/words/block.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
-import { type Examination, examinerOf } from "../exam/examine_scenario.ts";
+import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
@@ -19,19 +19,19 @@ import { type BisectResult, matchResult } from "./bisection.ts";
 /** `assay bisect` for a program without --dump-after. */
 
 export async function lacksDumpAfter(
-  examination: Examination,
+  examConfig: ExamConfig,
   { flags }: Scenario,
 ): Promise<boolean> {
   const flag = "--dump-after 0";
-  const execution = await runProgram(examination, `${flags} ${flag}`);
-  return !isBinary(execution) && lacksFlag(examination, flags, flag, execution);
+  const execution = await runProgram(examConfig, `${flags} ${flag}`);
+  return !isBinary(execution) && lacksFlag(examConfig, flags, flag, execution);
 }
 
 export async function bisectByShorterRuns(
-  examination: Examination,
+  examConfig: ExamConfig,
   scenario: Scenario,
 ): Promise<BisectResult> {
-  const run = await examinerOf(examination).run({ name: "", scenario });
+  const run = await examinerOf(examConfig).run({ name: "", scenario });
   const { name: _name, seconds: _seconds, ...result } = caseOfRun("", run);
   const { outcome, listing, report } = result;
   const { step_name } = scenario.lab;
@@ -42,20 +42,20 @@ export async function bisectByShorterRuns(
     return matchResult(result, note);
   }
   if (outcome !== "failed") return result;
-  const differing = await findDifferingRuns(examination, scenario, hashesOfOutputs(run.outputs));
+  const differing = await findDifferingRuns(examConfig, scenario, hashesOfOutputs(run.outputs));
   if (differing !== null) {
     const trouble = badOutput(differing.message);
     return { outcome: "trouble", command: differing.command, report: null, trouble, note: null };
   }
 
   const finder = new DivergenceSearch(
-    examination,
-    updateCapabilities(initialCapabilities(examination), run.outputs),
+    examConfig,
+    updateCapabilities(initialCapabilities(examConfig), run.outputs),
   );
   const firstWrongStep = async () => listing?.first_step ?? null;
   await finder.addShorterRuns([{ scenario, report, firstWrongStep }]);
   const [wrong] = finder.divergences;
-  const isLeftOut = examination.without.includes("dump-after");
+  const isLeftOut = examConfig.without.includes("dump-after");
   if (wrong === undefined) {
     const advice = isLeftOut ? "" : "; add --dump-after to your program";
     const known =

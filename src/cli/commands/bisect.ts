@@ -7,7 +7,7 @@ import { findArtifact } from "../artifact.ts";
 import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { type BisectResult, bisectCase } from "../bisection/bisection.ts";
-import { examinationOf, oracleVersions } from "../exam/examine_scenario.ts";
+import { buildExamConfig, oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { findLabFolder } from "../lab_folder/lab_option.ts";
 import {
@@ -69,7 +69,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   checkScenarioFlags(scenario, timed);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
-    ...examinationOf(line, timed, await checkerOf(line)),
+    ...buildExamConfig(line, timed, await checkerOf(line)),
     oracle: stateOracleOf(line.text("endpoint")),
   };
   const bisection = (await lacksDumpAfter(target, scenario))

@@ -230,7 +230,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     plan: CasePlan,
     earlier: readonly CaseOutputs[] = [],
   ): Promise<CollectedRow | null> {
-    if (!this.planner.opening.has(testCase) && this.programs.some(({ runner }) => runner.isStopped))
+    if (!this.planner.probes.has(testCase) && this.programs.some(({ runner }) => runner.isStopped))
       return null;
     const start = performance.now();
     const runs: Collected[] = [];

@@ -8,7 +8,7 @@ import { isBad } from "../../report/exam/summary.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { concludeExam } from "../exam/conclude_exam.ts";
 import { examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
-import { examinationOf, examinerOf } from "../exam/examine_scenario.ts";
+import { buildExamConfig, examinerOf } from "../exam/examine_scenario.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, parseJobs } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
@@ -64,13 +64,13 @@ async function examineAlone(
   cases: readonly SuiteCase[],
   interruption: Interruption,
 ): Promise<Omit<OddProgram, "name" | "like">> {
-  const examination = examinationOf(line, { ...settings, program }, await checkerOf(line));
+  const examConfig = buildExamConfig(line, { ...settings, program }, await checkerOf(line));
   const schedule = { jobs: parseJobs(line), interruption };
-  const planned = await planProgram(examinerOf(examination), plannedAlone, schedule);
+  const planned = await planProgram(examinerOf(examConfig), plannedAlone, schedule);
   const { rows, tallies } = await examineAll([planned], cases, schedule);
   const results = resultsForProgram(cases, rows, 0);
   const tally = tallies[0] as SuiteTally;
-  const context = { lab, examination, capabilities: knownCapabilities(tally), ...schedule };
+  const context = { lab, examConfig, capabilities: knownCapabilities(tally), ...schedule };
   const { versions, conclusion = null, ...findings } = await concludeExam(context, results);
   const all = concludedCases(
     results.map(({ result }) => result),

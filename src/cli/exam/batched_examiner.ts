@@ -8,11 +8,11 @@ import { stateOracleOf } from "../oracles/oracles.ts";
 import { DigestChecker } from "../program/digest_checker.ts";
 import type { SuiteCase } from "./cases.ts";
 import type { Examiner, ExamSchedule } from "./examine.ts";
-import { type Examination, examinerOf } from "./examine_scenario.ts";
+import { type ExamConfig, examinerOf } from "./examine_scenario.ts";
 
 export interface BatchedExaminer extends Examiner<SuiteCase> {
   /** How the program is checked by now. */
-  examination(): Examination;
+  examConfig(): ExamConfig;
 }
 
 /**
@@ -20,7 +20,7 @@ export interface BatchedExaminer extends Examiner<SuiteCase> {
  * `direct`, which asks about each output; so does everything after that.
  */
 export function batchedExaminer(
-  direct: Examination,
+  direct: ExamConfig,
   oracle: BatchOracle,
   { jobs, interruption }: ExamSchedule,
 ): BatchedExaminer {
@@ -30,7 +30,7 @@ export function batchedExaminer(
   const undecided = new WeakMap<CaseOutputs, { testCase: SuiteCase; plan: CasePlan | undefined }>();
   let isDirect = false;
   return {
-    examination: () => (isDirect ? direct : local),
+    examConfig: () => (isDirect ? direct : local),
     async run(testCase, plan) {
       if (isDirect) return remote.run(testCase, plan);
       const run = await here.run(testCase, plan);

@@ -4,7 +4,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { runProgram } from "../program/program.ts";
 import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
-import { type Examination, formatScenarioCommand } from "./examine_scenario.ts";
+import { type ExamConfig, formatScenarioCommand } from "./examine_scenario.ts";
 import { shrink } from "./shrink.ts";
 
 /**
@@ -12,7 +12,7 @@ import { shrink } from "./shrink.ts";
  * allows.
  */
 export async function summariseCrashes(
-  examination: Examination,
+  examConfig: ExamConfig,
   { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
   mayTry: () => boolean,
 ): Promise<ExplainReport["crash"]> {
@@ -22,10 +22,10 @@ export async function summariseCrashes(
   // The output flag, if the program only crashed with one.
   const output = first.flags.slice(first.scenario.flags.length);
   let smallest = first;
-  await shrink(first.scenario, examination.effort.shrinkAttempts, async (scenario: Scenario) => {
+  await shrink(first.scenario, examConfig.effort.shrinkAttempts, async (scenario: Scenario) => {
     if (!mayTry()) return false;
     const flags = `${scenario.flags}${output}`;
-    const result = await runProgram(examination, flags);
+    const result = await runProgram(examConfig, flags);
     if (result.kind === "output") return false;
     const { failure } = readFailedExecution(result, output.trim() || undefined);
     // A different exit code or signal may come from a different bug.
@@ -40,7 +40,7 @@ export async function summariseCrashes(
     message,
     last_words: errorSummary(stderr),
     stderr,
-    command: `${formatScenarioCommand(examination.program, smallest.scenario)}${output}`,
+    command: `${formatScenarioCommand(examConfig.program, smallest.scenario)}${output}`,
   };
 }
 

@@ -9,7 +9,7 @@ import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";
 import { runProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
-import type { Examination } from "./examine_scenario.ts";
+import type { ExamConfig } from "./examine_scenario.ts";
 import { firstEventIn } from "./first_event.ts";
 
 interface DivergenceSearchOptions {
@@ -25,10 +25,10 @@ interface DivergenceSearchOptions {
 export class DivergenceSearch extends DivergenceFinder {
   private readonly limit: { shouldContinue: () => boolean };
 
-  constructor(examination: Examination, capabilities: Capabilities) {
+  constructor(examConfig: ExamConfig, capabilities: Capabilities) {
     const limit = { shouldContinue: () => true };
     super(
-      probeOf(examination, () => limit.shouldContinue()),
+      probeOf(examConfig, () => limit.shouldContinue()),
       capabilities,
     );
     this.limit = limit;
@@ -58,21 +58,21 @@ export class DivergenceSearch extends DivergenceFinder {
   }
 }
 
-function probeOf(examination: Examination, shouldContinue: () => boolean): ProgramProbe {
+function probeOf(examConfig: ExamConfig, shouldContinue: () => boolean): ProgramProbe {
   return {
-    ...hashProbeOf(examination, shouldContinue),
-    program: examination.program,
-    execute: ({ flags }, flag) => runProgram(examination, `${flags} ${flag}`.trim()),
-    firstEvent: (scenario) => firstEventIn(examination, scenario),
+    ...hashProbeOf(examConfig, shouldContinue),
+    program: examConfig.program,
+    execute: ({ flags }, flag) => runProgram(examConfig, `${flags} ${flag}`.trim()),
+    firstEvent: (scenario) => firstEventIn(examConfig, scenario),
     async dump({ flags }, flag) {
-      const printed = await runProgram(examination, `${flags} ${flag}`);
+      const printed = await runProgram(examConfig, `${flags} ${flag}`);
       if (printed.kind === "trouble") return null;
-      return !isBinary(printed) && (await lacksFlag(examination, flags, flag, printed))
+      return !isBinary(printed) && (await lacksFlag(examConfig, flags, flag, printed))
         ? null
         : printed.stdout;
     },
     check: (scenario, dump, until) =>
-      examination.checker.onDump(scenario, dump, until).catch((error) => {
+      examConfig.checker.onDump(scenario, dump, until).catch((error) => {
         if (error instanceof OracleError || error instanceof Problem) return null;
         throw error;
       }),

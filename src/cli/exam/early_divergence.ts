@@ -7,14 +7,14 @@ import type { Interruption } from "../interruption.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
-import type { Examination } from "./examine_scenario.ts";
+import type { ExamConfig } from "./examine_scenario.ts";
 
 /** No new scenario begins after this time. */
 const TIME_LIMIT_SECONDS = 4;
 
 interface EarlySearchInput {
   readonly lab: Lab;
-  readonly examination: Examination;
+  readonly examConfig: ExamConfig;
   readonly jobs: number;
   readonly interruption: Interruption;
 }
@@ -24,7 +24,7 @@ interface EarlySearchInput {
  * nondeterministic, or passes every scenario. The results stay in `observer`.
  */
 export async function findEarlyDivergence(
-  { lab, examination, interruption, jobs }: EarlySearchInput,
+  { lab, examConfig, interruption, jobs }: EarlySearchInput,
   observer: ProgramObserver,
 ): Promise<string[]> {
   const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);
@@ -39,8 +39,8 @@ export async function findEarlyDivergence(
       .map((scenario) => observer.fullObservation(scenario))
       .find((runOutput) => runOutput !== null && differsFromSuite(runOutput));
     if (!wrong) continue;
-    if ((await findDifferingRunsAmong(examination, [wrong], 1, interruption)) !== null) return [];
-    const finder = new DivergenceSearch(examination, observer.capabilities);
+    if ((await findDifferingRunsAmong(examConfig, [wrong], 1, interruption)) !== null) return [];
+    const finder = new DivergenceSearch(examConfig, observer.capabilities);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
       shortens: false,

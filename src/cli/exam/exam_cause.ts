@@ -3,7 +3,7 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
-import { buildCauseFields, chooseCause, type Inquiry } from "../../engine/choose_cause.ts";
+import { buildCauseFields, chooseCause, type ProgramDriver } from "../../engine/choose_cause.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
@@ -19,12 +19,12 @@ import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { SuiteCase } from "./cases.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import type { ExaminedCase, ExamReportFields } from "./examine.ts";
-import type { Examination } from "./examine_scenario.ts";
+import type { ExamConfig } from "./examine_scenario.ts";
 import { ProofProgress } from "./proof_progress.ts";
 
 export interface ExamContext {
   readonly lab: Lab;
-  readonly examination: Examination;
+  readonly examConfig: ExamConfig;
   readonly capabilities: Capabilities;
   readonly jobs: number;
   readonly interruption: Interruption;
@@ -49,7 +49,7 @@ export async function findCause(
   const scenarioResults = results
     .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
     .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
-  const cause = await chooseCause(lab, scenarioResults, inquiryOf(context, results));
+  const cause = await chooseCause(lab, scenarioResults, createDriver(context, results));
   return buildCauseFields(
     lab,
     results.map(({ result }) => result),
@@ -58,15 +58,15 @@ export async function findCause(
   );
 }
 
-function inquiryOf(context: ExamContext, results: Results): Inquiry {
-  const { lab, examination, capabilities, jobs, interruption } = context;
+function createDriver(context: ExamContext, results: Results): ProgramDriver {
+  const { lab, examConfig, capabilities, jobs, interruption } = context;
   const { runContext } = interruption;
   let end = Number.POSITIVE_INFINITY;
   const resetDeadline = (seconds: number): void => {
-    end = examination.effort.now() + 1000 * seconds;
+    end = examConfig.effort.now() + 1000 * seconds;
   };
-  const isOver = (): boolean => interruption.isOver || examination.effort.now() > end;
-  let observer = new ProgramObserver(examination, capabilities, isOver);
+  const isOver = (): boolean => interruption.isOver || examConfig.effort.now() > end;
+  let observer = new ProgramObserver(examConfig, capabilities, isOver);
   const progress = new ProofProgress(lab);
   const program: RunnableProgram = {
     isOver,
@@ -81,9 +81,9 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
   };
   const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };
   return {
-    program: examination.program,
-    required: examination.required,
-    hashProbe: async () => hashProbeOf(examination, () => !interruption.isOver),
+    program: examConfig.program,
+    required: examConfig.required,
+    hashProbe: async () => hashProbeOf(examConfig, () => !interruption.isOver),
     isOver: () => interruption.isOver,
     findDifferingRuns: () => differingRunsIn(context, results),
     // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
@@ -96,8 +96,8 @@ function inquiryOf(context: ExamContext, results: Results): Inquiry {
       }),
     async findDivergences() {
       resetDeadline(DIVERGENCE_SEARCH_SECONDS);
-      const finder = new DivergenceSearch(examination, observer.capabilities);
-      await finder.searchExam(wrongRunsIn(results), examination, () => !isOver());
+      const finder = new DivergenceSearch(examConfig, observer.capabilities);
+      await finder.searchExam(wrongRunsIn(results), examConfig, () => !isOver());
       return finder;
     },
   };
@@ -115,7 +115,7 @@ function wrongRunsIn(results: Results): WrongRun[] {
 
 /** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */
 async function differingRunsIn(
-  { examination, interruption }: ExamContext,
+  { examConfig, interruption }: ExamContext,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const sorted = results
@@ -123,12 +123,12 @@ async function differingRunsIn(
     .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (interruption.isOver) return null;
   const suspect = sorted.find(mayBeUninitialised);
-  const uninitialised = suspect && (await findUninitialisedMemoryIn(examination, suspect.scenario));
+  const uninitialised = suspect && (await findUninitialisedMemoryIn(examConfig, suspect.scenario));
   if (uninitialised) return uninitialised;
   const shortest = sorted.find(({ listing, outcome }) => listing && isFailure(outcome));
   const digests = shortest?.listing?.actual_sha256;
   const differing =
-    shortest && (await findDifferingDigests(examination, shortest.scenario, { digests }));
+    shortest && (await findDifferingDigests(examConfig, shortest.scenario, { digests }));
   if (differing) return differing;
   // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
   // to agree by chance.
@@ -136,5 +136,5 @@ async function differingRunsIn(
   if (unconfirmed === undefined) return null;
   const { scenario, report } = unconfirmed;
   const output = report?.actual.size_bytes === null ? "hash" : "dump";
-  return findDifferingStates(examination, scenario, { [output]: report?.actual.sha256 });
+  return findDifferingStates(examConfig, scenario, { [output]: report?.actual.sha256 });
 }

@@ -24,7 +24,7 @@ import {
 } from "./cases.ts";
 import { concludeExam } from "./conclude_exam.ts";
 import type { ConcludingExaminer, ExaminedLab } from "./examine.ts";
-import { examinationOf, examinerOf, formatScenarioCommand } from "./examine_scenario.ts";
+import { buildExamConfig, examinerOf, formatScenarioCommand } from "./examine_scenario.ts";
 import { plannerOf } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -65,19 +65,19 @@ export async function prepareSimulatedExam(
       const oracle = await batchOracleOf(line, lab);
       const jobs = parseJobs(line);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
-        const examination = examinationOf(line, { ...settings, program }, checker);
-        const batched = oracle && batchedExaminer(examination, oracle, { jobs, interruption });
+        const examConfig = buildExamConfig(line, { ...settings, program }, checker);
+        const batched = oracle && batchedExaminer(examConfig, oracle, { jobs, interruption });
         return {
-          ...(batched ?? examinerOf(examination)),
+          ...(batched ?? examinerOf(examConfig)),
           async conclude(results, _, tally) {
             const findings = summarizeCaseOutcomes(
               lab,
               results.map(({ testCase, result }) => [testCase, result]),
-              tally.opening,
+              tally.probeResults,
             );
             const context = {
               lab,
-              examination: batched?.examination() ?? examination,
+              examConfig: batched?.examConfig() ?? examConfig,
               capabilities: knownCapabilities(tally),
               jobs,
               interruption,
@@ -91,17 +91,17 @@ export async function prepareSimulatedExam(
             // A score compares the selection with the whole suite.
             const whole = planSuite(
               await requestSuite(lab, auto, casesInSuite, settings),
-              tally.opening,
+              tally.probeResults,
             );
             const ran = results.map(({ testCase }) => testCase);
             const scored = buildChosenSuite(
               auto,
               [...new Set([...whole.keys(), ...ran])],
-              tally.opening,
+              tally.probeResults,
             );
             return {
               ...(await concludeExam(context, results, scored)),
-              auto: describeChoice(auto, ran, tally.opening, tally.without),
+              auto: describeChoice(auto, ran, tally.probeResults, tally.without),
               ...findings,
             };
           },

@@ -22,7 +22,7 @@ import type { SuiteCase } from "./cases.ts";
 import { caseOfRun, type Examiner, withDiagnosis } from "./examine.ts";
 
 /** How a program is run and checked in a simulated lab. */
-export interface Examination extends TimedProgram, FlagSettings {
+export interface ExamConfig extends TimedProgram, FlagSettings {
   readonly checker: Checker;
   readonly effort: Effort;
   /** Compares the digests of a case; missing if only final states are checked. */
@@ -30,11 +30,11 @@ export interface Examination extends TimedProgram, FlagSettings {
 }
 
 /** Applies --endpoint. */
-export function examinationOf(
+export function buildExamConfig(
   line: CommandLine,
   settings: TimedProgram & FlagSettings,
   checker: Checker,
-): Examination {
+): ExamConfig {
   const timed = { environment: { ...programEnvironment() }, ...settings };
   return {
     ...timed,
@@ -45,7 +45,7 @@ export function examinationOf(
 }
 
 export function examinerOf(
-  exam: Examination,
+  exam: ExamConfig,
 ): Required<Pick<Examiner<SuiteCase>, "run" | "diagnose">> {
   const collector = new OutputCollector(exam);
   return {
@@ -79,12 +79,12 @@ export function examinerOf(
 }
 
 /** Examines a program on one scenario. */
-export async function examine(exam: Examination, testCase: SuiteCase): Promise<Case> {
+export async function examine(exam: ExamConfig, testCase: SuiteCase): Promise<Case> {
   return caseOfRun(testCase.name, await examinerOf(exam).run(testCase));
 }
 
 /** Examines a program on one scenario, and diagnoses a failure. */
-export async function examineAndDiagnose(exam: Examination, testCase: SuiteCase): Promise<Case> {
+export async function examineAndDiagnose(exam: ExamConfig, testCase: SuiteCase): Promise<Case> {
   const examiner = examinerOf(exam);
   const run = await examiner.run(testCase);
   return withDiagnosis(examiner, testCase, caseOfRun(testCase.name, run), run.dump ?? null);
@@ -111,7 +111,7 @@ type ComparedOutputs = Pick<Collected, "outputs" | "dump">;
 
 /** Collects a scenario's outputs, and compares each with the expected one. */
 async function collectAndCompare(
-  exam: Examination,
+  exam: ExamConfig,
   { scenario, is_large, listed }: SuiteCase,
   plan: CasePlan | undefined,
   collector: OutputCollector,

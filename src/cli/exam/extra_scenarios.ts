@@ -13,7 +13,7 @@ import type { AutoPart } from "../../report/exam/exam.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { notice } from "../usage.ts";
 import { largeCaseOf } from "./cases.ts";
-import { type Examination, examine } from "./examine_scenario.ts";
+import { type ExamConfig, examine } from "./examine_scenario.ts";
 
 /** How many scenarios run before the results are checked. */
 const BATCH_SIZE = 8;
@@ -84,10 +84,10 @@ export async function runExtraScenarios(
 }
 
 /** Examines the large run as an exam does. null unless the program fails it. */
-export async function failedLargeRun(lab: Lab, examination: Examination): Promise<Scenario | null> {
+export async function failedLargeRun(lab: Lab, examConfig: ExamConfig): Promise<Scenario | null> {
   const large = largeCaseOf(lab);
-  if (large === null || usesAnyFlag(examination.without, large)) return null;
-  const result = await examine(examination, large);
+  if (large === null || usesAnyFlag(examConfig.without, large)) return null;
+  const result = await examine(examConfig, large);
   if (classifyLargeRun(result) === "compared")
     return result.outcome === "passed" ? null : large.scenario;
   const why = classifyLargeRun(result) === "refused" ? "the program refused" : "took too long";

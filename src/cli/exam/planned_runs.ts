@@ -2,7 +2,7 @@ import {
   type CasePlan,
   EVERY_OUTPUT,
   listCandidateCases,
-  planOpening,
+  planProbes,
   planSuite,
   type SuitePlan,
   type SuiteRequest,
@@ -27,7 +27,7 @@ import type { NamedCase } from "./cases.ts";
 /** A suite whose cases may depend on the results of its probes. */
 export interface Planner<TCase> {
   readonly settings: FlagSettings;
-  readonly opening: SuitePlan<TCase>;
+  readonly probes: SuitePlan<TCase>;
   /** Whether a few timeouts end the exam. In a user's own lab, single inputs may well hang a parser. */
   readonly limitsTimeouts: boolean;
   plan(capabilities: Capabilities): SuitePlan<TCase>;
@@ -43,7 +43,7 @@ export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): 
   return {
     settings: request,
     candidates: listCandidateCases(request),
-    opening: planOpening(request),
+    probes: planProbes(request),
     limitsTimeouts: true,
     plan: (capabilities) => planSuite(request, capabilities),
   };
@@ -57,7 +57,7 @@ export function ownLabPlanner<TCase>(
   return {
     settings,
     candidates: cases,
-    opening: new Map(),
+    probes: new Map(),
     limitsTimeouts: false,
     plan: () => withEveryOutput(cases),
   };
@@ -92,7 +92,7 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
 
   /** Runs the probes and returns the initial tally. */
   async open(jobs: number): Promise<SuiteTally> {
-    await inParallel([...this.planner.opening], jobs, async ([testCase, plan]) => {
+    await inParallel([...this.planner.probes], jobs, async ([testCase, plan]) => {
       const run = await this.run(testCase, plan);
       if (run !== null) this.opened.set(testCase, run);
     });

@@ -1,6 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { loadProbes } from "../../engine/auto_suite.ts";
-import { planOpening, takesParameters } from "../../engine/plan/plan_suite.ts";
+import { planProbes, takesParameters } from "../../engine/plan/plan_suite.ts";
 import {
   type Capabilities,
   type FlagSettings,
@@ -20,7 +20,7 @@ export async function randomPlanner(
 ): Promise<Planner<SuiteCase>> {
   return {
     settings,
-    opening: planOpening({ ...settings, opening: await loadProbes(lab) }),
+    probes: planProbes({ ...settings, probes: await loadProbes(lab) }),
     limitsTimeouts: true,
     plan: (capabilities) =>
       withEveryOutput(

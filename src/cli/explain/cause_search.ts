@@ -46,7 +46,7 @@ export class CauseSearch {
     this.input = input;
     this.budget = budget;
     this.observer = observer;
-    this.finder = new DivergenceSearch(input.examination, observer.capabilities);
+    this.finder = new DivergenceSearch(input.examConfig, observer.capabilities);
     this.questions = new OracleQuestions(input, budget, observer, this.finder);
   }
 
@@ -96,7 +96,7 @@ export class CauseSearch {
           .map((runOutput) => runOutput.scenario);
         wrong.push(...(await failingUserScenario(this.input, observer)));
         if (await this.isNondeterministic(wrong)) break;
-        this.unbegun = await findUnbegunRun(this.input.examination.program, listedHashes(observer));
+        this.unbegun = await findUnbegunRun(this.input.examConfig.program, listedHashes(observer));
         if (this.unbegun === null) await this.findDivergences(wrong);
         // A defect in the simulation's foundations may cause all other divergences.
         if (this.unbegun || this.finder.divergences[0]?.is_foundation) break;
@@ -143,9 +143,9 @@ export class CauseSearch {
 
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
   private async isNondeterministic(wrong: readonly Scenario[]): Promise<boolean> {
-    const { examination, interruption } = this.input;
+    const { examConfig, interruption } = this.input;
     this.differing_runs = await findDifferingRunsAmong(
-      examination,
+      examConfig,
       wrong.flatMap((scenario) => this.observer.fullObservation(scenario) ?? []),
       RERUN_SCENARIOS,
       interruption,
@@ -182,14 +182,14 @@ export class CauseSearch {
   private async tryExtraScenarios(): Promise<boolean> {
     // A program with a run failure hasn't passed all suites.
     if (this.extraScenarioCount !== null || this.observer.trouble.length > 0) return false;
-    const { lab, examination, interruption, jobs, seconds } = this.input;
+    const { lab, examConfig, interruption, jobs, seconds } = this.input;
     logProgress("explain", "all suites pass: tries random scenarios");
-    this.failedLargeRun = await failedLargeRun(lab, examination);
+    this.failedLargeRun = await failedLargeRun(lab, examConfig);
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = this.observer.fork();
     const shouldContinue = (): boolean => isInTime() && this.observer.trouble.length === 0;
     const { scenarios, wrong } = await runExtraScenarios(lab, other, {
-      count: examination.effort.extraScenarios,
+      count: examConfig.effort.extraScenarios,
       jobs,
       shouldContinue,
       first: this.failedLargeRun,

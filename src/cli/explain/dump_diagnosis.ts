@@ -12,10 +12,10 @@ export async function diagnoseDump(
   // A short dump may look like that of another bug by chance.
   scenario = wrongObservations(observer).at(-1)?.scenario,
 ): Promise<Partial<Pick<ExplainReport, "dump">>> {
-  const { lab, examination, interruption } = input;
+  const { lab, examConfig, interruption } = input;
   if (scenario === undefined || interruption.isOver || lacks(observer.capabilities, "dump"))
     return {};
-  const { report, dump_fault } = await examineAndDiagnose(examination, {
+  const { report, dump_fault } = await examineAndDiagnose(examConfig, {
     name: lab.id,
     scenario,
   });

@@ -13,7 +13,7 @@ export class ExplainBudget {
 
   constructor(input: ExplainInput) {
     this.input = input;
-    this.effort = input.examination.effort;
+    this.effort = input.examConfig.effort;
   }
 
   get hasBegun(): boolean {

@@ -1,5 +1,5 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Examination } from "../exam/examine_scenario.ts";
+import type { ExamConfig } from "../exam/examine_scenario.ts";
 import type { Interruption } from "../interruption.ts";
 import type { ExplainOracle } from "../oracles/explain_oracle.ts";
 
@@ -7,7 +7,7 @@ export interface ExplainInput {
   readonly lab: Lab;
   /** A scenario to look at beside the suites, because the user says that the program fails it. */
   readonly userScenario: Scenario | null;
-  readonly examination: Examination;
+  readonly examConfig: ExamConfig;
   readonly oracle: ExplainOracle;
   readonly jobs: number;
   readonly seconds: number;

@@ -10,7 +10,7 @@ import { summarizeDumpCause } from "../../report/exam/advice.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { isCrash, summariseCrashes } from "../exam/crashes.ts";
 import { findEarlyDivergence } from "../exam/early_divergence.ts";
-import { type Examination, formatScenarioCommand } from "../exam/examine_scenario.ts";
+import { type ExamConfig, formatScenarioCommand } from "../exam/examine_scenario.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
@@ -26,11 +26,11 @@ import { EMPTY_REPORT, reportNondeterminism } from "./reports_without_cause.ts";
 
 /** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
 export async function explainProgram(input: ExplainInput): Promise<ExplainReport> {
-  const { lab, examination, interruption } = input;
-  const { program, without } = examination;
+  const { lab, examConfig, interruption } = input;
+  const { program, without } = examConfig;
   const budget = new ExplainBudget(input);
   const newObserver = (): ProgramObserver =>
-    new ProgramObserver(examination, initialCapabilities(examination), () => budget.isOver);
+    new ProgramObserver(examConfig, initialCapabilities(examConfig), () => budget.isOver);
   const first = newObserver();
   logProgress("explain", "looks for the first wrong scenario");
   const lines = await findEarlyDivergence(input, first);
@@ -39,7 +39,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   // After a run failure, a new observer runs all scenarios again in their usual order.
   const observer = first.trouble.length === 0 ? first : newObserver();
   logProgress("explain", `checks the contract of ${lab.program}`);
-  const checks = await runContractChecks(examination, contractScenario(lab));
+  const checks = await runContractChecks(examConfig, contractScenario(lab));
   const hash = checks.find(({ id }) => id === "hash");
   for (const { id, outcome } of checks) {
     if (outcome === "absent")
@@ -66,7 +66,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
   // The search has only seen hashes and digests. A pass needs every output.
   const isPassSoFar = answer.status === "right" && observer.trouble.length === 0;
   const scenarios = contractScenarios(lab).concat(search.failedLargeRun ?? []);
-  const bad = isPassSoFar ? await findBadScenario(examination, scenarios, input) : null;
+  const bad = isPassSoFar ? await findBadScenario(examConfig, scenarios, input) : null;
   const differing_runs = bad?.uninitialised ?? search.differing_runs;
   if (differing_runs !== null) {
     return { ...facts, ...(await reportNondeterminism(input, observer)), differing_runs };
@@ -101,7 +101,7 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
     spent_budget: is_ended && !interruption.isOver ? input.seconds : null,
     trouble,
     differing_runs,
-    crash: await reportCrashes(examination, budget, observer),
+    crash: await reportCrashes(examConfig, budget, observer),
     beyond_suites: search.extraScenarioCount ?? 0,
     unweighed: search.unweighed,
     faults,
@@ -116,13 +116,13 @@ export async function explainProgram(input: ExplainInput): Promise<ExplainReport
 
 /** Describes the program's crashes, if any, with the smallest command that shows one. */
 async function reportCrashes(
-  examination: Examination,
+  examConfig: ExamConfig,
   budget: ExplainBudget,
   observer: ProgramObserver,
 ): Promise<ExplainReport["crash"]> {
   if (!observer.trouble.some(isCrash)) return null;
   logProgress("explain", "looks for the smallest scenario in which the program crashes");
-  return summariseCrashes(examination, observer, budget.startExtraTime());
+  return summariseCrashes(examConfig, observer, budget.startExtraTime());
 }
 
 function summariseContract(checks: readonly ContractCheck[]): ExplainReport["contract"] {

@@ -49,7 +49,7 @@ export class OracleQuestions {
   }
 
   private queryOptions(): ExplainQueryOptions {
-    const { effort } = this.input.examination;
+    const { effort } = this.input.examConfig;
     return {
       timer_fits: this.finder.timer_fits,
       several_work: effort.combinationWork,

@@ -30,12 +30,12 @@ export const EMPTY_REPORT = {
 
 /** Reports on a nondeterministic program. The divergences and the dump of single runs hint at what varies. */
 export async function reportNondeterminism(input: ExplainInput, observer: ProgramObserver) {
-  const { lab, examination, interruption } = input;
+  const { lab, examConfig, interruption } = input;
   await observer.observe([contractScenario(lab)], 1);
   const wrong = wrongObservations(observer)
     .slice(0, RERUN_SCENARIOS)
     .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
-  const finder = new DivergenceSearch(examination, observer.capabilities);
+  const finder = new DivergenceSearch(examConfig, observer.capabilities);
   const shouldContinue = (): boolean => !interruption.isOver;
   await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue, shortens: false });
   const dump = await diagnoseDump(input, observer);
@@ -45,6 +45,6 @@ export async function reportNondeterminism(input: ExplainInput, observer: Progra
     ...EMPTY_REPORT,
     faults: [...finder.divergences],
     ...dump,
-    lacks: missingFlags(observer.capabilities, examination.without).lacks,
+    lacks: missingFlags(observer.capabilities, examConfig.without).lacks,
   };
 }

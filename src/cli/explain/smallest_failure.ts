@@ -20,22 +20,22 @@ export async function findSmallestFailure(
   const { lab, interruption, seconds } = input;
   const [scenario] = wrong.toSorted((a, b) => a.steps - b.steps);
   if (scenario === undefined) return null;
-  const { digestChecker, ...others } = input.examination;
+  const { digestChecker, ...others } = input.examConfig;
   // Comparing the digests of a long run would hash millions of states per attempt.
   const isLong = scenario.steps > LIMITS.kept_lines;
-  const examination = isLong || digestChecker === undefined ? others : input.examination;
+  const examConfig = isLong || digestChecker === undefined ? others : input.examConfig;
   logProgress("explain", "shrinks the smallest failing scenario");
   const isInTime = interruption.startTimeLimit(seconds / 4);
   // A run without steps has no first wrong step.
   const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
   const original = { name: lab.id, scenario };
-  const failed = await examine(examination, original);
+  const failed = await examine(examConfig, original);
   const smallestCase =
     failed.outcome === "failed"
-      ? await shrinkFailure(examination, original, failed, mayTry)
+      ? await shrinkFailure(examConfig, original, failed, mayTry)
       : original;
-  const command = formatScenarioCommand(examination.program, smallestCase.scenario);
-  const from = formatScenarioCommand(examination.program, scenario);
+  const command = formatScenarioCommand(examConfig.program, smallestCase.scenario);
+  const from = formatScenarioCommand(examConfig.program, scenario);
   const commands = { command, shrunk_from: command === from ? null : from };
   return { scenario: smallestCase.scenario, isShrunk: smallestCase !== original, commands };
 }

@@ -2,8 +2,8 @@ import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
-import { HIGH_PATIENCE, scaledLimits } from "../hypotheses/changed_runs.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import { HIGH_BUDGET_FACTOR, scaledLimits } from "../hypotheses/mutation_runs.ts";
 import { workOfCorrectRun } from "../program/reproduction.ts";
 import { numberingOf } from "./numbering.ts";
 import { formatTable } from "./suite_table.ts";
@@ -31,7 +31,7 @@ export async function makeDigestsTable(lab: Lab): Promise<string> {
 async function digestsSha256(bug: Hypothesis, scenario: Scenario): Promise<string | null> {
   const run = bug.start(
     scenario,
-    scaledLimits(await workOfCorrectRun(scenario, undefined), HIGH_PATIENCE),
+    scaledLimits(await workOfCorrectRun(scenario, undefined), HIGH_BUDGET_FACTOR),
   );
   if (run === null) return null;
   const hashes = new StateHashes(run, {

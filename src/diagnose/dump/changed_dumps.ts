@@ -5,8 +5,8 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, workOf } from "../../labs/expected.ts";
 import type { Run } from "../../labs/lab.ts";
-import { MIN_RUNS } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { MIN_RUNS } from "../hypotheses/mutation_runs.ts";
 import type { Matches, SkippedSearch } from "./budget.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
@@ -47,9 +47,9 @@ export class ChangedDumps {
     };
     // This takes some hundred runs, so it needs the full budget.
     if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
-    const patience = runContext?.patience ?? 1;
-    let work = patience * LIMITS.changed_work;
-    let bytes = patience * LIMITS.changed_bytes;
+    const budgetFactor = runContext?.budgetFactor ?? 1;
+    let work = budgetFactor * LIMITS.changed_work;
+    let bytes = budgetFactor * LIMITS.changed_bytes;
     if (correctRun === null || workOf(correctRun) * MIN_RUNS > work) {
       return stopEarly("every-change", "large-run");
     }

@@ -2,8 +2,8 @@ import type { RunContext } from "../../base/run_context.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { INSTRUMENTED_SLOWDOWN, isRunAborted } from "../../labs/mutations/run.ts";
-import { type ChangedRunOptions, scaledLimits } from "../hypotheses/changed_runs.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import { type MutationRunOptions, scaledLimits } from "../hypotheses/mutation_runs.ts";
 
 /** The assumed work of a run that fails within a step, for example in an endless loop. */
 const UNITS_PER_FAILURE = 10_000;
@@ -22,7 +22,7 @@ export async function dumpOfHypothesis(
   scenario: Scenario,
   correctRun: Run,
   runContext: RunContext | undefined,
-  limits: ChangedRunOptions = scaledLimits(workOf(correctRun), 1),
+  limits: MutationRunOptions = scaledLimits(workOf(correctRun), 1),
 ): Promise<HypothesisDump> {
   const { part } = hypothesis;
   if (part.of === "layout") return { dump: correctRun.dump(part.change), work: 0 };
@@ -35,7 +35,7 @@ export async function runHypothesis(
   hypothesis: Hypothesis,
   scenario: Scenario,
   runContext: RunContext | undefined,
-  limits: ChangedRunOptions,
+  limits: MutationRunOptions,
 ): Promise<HypothesisDump> {
   await hypothesis.prepare?.(scenario, runContext);
   let run: Run | null = null;

@@ -4,7 +4,11 @@ import type { Scenario } from "../../labs/lab.ts";
 import { layoutChangesOf } from "../../labs/mutations/layout_mutations.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../labs/parts/bug.ts";
 import { parameterChangesOf } from "../../labs/parts/parameter_changes.ts";
-import { ChangedRuns, isEncodingChange, type ProgramChange } from "../hypotheses/changed_runs.ts";
+import {
+  type InjectedChange,
+  isEncodingChange,
+  MutationRuns,
+} from "../hypotheses/mutation_runs.ts";
 import { displayableRun } from "./displayable_run.ts";
 import { scenarioOfName } from "./other_scenario.ts";
 
@@ -25,7 +29,7 @@ export interface ChangedScenario {
 
 /** A change with its name and description. */
 interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanation"> {
-  readonly parts: readonly ProgramChange[];
+  readonly parts: readonly InjectedChange[];
 }
 
 /**
@@ -43,7 +47,7 @@ export async function changedScenarios(
 ): Promise<readonly [ChangedScenario, ...ChangedScenario[]]> {
   const other = await resolveOtherScenario(scenario, name);
   if (other !== null) return [other];
-  const runs = await ChangedRuns.of(scenario.lab);
+  const runs = await MutationRuns.of(scenario.lab);
   const bugChanges = resolveBugs(scenario, name);
   const change = bugChanges.length > 0 ? null : await resolveMutation(runs, name);
   const [first, ...rest] = change === null ? bugChanges : [change];
@@ -58,11 +62,11 @@ export async function changedScenarios(
 }
 
 function applyChange(
-  runs: ChangedRuns,
+  runs: MutationRuns,
   scenario: Scenario,
   { parts, ...words }: NamedChange,
 ): ChangedScenario {
-  const of = (some: readonly ProgramChange[]): Scenario => {
+  const of = (some: readonly InjectedChange[]): Scenario => {
     const bugs = some.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
     // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
     const [misreadScenario] = some.flatMap((part) =>
@@ -71,10 +75,10 @@ function applyChange(
     if (misreadScenario !== undefined) return withSameStop(misreadScenario, scenario);
     if (some.length === 0) return scenario;
     // This is a single run, not a search, so only the usual limits apply.
-    const patience = Number.POSITIVE_INFINITY;
+    const budgetFactor = Number.POSITIVE_INFINITY;
     return {
       ...scenario,
-      start: (options) => runs.start(some, scenario, { patience, ...options }),
+      start: (options) => runs.start(some, scenario, { budgetFactor, ...options }),
       bugs: some.some(({ of }) => of === "simulation") ? null : bugs,
     };
   };
@@ -128,7 +132,7 @@ function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
 
 /** A mutation of the layout, of the parameters or of the simulation, or a misreading. */
 async function resolveMutation(
-  { lab, mutations }: ChangedRuns,
+  { lab, mutations }: MutationRuns,
   name: string,
 ): Promise<NamedChange | null> {
   const layout = layoutChangesOf(lab).find(({ id }) => name === `layout:${id}`);

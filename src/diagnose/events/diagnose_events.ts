@@ -4,15 +4,15 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Diagnosis } from "../findings.ts";
-import { HIGH_PATIENCE, isEncodingChange, scaledLimits } from "../hypotheses/changed_runs.ts";
 import {
   countCauses,
   findingsOfClasses,
   groupHypotheses,
 } from "../hypotheses/equivalence_classes.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
+import { HIGH_BUDGET_FACTOR, isEncodingChange, scaledLimits } from "../hypotheses/mutation_runs.ts";
 import { UNITS_PER_RUN, workOfCorrectRun } from "../program/reproduction.ts";
-import { findDivergentStep, type ObservedEvents, tryChangedRun } from "./first_divergent_step.ts";
+import { findDivergentStep, type ObservedEvents, tryMutationRun } from "./first_divergent_step.ts";
 import type { FittedTimers } from "./fit_timers.ts";
 
 /**
@@ -31,15 +31,15 @@ export async function diagnoseEvents(
   const lowLimits = scaledLimits(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.
-  const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_PATIENCE);
+  const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_BUDGET_FACTOR);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
-  let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
+  let work = share * (runContext?.budgetFactor ?? 1) * LIMITS.changed_work;
   const counter = runContext?.counter ?? new YieldCounter();
   function* compareFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
     if (counter.shouldYieldAfter(UNITS_PER_RUN)) yield;
-    const run = tryChangedRun(() => hypothesis.start(scenario, options));
+    const run = tryMutationRun(() => hypothesis.start(scenario, options));
     if (run === null) return observedEvents.wrong;
     try {
       return yield* findDivergentStep(scenario, run, observedEvents, from, counter);

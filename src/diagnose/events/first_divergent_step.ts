@@ -15,7 +15,7 @@ export interface ObservedEvents {
 }
 
 /** Does some work on a changed run; returns null if the run fails or never ends. */
-export function tryChangedRun<T>(work: () => T): T | null {
+export function tryMutationRun<T>(work: () => T): T | null {
   try {
     return work();
   } catch (error) {
@@ -41,7 +41,7 @@ export function* findDivergentStep(
         isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
       });
     }
-    const didStep = tryChangedRun(() => run.step() ?? true) !== null;
+    const didStep = tryMutationRun(() => run.step() ?? true) !== null;
     const isMissing = step >= from && events.stepAt(at) <= step;
     if (
       counter.shouldYieldAfter(

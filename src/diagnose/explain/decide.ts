@@ -1,8 +1,8 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import type { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
 import { type Candidate, hashRun } from "../program/outcome.ts";
 
@@ -29,7 +29,7 @@ const DEFAULT_WORK = 30_000;
 
 /** Looks for a random scenario in which the candidates differ, preferably all of them. Returns null if there is none. */
 export async function findDecidingScenario(
-  runs: ChangedRuns,
+  runs: MutationRuns,
   candidates: readonly Candidate[],
   { observedIds, of, work = DEFAULT_WORK }: DecidingOptions,
   runContext?: RunContext,
@@ -69,7 +69,7 @@ const EQUIVALENTS_WORK = 4000;
  * none.
  */
 export async function distinguishEquivalents(
-  runs: ChangedRuns,
+  runs: MutationRuns,
   { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
   options: DecidingOptions,
   runContext?: RunContext,

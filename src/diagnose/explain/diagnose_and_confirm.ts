@@ -1,7 +1,7 @@
 import { InterruptedError } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { checkProgram } from "../check/check_program.ts";
-import { ChangedRuns } from "../hypotheses/changed_runs.ts";
+import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
 import {
   type CaseEvidence,
@@ -91,7 +91,7 @@ class Confirmation {
     if (isProvable) listener?.onCause(diagnosis);
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
-    const runs = await ChangedRuns.of(evidence.lab);
+    const runs = await MutationRuns.of(evidence.lab);
     const { runContext } = this.options;
     const asked = new Set<string>();
     /** Causes that no scenario told from their equivalents. The search has a fixed seed, so it would fail again. */

@@ -9,7 +9,7 @@ import { isWrongDumpLetter, letterOf } from "../../labs/parts/mutation_table.ts"
 import { type ParameterChange, parameterChangesOf } from "../../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 import { PROGRAM_TRANSPORT_BUGS } from "../transport/transports.ts";
-import { type ChangedRunOptions, ChangedRuns, type ProgramChange } from "./changed_runs.ts";
+import { type InjectedChange, type MutationRunOptions, MutationRuns } from "./mutation_runs.ts";
 
 /** Describes a mutation of a correct program. */
 export interface MutationDescription {
@@ -38,7 +38,7 @@ export interface Hypothesis {
   readonly bugs: readonly Bug[];
   /** The number of equivalent mutations that this hypothesis represents; 0 for a known bug. */
   readonly changes: number;
-  readonly part: ProgramChange;
+  readonly part: InjectedChange;
   /**
    * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
    * difference; null if unknown. Only used to skip runs.
@@ -51,7 +51,7 @@ export interface Hypothesis {
   /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
   prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
   /** Starts a run with only this change; null if it has no effect here. The run throws a MutantAborted if it can't continue. */
-  start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
+  start(scenario: Scenario, options?: MutationRunOptions): Run | null;
   /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
   readonly isMemoryOnly?: boolean;
   /** Describes the mutations that this hypothesis represents. */
@@ -76,7 +76,7 @@ export interface Hypotheses {
 const hypothesesByLab = new WeakMap<Lab, Hypotheses>();
 
 export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   const classes = (await runs.mutations?.classes()) ?? [];
   const hypotheses = hypothesesByLab.get(lab) ?? buildHypotheses(runs, classes);
   hypothesesByLab.set(lab, hypotheses);
@@ -91,7 +91,7 @@ export async function combinableHypotheses(
   lab: Lab,
   timer_fits: readonly string[] = [],
 ): Promise<readonly Hypothesis[]> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   const { bugs, changes } = await hypothesesOf(lab);
   const transportBugs = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
     createHypothesis(
@@ -109,13 +109,13 @@ export async function combinableHypotheses(
 
 /** Hypotheses for timer constants that an event log suggests, given by the ids of their misreadings. */
 export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise<Hypothesis[]> {
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   return [...new Set(ids)]
     .flatMap((id) => lab.timer_constants?.misreading(id) ?? [])
     .map((misreading) => misreadingHypothesis(runs, misreading));
 }
 
-function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
+function buildHypotheses(runs: MutationRuns, classes: readonly MutationClass[]): Hypotheses {
   const { lab, mutations } = runs;
   const simulation = classes
     // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
@@ -135,9 +135,9 @@ function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): 
 
 /** A known bug, or one mutation. */
 function createHypothesis(
-  runs: ChangedRuns,
+  runs: MutationRuns,
   id: string,
-  part: ProgramChange,
+  part: InjectedChange,
   { bugs = [], change }: { readonly bugs?: readonly Bug[]; readonly change?: MutationDescription },
 ): Hypothesis {
   return {
@@ -152,16 +152,16 @@ function createHypothesis(
 }
 
 function startAlone(
-  runs: ChangedRuns,
-  part: ProgramChange,
+  runs: MutationRuns,
+  part: InjectedChange,
   scenario: Scenario,
-  options: ChangedRunOptions = {},
+  options: MutationRunOptions = {},
 ): Run | null {
   if (!options.assumesReach && !runs.isReached(part, scenario)) return null;
-  return runs.start([part], scenario, { patience: 1, ...options });
+  return runs.start([part], scenario, { budgetFactor: 1, ...options });
 }
 
-function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
+function bugVariantsOf(runs: MutationRuns, bug: Bug): Hypothesis[] {
   const of = bug.kind === "protocol" ? "rules" : "encoding";
   return variantsOf(bug).map((bugVariant) =>
     createHypothesis(
@@ -173,7 +173,7 @@ function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
   );
 }
 
-function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
+function layoutHypothesis(runs: MutationRuns, change: ByteChange): Hypothesis {
   const { id, kind, sentence } = change;
   const bug = runs.bugOf(change);
   return createHypothesis(
@@ -197,7 +197,7 @@ function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
   );
 }
 
-function parameterHypothesis(runs: ChangedRuns, change: ParameterChange): Hypothesis {
+function parameterHypothesis(runs: MutationRuns, change: ParameterChange): Hypothesis {
   const { id, parameter, sentence } = change;
   const { lab } = runs;
   const reported: MutationDescription = {
@@ -219,7 +219,7 @@ function parameterHypothesis(runs: ChangedRuns, change: ParameterChange): Hypoth
 }
 
 function misreadingHypothesis(
-  runs: ChangedRuns,
+  runs: MutationRuns,
   { id, sentence, where, section }: Misreading,
 ): Hypothesis {
   const reported = { id, of: "misreading", sentence, where, section, word: where } as const;
@@ -232,13 +232,13 @@ class SimulationChange implements Hypothesis {
   readonly id: string;
   readonly bugs: readonly Bug[];
   readonly changes: number;
-  readonly part: ProgramChange;
+  readonly part: InjectedChange;
   readonly rank: number;
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly mutations: Mutations;
   private readonly of: MutationClass;
 
-  constructor(runs: ChangedRuns, mutations: Mutations, of: MutationClass) {
+  constructor(runs: MutationRuns, mutations: Mutations, of: MutationClass) {
     this.runs = runs;
     this.mutations = mutations;
     this.of = of;
@@ -294,11 +294,11 @@ class SimulationChange implements Hypothesis {
     if (!this.isKnownToEnd(scenario)) await this.runs.prepare(scenario, runContext);
   }
 
-  start(scenario: Scenario, options?: ChangedRunOptions): Run | null {
+  start(scenario: Scenario, options?: MutationRunOptions): Run | null {
     if (!this.isKnownToEnd(scenario)) return startAlone(this.runs, this.part, scenario, options);
     return this.runs.start([this.part], scenario, {
       ...options,
-      patience: Number.POSITIVE_INFINITY,
+      budgetFactor: Number.POSITIVE_INFINITY,
     });
   }
 

@@ -8,12 +8,12 @@ import { advance, workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
 import {
-  type ChangedRuns,
-  HIGH_PATIENCE,
+  HIGH_BUDGET_FACTOR,
+  type InjectedChange,
   isEncodingChange,
-  type ProgramChange,
+  type MutationRuns,
   scaledLimits,
-} from "../hypotheses/changed_runs.ts";
+} from "../hypotheses/mutation_runs.ts";
 import { type CaseEvidence, hasWrongHash } from "./evidence.ts";
 
 /** The hash of a state that the program printed in a scenario. */
@@ -62,7 +62,7 @@ export class CaseMatcher {
   readonly work: number;
   private readonly checkpoints: readonly Checkpoint[];
   private readonly digestsHash: string | null;
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly budget: WorkBudget;
   private readonly runContext: RunContext | undefined;
 
@@ -70,7 +70,7 @@ export class CaseMatcher {
     caseEvidence: CaseEvidence,
     work: number,
     context: {
-      readonly runs: ChangedRuns;
+      readonly runs: MutationRuns;
       readonly budget: WorkBudget;
       readonly runContext: RunContext | undefined;
     },
@@ -95,12 +95,12 @@ export class CaseMatcher {
   }
 
   /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
-  private start(parts: readonly ProgramChange[]): Run {
-    return this.runs.start(parts, this.scenario, scaledLimits(this.work, HIGH_PATIENCE));
+  private start(parts: readonly InjectedChange[]): Run {
+    return this.runs.start(parts, this.scenario, scaledLimits(this.work, HIGH_BUDGET_FACTOR));
   }
 
   /** Compares a run with these changes up to the first state that differs. */
-  async profile(parts: readonly ProgramChange[]): Promise<AgreementProfile> {
+  async profile(parts: readonly InjectedChange[]): Promise<AgreementProfile> {
     const fingerprints: number[] = [];
     const { agreeing, total, step } = await this.compareRun(parts, null, fingerprints);
     return { agreeing, total, step, fingerprints };
@@ -108,7 +108,7 @@ export class CaseMatcher {
 
   /** Like `profile`, but returns null unless the run matches more states than `base`. Stops at the first mismatch. */
   improvementOver(
-    parts: readonly ProgramChange[],
+    parts: readonly InjectedChange[],
     base: AgreementProfile,
   ): Promise<Agreement | null> {
     return this.compareRun(parts, base, null).then((agreement) =>
@@ -117,7 +117,7 @@ export class CaseMatcher {
   }
 
   /** Whether a run with these changes reproduces all observations. */
-  async reproduces(parts: readonly ProgramChange[]): Promise<boolean> {
+  async reproduces(parts: readonly InjectedChange[]): Promise<boolean> {
     return (await this.compareRun(parts, null, null)).step === null;
   }
 
@@ -126,19 +126,19 @@ export class CaseMatcher {
    * leave that state as in `base`, because they then contribute nothing.
    */
   async matchingEncodings(
-    parts: readonly ProgramChange[],
-    encodings: readonly ProgramChange[],
+    parts: readonly InjectedChange[],
+    encodings: readonly InjectedChange[],
     base: AgreementProfile,
-  ): Promise<ProgramChange[]> {
+  ): Promise<InjectedChange[]> {
     const checkpoint = this.checkpoints[base.agreeing];
     if (checkpoint === undefined) return [];
-    const matching: ProgramChange[] = [];
+    const matching: InjectedChange[] = [];
     let [run, units]: [Run | null, number] = [null, 0];
     try {
       const behaviourChanges = parts.filter((part) => !isEncodingChange(part));
       run = this.start(behaviourChanges);
       if (!(await this.advanceTo(run, checkpoint))) return [];
-      const encode = (encodingChange: ProgramChange | null): Uint8Array => {
+      const encode = (encodingChange: InjectedChange | null): Uint8Array => {
         const encoding =
           this.runs.encodingOf(encodingChange === null ? parts : [...parts, encodingChange]) ??
           undefined;
@@ -161,7 +161,7 @@ export class CaseMatcher {
   }
 
   private async compareRun(
-    parts: readonly ProgramChange[],
+    parts: readonly InjectedChange[],
     base: AgreementProfile | null,
     fingerprints: number[] | null,
   ): Promise<Agreement> {
@@ -238,7 +238,7 @@ export class CaseMatcher {
     return true;
   }
 
-  private async hashDigests(parts: readonly ProgramChange[]): Promise<string> {
+  private async hashDigests(parts: readonly InjectedChange[]): Promise<string> {
     const run = this.start(parts);
     const hashes = new StateHashes(run, {
       runContext: this.runContext,

@@ -2,8 +2,8 @@ import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { Diagnosis, Finding } from "../findings.ts";
-import { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
@@ -23,7 +23,7 @@ export async function withFirstBug<D extends Diagnosis>(
   runContext: RunContext | undefined,
 ): Promise<D> {
   if (runContext?.diagnosis_work !== undefined) return diagnosis;
-  const search = new PrefixSearch(evidence, await ChangedRuns.of(evidence.lab), runContext);
+  const search = new PrefixSearch(evidence, await MutationRuns.of(evidence.lab), runContext);
   let fitted: readonly CaseEvidence[] = [];
   const bugs = new Set<Bug>();
   for (const hypothesis of (await hypothesesOf(evidence.lab)).bugs) {
@@ -60,10 +60,10 @@ class PrefixSearch {
   private readonly all: readonly CaseEvidence[];
   private readonly matchers = new Map<CaseEvidence, CaseMatcher>();
   private readonly budget = new WorkBudget(LIMITS.changed_work);
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly runContext: RunContext | undefined;
 
-  constructor(evidence: Evidence, runs: ChangedRuns, runContext: RunContext | undefined) {
+  constructor(evidence: Evidence, runs: MutationRuns, runContext: RunContext | undefined) {
     this.all = allRunsOf(evidence).sort(
       (a, b) =>
         a.scenario.steps - b.scenario.steps || Number(hasWrongHash(b)) - Number(hasWrongHash(a)),

@@ -5,8 +5,8 @@ import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Parameter } from "../../labs/parts/parameter_types.ts";
 import { type Predictions, REQUIRED_PREDICTIONS } from "../findings.ts";
-import type { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import type { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import { type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
@@ -136,7 +136,7 @@ export interface FreshOptions {
 export async function freshScenarios(
   evidence: Evidence,
   candidates: readonly Candidate[],
-  runs: ChangedRuns,
+  runs: MutationRuns,
   { runContext, work = Number.POSITIVE_INFINITY, asked = new Set() }: FreshOptions = {},
 ): Promise<readonly Scenario[]> {
   const [first, ...others] = candidates;

@@ -3,8 +3,8 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { diagnoseSuite } from "../check/check_program.ts";
 import { type Diagnosis, type Finding, isReproducing } from "../findings.ts";
-import { ChangedRuns } from "../hypotheses/changed_runs.ts";
 import { hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
@@ -91,7 +91,7 @@ async function findBugsInPart(
   let maxMissed = wrong - Math.max(MIN_HASHES_IN_PART, Math.floor(wrong / 2) + 1);
   if (maxMissed < 1 || runContext?.diagnosis_work !== undefined) return [];
   const context = {
-    runs: await ChangedRuns.of(lab),
+    runs: await MutationRuns.of(lab),
     budget: new WorkBudget(LIMITS.changed_work),
     runContext,
   };

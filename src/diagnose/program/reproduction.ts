@@ -8,14 +8,14 @@ import { isRunAborted } from "../../labs/mutations/run.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { SkippedSearch } from "../dump/budget.ts";
 import { REQUIRED_PREDICTIONS } from "../findings.ts";
+import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
 import {
-  type ChangedRunOptions,
-  HIGH_PATIENCE,
+  HIGH_BUDGET_FACTOR,
   MIN_RUNS,
+  type MutationRunOptions,
   scaledLimits,
   unmeasuredLimits,
-} from "../hypotheses/changed_runs.ts";
-import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
+} from "../hypotheses/mutation_runs.ts";
 import { type EventsMatch, reproducesEvents } from "./certainty.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, hasWrongHash } from "./evidence.ts";
 
@@ -285,7 +285,7 @@ class Reproducer {
         reproducing.push(hypothesis);
         continue;
       }
-      const matching = await this.matchAllCases(hypothesis, cases, HIGH_PATIENCE);
+      const matching = await this.matchAllCases(hypothesis, cases, HIGH_BUDGET_FACTOR);
       if (matching === null) continue;
       reproducing.push(matching.hypothesis);
       isSpent ||= matching.cases < cases.length;
@@ -350,7 +350,7 @@ class Reproducer {
     for (const costedCase of cases) {
       const { caseEvidence, work } = costedCase;
       if (this.isSkimmed(hypothesis, caseEvidence)) continue;
-      const matches = (options: ChangedRunOptions): Promise<boolean> =>
+      const matches = (options: MutationRunOptions): Promise<boolean> =>
         reproducesEvents(
           (scenario) => hypothesis.start(scenario, options),
           caseEvidence,
@@ -415,7 +415,7 @@ class Reproducer {
   private async matchAllCases(
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
-    firstPatience = 1,
+    firstBudgetFactor = 1,
   ): Promise<HypothesisMatch | null> {
     if (cases.some(({ caseEvidence }) => isContradicted(hypothesis, caseEvidence))) return null;
     let remaining = hypothesis;
@@ -429,16 +429,16 @@ class Reproducer {
         if (this.work < costedCase.work || this.bytes < 0)
           return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
-        const patience = index === 0 ? firstPatience : HIGH_PATIENCE;
+        const budgetFactor = index === 0 ? firstBudgetFactor : HIGH_BUDGET_FACTOR;
         const isSkimmed = this.isSkimmed(member, costedCase.caseEvidence);
-        const key = `${member.id} ${patience} ${isSkimmed}`;
+        const key = `${member.id} ${budgetFactor} ${isSkimmed}`;
         const find = () =>
           this.matchesCase(
             member,
             isSkimmed
               ? { ...costedCase, caseEvidence: onlyFinal(costedCase.caseEvidence) }
               : costedCase,
-            patience,
+            budgetFactor,
           );
         if (await this.memoise(costedCase.caseEvidence, key, find)) matching.push(member);
       }
@@ -453,17 +453,17 @@ class Reproducer {
   private async matchesCase(
     hypothesis: Hypothesis,
     { caseEvidence, work }: CostedCase,
-    patience: number,
+    budgetFactor: number,
   ): Promise<boolean> {
     // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
-    const isLikely = patience === HIGH_PATIENCE && caseEvidence.scenario.listed === null;
+    const isLikely = budgetFactor === HIGH_BUDGET_FACTOR && caseEvidence.scenario.listed === null;
     if (isLikely) {
-      const matches = (options: ChangedRunOptions) =>
+      const matches = (options: MutationRunOptions) =>
         this.matchesPart(hypothesis, caseEvidence, options);
       return this.matchesLikely(hypothesis, { caseEvidence, work }, matches);
     }
     const first = firstWrong(caseEvidence);
-    const options = scaledLimits(work, patience);
+    const options = scaledLimits(work, budgetFactor);
     for (const part of first === null ? [caseEvidence] : [first, caseEvidence]) {
       if (!(await this.matchesPart(hypothesis, part, options))) return false;
     }
@@ -477,7 +477,7 @@ class Reproducer {
   private async matchesLikely(
     hypothesis: Hypothesis,
     { caseEvidence, work }: CostedCase,
-    matches: (options: ChangedRunOptions) => Promise<boolean>,
+    matches: (options: MutationRunOptions) => Promise<boolean>,
   ): Promise<boolean> {
     if (
       hypothesis.part.of === "simulation" &&
@@ -488,13 +488,13 @@ class Reproducer {
       if (await matches(unmeasuredLimits(work))) return true;
       [this.work, this.bytes] = before;
     }
-    return matches(scaledLimits(work, HIGH_PATIENCE));
+    return matches(scaledLimits(work, HIGH_BUDGET_FACTOR));
   }
 
   private async matchesPart(
     hypothesis: Hypothesis,
     part: CaseEvidence,
-    options: ChangedRunOptions,
+    options: MutationRunOptions,
   ): Promise<boolean> {
     if (!options.assumesReach) await hypothesis.prepare?.(part.scenario, this.runContext);
     let run: Run | null = null;

@@ -3,8 +3,12 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { SkippedSearch } from "../dump/budget.ts";
 import type { Certainty, Predictions } from "../findings.ts";
-import { ChangedRuns, isEncodingChange, type ProgramChange } from "../hypotheses/changed_runs.ts";
 import { combinableHypotheses, type Hypothesis } from "../hypotheses/hypotheses.ts";
+import {
+  type InjectedChange,
+  isEncodingChange,
+  MutationRuns,
+} from "../hypotheses/mutation_runs.ts";
 import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { certaintyOf, type EventsMatch, reproducesEvents } from "./certainty.ts";
 import type { CaseEvidence, Evidence } from "./evidence.ts";
@@ -84,14 +88,14 @@ export async function searchChangeSets(
   options: SetSearchOptions = {},
 ): Promise<SetSearchResult> {
   const singles = await combinableHypotheses(evidence.lab, evidence.timer_fits);
-  const runs = await ChangedRuns.of(evidence.lab);
+  const runs = await MutationRuns.of(evidence.lab);
   return new SetSearch(evidence, singles, runs, options).run();
 }
 
 /** A set of changes and how far it agrees with the observations. */
 interface SearchNode {
   readonly members: Candidate;
-  readonly parts: readonly ProgramChange[];
+  readonly parts: readonly InjectedChange[];
   /** How far the set matches in each case that was run. */
   readonly agreements: Map<CaseMatcher, Agreement>;
   /** The share of matching states in thousandths, summed over the sampled cases. */
@@ -108,7 +112,7 @@ function nodeOf(members: Candidate): SearchNode {
 class SetSearch {
   private readonly evidence: Evidence;
   private readonly singles: readonly Hypothesis[];
-  private readonly runs: ChangedRuns;
+  private readonly runs: MutationRuns;
   private readonly max: number;
   private readonly runContext: RunContext | undefined;
   private readonly isOver: () => boolean;
@@ -130,7 +134,7 @@ class SetSearch {
   constructor(
     evidence: Evidence,
     singles: readonly Hypothesis[],
-    runs: ChangedRuns,
+    runs: MutationRuns,
     {
       runContext,
       work = LIMITS.several_work,
@@ -388,7 +392,9 @@ class SetSearch {
   }
 
   /** The first case that a set doesn't reproduce; null if there is none. */
-  private async firstUnexplainedCase(parts: readonly ProgramChange[]): Promise<CaseMatcher | null> {
+  private async firstUnexplainedCase(
+    parts: readonly InjectedChange[],
+  ): Promise<CaseMatcher | null> {
     for (const matcher of this.matchers) if (!(await matcher.reproduces(parts))) return matcher;
     return null;
   }

@@ -23,7 +23,7 @@ export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSetting
    * The probes: cases that run first, to detect a program's capabilities. They count towards the
    * verdict only if the plan includes them too.
    */
-  readonly opening: readonly One[];
+  readonly probes: readonly One[];
 }
 
 export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong">;
@@ -33,12 +33,12 @@ export type SuitePlan<TCase> = ReadonlyMap<TCase, CasePlan>;
 
 export const EVERY_OUTPUT: CasePlan = { outputs: OUTPUT_NAMES };
 
-export function planOpening<TCase extends LabCase>({
-  opening,
+export function planProbes<TCase extends LabCase>({
+  probes,
   without,
-}: Pick<SuiteRequest<TCase>, "opening" | "without">): SuitePlan<TCase> {
+}: Pick<SuiteRequest<TCase>, "probes" | "without">): SuitePlan<TCase> {
   return planOutputs(
-    opening.filter((testCase) => !usesAnyFlag(without, testCase)),
+    probes.filter((testCase) => !usesAnyFlag(without, testCase)),
     {},
   );
 }

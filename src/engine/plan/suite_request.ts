@@ -16,13 +16,13 @@ export async function requestSuite<TCase extends LabCase>(
   settings: FlagSettings,
 ): Promise<SuiteRequest<TCase | ListedCase>> {
   const { required, without } = settings;
-  const opening = auto?.cases.filter(({ part }) => part === "published" || part === "probes");
+  const probes = auto?.cases.filter(({ part }) => part === "published" || part === "probes");
   const request = {
     ...settings,
     adapts: auto !== null,
     selected,
     checks: [],
-    opening: opening ?? [],
+    probes: probes ?? [],
   };
   if (required.length === 0) return request;
 
@@ -33,7 +33,7 @@ export async function requestSuite<TCase extends LabCase>(
       !usesAnyFlag(without, testCase) &&
       (!auto || testCase.part === "published" || testCase.part === "basic"),
   );
-  const spare = (opening ?? casesOf(lab, { scenarios: listedScenarios(lab) })).filter(
+  const spare = (probes ?? casesOf(lab, { scenarios: listedScenarios(lab) })).filter(
     ({ scenario }) => optionalFlagsOf(scenario).every((flag) => required.includes(flag)),
   );
   const checks: (TCase | ListedCase)[] = [];
@@ -53,8 +53,8 @@ export async function requestSuite<TCase extends LabCase>(
     checks.push(...[...certain, ...checks, ...spare].filter(hasOutputs).slice(0, 1));
   }
   // A probe with several flags doesn't show which of them a program lacks, so all probes run.
-  const probes = checks.some(({ part }) => part === "probes") ? await loadProbes(lab) : [];
-  return { ...request, checks, opening: opening ?? probes };
+  const flagProbes = checks.some(({ part }) => part === "probes") ? await loadProbes(lab) : [];
+  return { ...request, checks, probes: probes ?? flagProbes };
 }
 
 function bySimplicity({ scenario: a }: LabCase, { scenario: b }: LabCase): number {

@@ -13,7 +13,12 @@ import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { buildCauseFields, chooseCause, type ExamCause, type Inquiry } from "../choose_cause.ts";
+import {
+  buildCauseFields,
+  chooseCause,
+  type ExamCause,
+  type ProgramDriver,
+} from "../choose_cause.ts";
 import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -141,7 +146,7 @@ function createProgramDriver(
   sorted: readonly ScenarioResult[],
   capabilities: Capabilities,
   context: SimulatedContext,
-): Inquiry {
+): ProgramDriver {
   const { posted, runContext } = context;
   return {
     program: formatExecutionCommand(posted, { flags: "" }),

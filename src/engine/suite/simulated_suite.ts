@@ -15,7 +15,7 @@ import { summarizeCaseOutcomes } from "../case_findings.ts";
 import {
   EVERY_OUTPUT,
   listCandidateCases,
-  planOpening,
+  planProbes,
   planSuite,
   type SuiteRequest,
 } from "../plan/plan_suite.ts";
@@ -55,23 +55,25 @@ export async function verifySimulatedSuite(
     posted,
     isAuto ? `${ENGINE_VERSION}-${suite.version}` : await suiteSha256(suite),
   );
-  const allCases = [...new Set([...listCandidateCases(request), ...request.opening])];
+  const allCases = [...new Set([...listCandidateCases(request), ...request.probes])];
   const reader = new ScenarioReader(posted, allCases, request.without);
   if (posted.isPart) {
     // A partial post has too few outputs to show the program's capabilities, so only compare them.
     await reader.readAll(new Map(allCases.map((testCase) => [testCase, EVERY_OUTPUT])));
     return null;
   }
-  const probeCases = await reader.readAll(planOpening(request));
+  const probeCases = await reader.readAll(planProbes(request));
   const initialTally = createTally(
     request,
     probeCases.map(({ outputs }) => outputs),
   );
-  const plan = planSuite(request, initialTally.opening);
+  const plan = planSuite(request, initialTally.probeResults);
   const readCases = await reader.readAll(plan);
   if (posted.isPending) return null;
 
-  const scored = isAuto ? buildChosenSuite(suite, [...plan.keys()], initialTally.opening) : suite;
+  const scored = isAuto
+    ? buildChosenSuite(suite, [...plan.keys()], initialTally.probeResults)
+    : suite;
   const isStopped = reader.timeouts.isReached;
   const exam = await decideScenarios(
     lab,
@@ -81,7 +83,7 @@ export async function verifySimulatedSuite(
     context,
   );
   const auto = isAuto && {
-    auto: describeChoice(suite, readCases, initialTally.opening, request.without),
+    auto: describeChoice(suite, readCases, initialTally.probeResults, request.without),
   };
   return exam && { ...exam, not_run: plan.size - readCases.length, ...auto };
 }
@@ -113,7 +115,7 @@ async function decideScenarios(
     ...summarizeCaseOutcomes(
       lab,
       results.map((caseResult) => [caseResult, caseResult.result]),
-      tally.opening,
+      tally.probeResults,
     ),
     score: scoreDocument(scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
   });

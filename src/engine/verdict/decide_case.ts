@@ -45,7 +45,7 @@ export interface ProgramTraits extends FlagSettings {
    */
   readonly ignored?: readonly string[];
   /** The capabilities that the probes detected. */
-  readonly opening: Capabilities;
+  readonly probeResults: Capabilities;
   /** Whether the program accepted a valid input; null if it was given none. */
   readonly acceptsInput: boolean | null;
 }
@@ -53,7 +53,7 @@ export interface ProgramTraits extends FlagSettings {
 export const UNKNOWN_TRAITS: ProgramTraits = {
   ...NO_SETTINGS,
   capabilities: {},
-  opening: {},
+  probeResults: {},
   acceptsInput: null,
 };
 

@@ -53,17 +53,23 @@ export function createTally(
   { required, without }: FlagSettings,
   probeOutputs: readonly CaseOutputs[] = [],
 ): SuiteTally {
-  const opening = probeOutputs.reduce(updateCapabilities, initialCapabilities({ without }));
+  const probeResults = probeOutputs.reduce(updateCapabilities, initialCapabilities({ without }));
   // Keep only the outputs. A scenario flag is reported as refused only if a counted case uses it.
-  const outputs = Object.entries(opening).filter(([name]) =>
+  const outputs = Object.entries(probeResults).filter(([name]) =>
     OUTPUT_NAMES.some((outputName) => outputName === name),
   );
-  return { ...EMPTY_TALLY, required, without, opening, capabilities: Object.fromEntries(outputs) };
+  return {
+    ...EMPTY_TALLY,
+    required,
+    without,
+    probeResults,
+    capabilities: Object.fromEntries(outputs),
+  };
 }
 
 /** The capabilities learned from both the probes and the cases, for planning more executions. */
-export function knownCapabilities({ opening, capabilities }: SuiteTally): Capabilities {
-  return { ...opening, ...capabilities };
+export function knownCapabilities({ probeResults, capabilities }: SuiteTally): Capabilities {
+  return { ...probeResults, ...capabilities };
 }
 
 export interface SuiteVerdict {

@@ -8,7 +8,7 @@ import { type CaseOutputs, givenOutput } from "./outputs.ts";
 export function findUnusableFlags(
   cases: readonly CaseOutputs[],
   verdicts: readonly CaseVerdict[],
-  { opening, required }: ProgramTraits,
+  { probeResults, required }: ProgramTraits,
 ): string[] {
   const passes = (i: number) => verdicts[i]?.outcome === "passed";
   const hashOf = (caseOutputs: CaseOutputs) => givenOutput(caseOutputs, "hash");
@@ -29,7 +29,7 @@ export function findUnusableFlags(
     ...new Set(cases.flatMap((caseOutputs) => (caseOutputs.isProbe && caseOutputs.flags) || [])),
   ].filter(
     (name) =>
-      opening[name] === "offered" &&
+      probeResults[name] === "offered" &&
       cases.some((_, i) => passes(i)) &&
       cases.some(
         (caseOutputs, i) => caseOutputs.isProbe && !passes(i) && !isWrongByCourse(verdicts[i]),

@@ -4,7 +4,7 @@ import { effectsOfBug } from "../../diagnose/effects/bug_effects.ts";
 import { type ChangedScenario, changedScenarios } from "../../diagnose/effects/changed_scenario.ts";
 import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
-import { ChangedRuns } from "../../diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../diagnose/hypotheses/mutation_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_words.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
@@ -58,7 +58,7 @@ function shownHarm(lab: Lab, currentSubject: Subject, harm: Harm): BugComparison
 
 /** For a mutation of the simulation, the explanation is in plain words, and the title quotes Assay's own code. */
 async function describeBug({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
-  const { mutations } = await ChangedRuns.of(lab);
+  const { mutations } = await MutationRuns.of(lab);
   const number = mutations?.numberOf(name);
   const change = number && (await mutations?.describe())?.[number - 1];
   if (!change) return { title, explanation };

@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type Examination, examine } from "../../../src/cli/exam/examine_scenario.ts";
+import { type ExamConfig, examine } from "../../../src/cli/exam/examine_scenario.ts";
 import { type Fingerprint, fingerprintFailure, isAlike } from "../../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
@@ -31,7 +31,7 @@ async function digestLines(scenario: Scenario, wrong: readonly number[] = []): P
 }
 
 /** A program that prints the correct hash of A. With --digests it runs the shell code `answer`. */
-function programOf(name: string, answer: string): Examination {
+function programOf(name: string, answer: string): ExamConfig {
   const body = `case "$*" in *--digests) ${answer} ;; *) printf ${HASH_OF_A} ;; esac`;
   const program = script(folder, name, body);
   const digestChecker = new DigestChecker(

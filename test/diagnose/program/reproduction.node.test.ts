@@ -5,8 +5,8 @@ import {
   findHypothesis,
   programWith,
 } from "../../../scripts/support/evidence.ts";
-import { unmeasuredLimits } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "../../../src/diagnose/hypotheses/hypotheses.ts";
+import { unmeasuredLimits } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { type CaseEvidence, caseEvidence } from "../../../src/diagnose/program/evidence.ts";
 import {
   inheritMatches,

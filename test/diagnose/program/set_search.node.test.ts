@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { hashRun } from "../../../scripts/support/evidence.ts";
 import { areEqual } from "../../../src/base/bytes.ts";
-import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
 import { combinableHypotheses } from "../../../src/diagnose/hypotheses/hypotheses.ts";
+import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import type { Evidence } from "../../../src/diagnose/program/evidence.ts";
 import {
   type SetSearchResult,
@@ -21,7 +21,7 @@ async function programOf(lab: Lab, ids: readonly string[]) {
     if (found === undefined) throw new Error(`${lab.id} has no ${id}`);
     return found;
   });
-  const runs = await ChangedRuns.of(lab);
+  const runs = await MutationRuns.of(lab);
   const parts = members.map(({ part }) => part);
   return (scenario: Scenario) => runs.start(parts, scenario);
 }
@@ -156,7 +156,7 @@ describe("several changes in one run", () => {
   const scenario = first as Scenario;
 
   test("have the same effect as alone if there is only one", async () => {
-    const runs = await ChangedRuns.of(lab);
+    const runs = await MutationRuns.of(lab);
     for (const one of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
       const alone = one.start(scenario) ?? scenario.start();
       const set = runs.start([one.part], scenario);

@@ -24,7 +24,7 @@ import type { ParameterChange } from "../../labs/parts/parameter_changes.ts";
 import type { TransportBug } from "../transport/transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */
-export type ProgramChange =
+export type InjectedChange =
   | { readonly of: "rules"; readonly bugVariant: BugVariant }
   | { readonly of: "simulation"; readonly number: number }
   | { readonly of: "encoding"; readonly bugVariant: BugVariant }
@@ -35,19 +35,19 @@ export type ProgramChange =
 
 /**
  * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct run's count, plus `extra` for small
- * runs. The option `patience` multiplies them.
+ * runs. The option `budgetFactor` multiplies them.
  */
 const MESSAGE_LIMIT = { factor: 4, extra: 2_000 };
 const FUEL_LIMIT = { factor: 8, extra: 20_000 };
 /** Multiplies the limits for the few runs whose changes have already explained some evidence. */
-export const HIGH_PATIENCE = 10;
+export const HIGH_BUDGET_FACTOR = 10;
 
 /** No hypothesis is tried unless the budget allows this many runs. */
 export const MIN_RUNS = 20;
 
-export interface ChangedRunOptions extends RunOptions {
-  /** Multiplies the fuel limit; {@link HIGH_PATIENCE} by default. If it is infinite, only the usual limits of a run apply. */
-  readonly patience?: number;
+export interface MutationRunOptions extends RunOptions {
+  /** Multiplies the fuel limit; {@link HIGH_BUDGET_FACTOR} by default. If it is infinite, only the usual limits of a run apply. */
+  readonly budgetFactor?: number;
   /** Overrides the limit on loop iterations. */
   readonly fuel?: number;
   /** Whether to start the run without checking that the correct run executes the changed code. */
@@ -55,18 +55,18 @@ export interface ChangedRunOptions extends RunOptions {
 }
 
 /** The limits of a changed run, scaled from the `work` of the correct run. */
-export function scaledLimits(work: number, patience: number): ChangedRunOptions {
-  const messages = patience * (MESSAGE_LIMIT.factor * work + MESSAGE_LIMIT.extra);
-  return { patience, message_limit: Math.min(LIMITS.messages, messages) };
+export function scaledLimits(work: number, budgetFactor: number): MutationRunOptions {
+  const messages = budgetFactor * (MESSAGE_LIMIT.factor * work + MESSAGE_LIMIT.extra);
+  return { budgetFactor, message_limit: Math.min(LIMITS.messages, messages) };
 }
 
 /**
  * Options with which a mutation starts without measuring the correct run, which takes several times as long as the run itself. They
  * give the lowest fuel that any measurement could give.
  */
-export function unmeasuredLimits(work: number): ChangedRunOptions {
-  const fuel = HIGH_PATIENCE * FUEL_LIMIT.extra;
-  return { ...scaledLimits(work, HIGH_PATIENCE), fuel, assumesReach: true };
+export function unmeasuredLimits(work: number): MutationRunOptions {
+  const fuel = HIGH_BUDGET_FACTOR * FUEL_LIMIT.extra;
+  return { ...scaledLimits(work, HIGH_BUDGET_FACTOR), fuel, assumesReach: true };
 }
 
 const layoutBugsByLab = new WeakMap<Lab, LayoutBugs>();
@@ -77,7 +77,7 @@ const reaches = new WeakMap<Scenario, MutationCoverage | null>();
  * Simulates a lab with known bugs or mutations applied. An instance keeps every layout that it has combined, which can take
  * megabytes, so each search creates its own.
  */
-export class ChangedRuns {
+export class MutationRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
@@ -90,12 +90,12 @@ export class ChangedRuns {
     this.mutations = mutations;
   }
 
-  static async of(lab: Lab): Promise<ChangedRuns> {
-    return new ChangedRuns(lab, await mutationsOf(lab));
+  static async of(lab: Lab): Promise<MutationRuns> {
+    return new MutationRuns(lab, await mutationsOf(lab));
   }
 
   /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
-  canCombine(parts: readonly ProgramChange[]): boolean {
+  canCombine(parts: readonly InjectedChange[]): boolean {
     const numbers = mutationNumbers(parts);
     if (numbers.length > 1 && this.mutations?.areCompatible(numbers) === false) return false;
     const names = parts.flatMap(conflictKeys);
@@ -104,17 +104,21 @@ export class ChangedRuns {
   }
 
   /** Starts a run with all the changes applied. The run throws a MutantAborted if it can't continue. */
-  start(parts: readonly ProgramChange[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
-    const { patience = HIGH_PATIENCE, fuel, assumesReach: _, ...others } = options;
+  start(
+    parts: readonly InjectedChange[],
+    scenario: Scenario,
+    options: MutationRunOptions = {},
+  ): Run {
+    const { budgetFactor = HIGH_BUDGET_FACTOR, fuel, assumesReach: _, ...others } = options;
     const effective = this.scenarioOf(parts, scenario);
     const numbers = mutationNumbers(parts);
     const changed = { ...others, ...changedRules(parts) };
-    const isLimited = fuel === undefined && Number.isFinite(patience);
+    const isLimited = fuel === undefined && Number.isFinite(budgetFactor);
     const run =
       numbers.length > 0 && this.mutations !== null
         ? this.mutations.startAll(effective, numbers, {
             ...changed,
-            ...(isLimited && { fuel: this.fuelOf(scenario, patience) }),
+            ...(isLimited && { fuel: this.fuelOf(scenario, budgetFactor) }),
             ...(fuel !== undefined && { fuel }),
           })
         : effective.start(changed);
@@ -125,7 +129,7 @@ export class ChangedRuns {
   }
 
   /** Whether a change can have an effect in a scenario. */
-  isReached(part: ProgramChange, scenario: Scenario): boolean {
+  isReached(part: InjectedChange, scenario: Scenario): boolean {
     if (part.of === "parameters") return part.change.of(scenario) !== null;
     return part.of !== "simulation" || this.reachOf(scenario)?.mutations.has(part.number) !== false;
   }
@@ -141,7 +145,7 @@ export class ChangedRuns {
    * Null if the lab has no mutations.
    */
   reachedMutations(
-    parts: readonly ProgramChange[],
+    parts: readonly InjectedChange[],
     scenario: Scenario,
     until: number,
     options: RunOptions = {},
@@ -149,12 +153,12 @@ export class ChangedRuns {
     if (this.mutations === null) return null;
     const effective = this.scenarioOf(parts, scenario);
     const range = { from: 0, until: Math.min(until, effective.steps), includesStart: true };
-    const fuel = this.fuelOf(scenario, HIGH_PATIENCE);
+    const fuel = this.fuelOf(scenario, HIGH_BUDGET_FACTOR);
     const changed = { ...options, ...changedRules(parts), fuel };
     return this.mutations.coveredInSteps(effective, mutationNumbers(parts), range, changed);
   }
 
-  private scenarioOf(parts: readonly ProgramChange[], scenario: Scenario): Scenario {
+  private scenarioOf(parts: readonly InjectedChange[], scenario: Scenario): Scenario {
     let effective = scenario;
     for (const part of parts) {
       if (part.of === "parameters") effective = part.change.of(effective) ?? effective;
@@ -162,8 +166,10 @@ export class ChangedRuns {
     return effective;
   }
 
-  private fuelOf(scenario: Scenario, patience: number): number {
-    return patience * (FUEL_LIMIT.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL_LIMIT.extra);
+  private fuelOf(scenario: Scenario, budgetFactor: number): number {
+    return (
+      budgetFactor * (FUEL_LIMIT.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL_LIMIT.extra)
+    );
   }
 
   private reachOf(scenario: Scenario): MutationCoverage | null {
@@ -192,7 +198,7 @@ export class ChangedRuns {
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
-  encodingOf(parts: readonly ProgramChange[]): WrongEncoding | null {
+  encodingOf(parts: readonly InjectedChange[]): WrongEncoding | null {
     const encodingChanges = parts.filter(isEncodingChange);
     const [only, second] = encodingChanges;
     if (only === undefined) return null;
@@ -205,16 +211,16 @@ export class ChangedRuns {
     return made;
   }
 
-  private makeEncoding(parts: readonly ProgramChange[]): WrongEncoding | null {
+  private makeEncoding(parts: readonly InjectedChange[]): WrongEncoding | null {
     this.changesByBug ??= this.mapBugsToChanges();
     const { changesByBug, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
-    const rankOf = (part: ProgramChange): number => {
+    const rankOf = (part: InjectedChange): number => {
       if (part.of === "encoding") return changesByBug.has(part.bugVariant.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));
-    let encoding: WrongEncoding | null = ownEncoding(first as ProgramChange);
+    let encoding: WrongEncoding | null = ownEncoding(first as InjectedChange);
     for (const part of others)
       encoding = encoding && this.applyToLayout(this.layoutOf(encoding), part);
     return encoding;
@@ -233,7 +239,7 @@ export class ChangedRuns {
     return "layout" in encoding ? encoding.layout : this.lab.encodedLayout(encoding);
   }
 
-  private applyToLayout(layout: Layout<never>, part: ProgramChange): ByteChange | null {
+  private applyToLayout(layout: Layout<never>, part: InjectedChange): ByteChange | null {
     const change =
       part.of === "layout"
         ? part.change
@@ -247,12 +253,12 @@ export class ChangedRuns {
   }
 }
 
-function mutationNumbers(parts: readonly ProgramChange[]): number[] {
+function mutationNumbers(parts: readonly InjectedChange[]): number[] {
   return parts.flatMap((part) => (part.of === "simulation" ? [part.number] : []));
 }
 
 /** The run options for known bugs and for the misreading, of which there is at most one. */
-function changedRules(parts: readonly ProgramChange[]): Pick<RunOptions, "bugs" | "misreading"> {
+function changedRules(parts: readonly InjectedChange[]): Pick<RunOptions, "bugs" | "misreading"> {
   const bugs = parts.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
   const misread = parts.find((part) => part.of === "misreading");
   return {
@@ -262,17 +268,17 @@ function changedRules(parts: readonly ProgramChange[]): Pick<RunOptions, "bugs" 
 }
 
 /** Whether a change only affects how a state is encoded. */
-export function isEncodingChange(part: ProgramChange): boolean {
+export function isEncodingChange(part: InjectedChange): boolean {
   return part.of === "encoding" || part.of === "layout";
 }
 
-function ownEncoding(part: ProgramChange): WrongEncoding | null {
+function ownEncoding(part: InjectedChange): WrongEncoding | null {
   if (part.of === "layout") return part.change;
   return part.of === "encoding" ? part.bugVariant : null;
 }
 
 /** Names what a part changes. Parts with a name in common can't be combined. */
-function conflictKeys(part: ProgramChange): string[] {
+function conflictKeys(part: InjectedChange): string[] {
   switch (part.of) {
     case "rules":
     case "encoding":
@@ -287,7 +293,7 @@ function conflictKeys(part: ProgramChange): string[] {
   }
 }
 
-function nameOfPart(part: ProgramChange): string {
+function nameOfPart(part: InjectedChange): string {
   switch (part.of) {
     case "rules":
     case "encoding":

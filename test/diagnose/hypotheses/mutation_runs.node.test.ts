@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ChangedRuns } from "../../../src/diagnose/hypotheses/changed_runs.ts";
+import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { layoutChangesOf } from "../../../src/labs/mutations/layout_mutations.ts";
 
@@ -8,7 +8,7 @@ test("a combined layout is cached for one search, and doesn't outlive it", async
     .filter(({ id }) => id.includes("left-out"))
     .slice(0, 2)
     .map((change) => ({ of: "layout", change }) as const);
-  const [runs, laterRuns] = [await ChangedRuns.of(kv), await ChangedRuns.of(kv)];
+  const [runs, laterRuns] = [await MutationRuns.of(kv), await MutationRuns.of(kv)];
   expect(runs.encodingOf(parts)).toBe(runs.encodingOf(parts));
   expect(laterRuns.encodingOf(parts)).not.toBe(runs.encodingOf(parts));
 });

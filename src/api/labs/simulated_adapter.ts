@@ -22,15 +22,15 @@ import type { RequestRunContext } from "../http/request_run_context.ts";
 import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
 import { extractPostedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
-import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
+import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 
 /** Creates the per-request adapter for a simulated lab. */
-export function offerSimulated(
+export function adaptSimulatedLab(
   c: AppContext,
   registry: Registry,
   lab: Lab,
   runContext: RequestRunContext,
-): OfferedLab {
+): LabAdapter {
   const toDocument = (scenario: SuiteScenario) => scenarioDocument(lab, scenario);
   return {
     id: lab.id,
@@ -87,7 +87,7 @@ function createSimulatedRun(
   registry: Registry,
   scenario: Scenario,
   runContext: RequestRunContext,
-): OfferedRun {
+): RunAdapter {
   const { lab, listed, parameters, after, command } = scenario;
   return {
     simulation: scenario,

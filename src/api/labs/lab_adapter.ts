@@ -24,7 +24,7 @@ type CachingWrapper = (
  * A per-request adapter that gives routes one interface to simulated and recorded labs. Methods
  * throw a Problem if the requested item doesn't exist.
  */
-export interface OfferedLab {
+export interface LabAdapter {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
@@ -53,14 +53,14 @@ export interface OfferedLab {
    * Resolves query parameters to a run. If they don't specify one, the error starts with
    * `missingMessage`.
    */
-  resolveRun(parameters: ReadonlyMap<string, string>, missingMessage: string): Promise<OfferedRun>;
+  resolveRun(parameters: ReadonlyMap<string, string>, missingMessage: string): Promise<RunAdapter>;
 }
 
 /**
  * The run or state that a request selects. It is like an {@link AnyLab} bound to one case, with the
  * server's limits applied.
  */
-export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
+export interface RunAdapter extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
   readonly withCaching: CachingWrapper;
   metadata(): Promise<CaseMetadata>;

@@ -29,7 +29,7 @@ import type { RequestRunContext } from "../http/request_run_context.ts";
 import { extractCustomLabHash } from "../http/submission_body.ts";
 import { readTextBody } from "../http/whole_body.ts";
 import type { ScenarioDocument } from "./documents.ts";
-import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
+import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 import {
   recordedLabDocument,
   recordedScenarios,
@@ -62,7 +62,7 @@ export function withLabFileProblems<T>(id: string, work: Promise<T>): Promise<T>
 }
 
 /** Opens a served lab, within the limits of a server. */
-export async function openOfferedLab(
+export async function openLabAdapter(
   c: AppContext,
   registry: Registry,
   served: ServedLab,
@@ -73,14 +73,14 @@ export async function openOfferedLab(
 }
 
 /** A lab with recorded dumps, for one request. */
-export async function offerRecorded(
+export async function adaptRecordedLab(
   c: AppContext,
   registry: Registry,
   served: ServedLab,
   runContext: RequestRunContext,
-): Promise<OfferedLab> {
+): Promise<LabAdapter> {
   const { id } = served;
-  const lab = await openOfferedLab(c, registry, served);
+  const lab = await openLabAdapter(c, registry, served);
   return {
     id,
     simulation: null,
@@ -151,7 +151,7 @@ function recordedRun(
   lab: RecordedLab,
   testCase: RecordedCase,
   runContext: RequestRunContext,
-): OfferedRun {
+): RunAdapter {
   const { id, ignored } = lab;
   const command = formatServedCommand(testCase);
   const served = { origin: originOf(c.req.url), lab, testCase };
