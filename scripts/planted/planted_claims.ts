@@ -4,7 +4,7 @@ import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { diagnoseAndConfirm } from "../../src/diagnose/explain/diagnose_and_confirm.ts";
-import type { Observation } from "../../src/diagnose/explain/observations.ts";
+import type { RunOutput } from "../../src/diagnose/explain/run_outputs.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -146,7 +146,7 @@ async function claimsOfProgram(
 async function observeProgram(
   built: BuiltProgram,
   scenarios: readonly Scenario[],
-): Promise<Observation[]> {
+): Promise<RunOutput[]> {
   const hashes = await outputHashes(built, scenarios, "hash");
   const digestHashes = await outputHashes(built, scenarios, "digests");
   const events = await outputHashes(built, scenarios, "events");

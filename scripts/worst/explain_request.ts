@@ -1,6 +1,6 @@
 import { LIMITS } from "../../src/base/limits.ts";
 import { explainRunOutputs } from "../../src/diagnose/explain/explain.ts";
-import type { Observation } from "../../src/diagnose/explain/observations.ts";
+import type { RunOutput } from "../../src/diagnose/explain/run_outputs.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { findHypothesis, hashRun, programWith } from "../support/evidence.ts";
 
@@ -13,7 +13,7 @@ const MAX_REQUESTS = 6;
  */
 export async function lastExplainRequest(lab: Lab, id: string): Promise<string> {
   const program = programWith(await findHypothesis(lab, id));
-  const seen = new Map<string, Observation>();
+  const seen = new Map<string, RunOutput>();
   for (let i = 0; i < MAX_REQUESTS; i++) {
     const { next } = await explainRunOutputs(lab, [...seen.values()], {
       fresh_work: LIMITS.fresh_work,

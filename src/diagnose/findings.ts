@@ -121,7 +121,7 @@ export interface CauseCounts {
 }
 
 /** The most useful next observation. */
-export type NextObservation =
+export type NextRun =
   /** All states of this scenario. */
   | { readonly kind: "listing" }
   /** A scenario of the suites in which the remaining candidates give different dumps. */
@@ -146,7 +146,7 @@ export interface Diagnosis {
   /** The tested predictions of the first finding; null if there are none. */
   readonly foretold: Predictions | null;
   /** Null if nothing explains the evidence, or if the finding is proven. */
-  readonly next: NextObservation | null;
+  readonly next: NextRun | null;
   /** The number of tested hypotheses of each kind. */
   readonly tried: {
     readonly bugs: number;

@@ -1,5 +1,5 @@
 import { type ExplainOptions, explainRunOutputs } from "../diagnose/explain/explain.ts";
-import type { Observation } from "../diagnose/explain/observations.ts";
+import type { RunOutput } from "../diagnose/explain/run_outputs.ts";
 import type { Lab } from "../labs/lab.ts";
 import { computeVersions } from "../labs/version.ts";
 import { explainResponse } from "../report/explain/explain_document.ts";
@@ -8,12 +8,12 @@ import type { ExplainResponse } from "../report/explain/explain_schema.ts";
 /** Finds the bug that explains all observations of a program, or the scenarios to run next. `origin` is the server URL, if any. */
 export async function explain(
   lab: Lab,
-  observations: readonly Observation[],
+  runOutputs: readonly RunOutput[],
   options: ExplainOptions,
   origin: string | null = null,
 ): Promise<ExplainResponse> {
   return explainResponse(
-    await explainRunOutputs(lab, observations, options),
+    await explainRunOutputs(lab, runOutputs, options),
     await computeVersions(lab),
     origin,
   );

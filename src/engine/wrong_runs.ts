@@ -1,11 +1,7 @@
 import type { RunContext } from "../base/run_context.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { wholeRun } from "../diagnose/digests/digests_comparator.ts";
-import {
-  type Observation,
-  ObservationChecker,
-  UNLIMITED,
-} from "../diagnose/explain/observations.ts";
+import { type RunOutput, RunOutputChecker, UNLIMITED } from "../diagnose/explain/run_outputs.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Case, DigestsCheck } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
@@ -35,9 +31,9 @@ export interface WrongRun {
 }
 
 /** Builds a WrongRun from hashes alone, without a report on the dump. */
-export function wrongRunOf(observation: Observation): WrongRun {
+export function wrongRunOf(observation: RunOutput): WrongRun {
   const firstWrongStep = async () =>
-    (await new ObservationChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
+    (await new RunOutputChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
   const { scenario, digests } = observation;
   const findShift = async () => (digests === null ? undefined : findDigestShift(scenario, digests));
   return { scenario, firstWrongStep, findShift, hasDigests: digests !== null, report: null };

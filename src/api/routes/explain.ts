@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import {
@@ -84,7 +84,7 @@ export const explainEndpoint = defineEndpoint({
     const { text } = await readTextBody(c.req.raw, LIMITS.explain_body_bytes, runContext);
     await runContext.beforeParsing(text);
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
-    const parsed = await observationsOf(lab, observations);
+    const parsed = await parseRunOutputs(lab, observations);
     checkTimerFits(lab, timer_fits);
     runContext.declareCost(Math.max(0, ...parsed.map(({ scenario }) => scenario.weight)));
     const limits = {
@@ -126,13 +126,13 @@ function checkTimerFits(lab: Lab, ids: readonly string[]): void {
 }
 
 /** Throws `invalid-body` with a pointer to each invalid observation. */
-async function observationsOf(
+async function parseRunOutputs(
   lab: Lab,
   sent: readonly SubmittedObservation[],
-): Promise<Observation[]> {
+): Promise<RunOutput[]> {
   const problems: ProblemItem[] = [];
   const known = new Set<string>();
-  const runOutputs: Observation[] = [];
+  const runOutputs: RunOutput[] = [];
   for (const [index, sentOutput] of sent.entries()) {
     const pointer = `/observations/${index}`;
     try {

@@ -1,4 +1,4 @@
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import { wrongRunOf } from "../../engine/wrong_runs.ts";
 import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -36,7 +36,7 @@ export async function findEarlyDivergence(
     const batch = small.slice(i, i + jobs);
     await observer.observe(batch, jobs);
     const wrong = batch
-      .map((scenario) => observer.fullObservation(scenario))
+      .map((scenario) => observer.fullRunOutput(scenario))
       .find((runOutput) => runOutput !== null && differsFromSuite(runOutput));
     if (!wrong) continue;
     if ((await findDifferingRunsAmong(examConfig, [wrong], 1, interruption)) !== null) return [];
@@ -65,7 +65,7 @@ export function differsFromSuite({
   scenario: { listed },
   sha256,
   digests_sha256,
-}: Observation): boolean {
+}: RunOutput): boolean {
   if (listed === null) return false;
   const isOther = (actual: string | null, expected: string): boolean =>
     actual !== null && actual !== expected;

@@ -74,9 +74,9 @@ function createDriver(context: ExamContext, results: Results): ProgramDriver {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       if (end === Number.POSITIVE_INFINITY) resetDeadline(DIAGNOSIS_SECONDS);
-      const known = observer.observations.length;
+      const known = observer.runOutputs.length;
       await progress.observe(observer, scenarios, jobs);
-      return observer.observations.slice(known).filter(({ sha256 }) => sha256 !== null);
+      return observer.runOutputs.slice(known).filter(({ sha256 }) => sha256 !== null);
     },
   };
   const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };

@@ -1,8 +1,4 @@
-import {
-  type Observation,
-  ObservationChecker,
-  UNLIMITED,
-} from "../../diagnose/explain/observations.ts";
+import { type RunOutput, RunOutputChecker, UNLIMITED } from "../../diagnose/explain/run_outputs.ts";
 import { loadAutoSuite } from "../../engine/auto_suite.ts";
 import { usesAnyFlag } from "../../engine/plan/plan_suite.ts";
 import { type Capabilities, missingFlags } from "../../engine/verdict/capabilities.ts";
@@ -49,13 +45,13 @@ export async function substitutesFor(
 /** Runs a program on `first`, then on random scenarios, until some fail or `shouldContinue` returns false. The seed is fixed. */
 export async function runExtraScenarios(
   lab: Lab,
-  observer: Pick<ProgramObserver, "observe" | "fullObservation">,
+  observer: Pick<ProgramObserver, "observe" | "fullRunOutput">,
   { count, jobs, shouldContinue, first = null, instead = [] }: ExtraScenarioOptions,
 ): Promise<ExtraScenarioResults> {
   if (first !== null) {
     await observer.observe([first], jobs);
-    const observation = observer.fullObservation(first);
-    if (observation !== null && (await isWrongOutput(observation)))
+    const runOutput = observer.fullRunOutput(first);
+    if (runOutput !== null && (await isWrongOutput(runOutput)))
       return { scenarios: 1, wrong: [first] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
@@ -73,10 +69,10 @@ export async function runExtraScenarios(
     await observer.observe(batch, jobs);
     const wrong: Scenario[] = [];
     for (const scenario of batch) {
-      const observation = observer.fullObservation(scenario);
-      if (observation === null) continue;
+      const runOutput = observer.fullRunOutput(scenario);
+      if (runOutput === null) continue;
       scenarios++;
-      if (await isWrongOutput(observation)) wrong.push(scenario);
+      if (await isWrongOutput(runOutput)) wrong.push(scenario);
     }
     if (wrong.length > 0) return { scenarios, wrong };
   }
@@ -95,6 +91,6 @@ export async function failedLargeRun(lab: Lab, examConfig: ExamConfig): Promise<
   return null;
 }
 
-export async function isWrongOutput(observation: Observation): Promise<boolean> {
-  return (await new ObservationChecker(undefined, UNLIMITED).of(observation)).isWrong;
+export async function isWrongOutput(runOutput: RunOutput): Promise<boolean> {
+  return (await new RunOutputChecker(undefined, UNLIMITED).of(runOutput)).isWrong;
 }

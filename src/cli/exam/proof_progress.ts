@@ -55,7 +55,7 @@ export class ProofProgress implements ProofListener {
     let done = 0;
     await inParallel(scenarios, jobs, async (scenario) => {
       await observer.observe([scenario], 1);
-      if (observer.fullObservation(scenario) !== null) showProgress(++done, length);
+      if (observer.fullRunOutput(scenario) !== null) showProgress(++done, length);
     }).finally(() => showProgress(length, length));
   }
 }

@@ -15,7 +15,7 @@ import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress } from "../progress.ts";
 import type { ExplainBudget } from "./explain_budget.ts";
 import type { ExplainInput } from "./explain_input.ts";
-import { countObservations, hasExpectedEvents, listedHashes } from "./observed_runs.ts";
+import { countRunOutputs, hasExpectedEvents, listedHashes } from "./observed_runs.ts";
 import { OracleQuestions } from "./oracle_questions.ts";
 import { RERUN_SCENARIOS } from "./reports_without_cause.ts";
 import { findSmallestFailure } from "./smallest_failure.ts";
@@ -74,7 +74,7 @@ export class CauseSearch {
       if (budget.isOver) break;
       if (next === null) {
         if (answer.status !== "right" || !(await this.tryExtraScenarios())) break;
-        answer = (await this.questions.ask(observer.observations)) ?? answer;
+        answer = (await this.questions.ask(observer.runOutputs)) ?? answer;
         continue;
       }
       const scenarios = next.scenarios.map(({ query }) =>
@@ -82,16 +82,16 @@ export class CauseSearch {
       );
       logProgress("explain", `runs the program on ${next.why}`);
       // findEarlyDivergence() has already run some of the first scenarios.
-      const before = i === 0 ? 0 : observer.observations.length;
+      const before = i === 0 ? 0 : observer.runOutputs.length;
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
       if (isOfSuites) await observer.observe(scenarios, jobs);
       else await this.observeInTime(scenarios);
       if (i === 0)
         await observer.observe(await substitutesFor(lab, observer.capabilities, "basic"), jobs);
       const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
-      if (observer.observations.length === before && !hasShown) break;
+      if (observer.runOutputs.length === before && !hasShown) break;
       if (!budget.hasBegun) {
-        const wrong = observer.observations
+        const wrong = observer.runOutputs
           .filter(differsFromSuite)
           .map((runOutput) => runOutput.scenario);
         wrong.push(...(await failingUserScenario(this.input, observer)));
@@ -109,18 +109,18 @@ export class CauseSearch {
       const limitText = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       logProgress(
         "explain",
-        `looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`,
+        `looks for the cause in ${plural(observer.runOutputs.length, "scenario")}${limitText}`,
       );
-      const later = await this.questions.ask(observer.observations);
+      const later = await this.questions.ask(observer.runOutputs);
       if (later === null && answer.explanations.length === 0) {
-        return { ...answer, seen: countObservations(observer.observations) };
+        return { ...answer, seen: countRunOutputs(observer.runOutputs) };
       }
       // An interrupted search may find less than the previous one. Keep that answer, and count the scenarios that it doesn't cover.
       if (
         later === null ||
         (budget.isOver && later.explanations.length < answer.explanations.length)
       ) {
-        this.unweighed = observer.observations.length - before;
+        this.unweighed = observer.runOutputs.length - before;
         break;
       }
       answer = later;
@@ -135,7 +135,7 @@ export class CauseSearch {
     logProgress("explain", "looks for what goes wrong first");
     const shouldContinue = this.budget.startExtraTime();
     const wrong = scenarios
-      .map((scenario) => this.observer.fullObservation(scenario))
+      .map((scenario) => this.observer.fullRunOutput(scenario))
       .filter((runOutput) => runOutput !== null);
     const onNew = (sentence: string): void => logProgress("explain", `wrong: ${sentence}`);
     await this.finder.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
@@ -146,7 +146,7 @@ export class CauseSearch {
     const { examConfig, interruption } = this.input;
     this.differing_runs = await findDifferingRunsAmong(
       examConfig,
-      wrong.flatMap((scenario) => this.observer.fullObservation(scenario) ?? []),
+      wrong.flatMap((scenario) => this.observer.fullRunOutput(scenario) ?? []),
       RERUN_SCENARIOS,
       interruption,
     );
@@ -156,7 +156,7 @@ export class CauseSearch {
   /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(): Promise<void> {
     const shouldContinue = this.budget.startExtraTime();
-    for (const runOutput of this.observer.observations.toSorted(
+    for (const runOutput of this.observer.runOutputs.toSorted(
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
       if (!shouldContinue()) return;
@@ -212,7 +212,7 @@ export class CauseSearch {
     await this.observer.observe([smallest.scenario], 1);
     this.observer.includeDigests([smallest.scenario]);
     const { flags } = smallest.scenario;
-    const runOutput = this.observer.observations.find(
+    const runOutput = this.observer.runOutputs.find(
       ({ scenario: observed }) => observed.flags === flags,
     );
     if (runOutput !== undefined) {

@@ -3,14 +3,14 @@ import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import { examineAndDiagnose } from "../exam/examine_scenario.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import type { ExplainInput } from "./explain_input.ts";
-import { wrongObservations } from "./observed_runs.ts";
+import { wrongRunOutputs } from "./observed_runs.ts";
 
 /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
 export async function diagnoseDump(
   input: ExplainInput,
   observer: ProgramObserver,
   // A short dump may look like that of another bug by chance.
-  scenario = wrongObservations(observer).at(-1)?.scenario,
+  scenario = wrongRunOutputs(observer).at(-1)?.scenario,
 ): Promise<Partial<Pick<ExplainReport, "dump">>> {
   const { lab, examConfig, interruption } = input;
   if (scenario === undefined || interruption.isOver || lacks(observer.capabilities, "dump"))

@@ -1,4 +1,4 @@
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import type { ExplainResponse } from "../../report/explain/explain_schema.ts";
 import type { DivergenceSearch } from "../exam/divergence_search.ts";
 import { differsFromSuite } from "../exam/early_divergence.ts";
@@ -35,16 +35,16 @@ export class OracleQuestions {
   }
 
   /** Asks the oracle. If it fails after the program was found wrong, the built-in engine goes on, so that the verdict isn't lost. */
-  async ask(observations: readonly Observation[]): Promise<ExplainResponse | null> {
+  async ask(runOutputs: readonly RunOutput[]): Promise<ExplainResponse | null> {
     const { lab, oracle } = this.input;
     try {
-      return await (this.fallback ?? oracle).ask(lab, observations, this.queryOptions());
+      return await (this.fallback ?? oracle).ask(lab, runOutputs, this.queryOptions());
     } catch (error) {
-      if (!(error instanceof NoResponseError && this.observer.observations.some(differsFromSuite)))
+      if (!(error instanceof NoResponseError && this.observer.runOutputs.some(differsFromSuite)))
         throw error;
       logProgress("explain", `goes on with the built-in engine: ${error.message}`);
       this.fallback = explainOracleOf(undefined);
-      return this.fallback.ask(lab, observations, this.queryOptions());
+      return this.fallback.ask(lab, runOutputs, this.queryOptions());
     }
   }
 

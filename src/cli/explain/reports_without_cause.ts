@@ -5,7 +5,7 @@ import type { ProgramObserver } from "../program/program_observer.ts";
 import { contractScenario } from "./contract_scenario.ts";
 import { diagnoseDump } from "./dump_diagnosis.ts";
 import type { ExplainInput } from "./explain_input.ts";
-import { wrongObservations } from "./observed_runs.ts";
+import { wrongRunOutputs } from "./observed_runs.ts";
 
 /** The reports on programs whose cause can't be searched for. */
 
@@ -32,9 +32,9 @@ export const EMPTY_REPORT = {
 export async function reportNondeterminism(input: ExplainInput, observer: ProgramObserver) {
   const { lab, examConfig, interruption } = input;
   await observer.observe([contractScenario(lab)], 1);
-  const wrong = wrongObservations(observer)
+  const wrong = wrongRunOutputs(observer)
     .slice(0, RERUN_SCENARIOS)
-    .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
+    .flatMap(({ scenario }) => observer.fullRunOutput(scenario) ?? []);
   const finder = new DivergenceSearch(examConfig, observer.capabilities);
   const shouldContinue = (): boolean => !interruption.isOver;
   await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue, shortens: false });

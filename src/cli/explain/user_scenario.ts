@@ -11,10 +11,10 @@ export async function failingUserScenario(
   { userScenario, jobs }: ExplainInput,
   observer: ProgramObserver,
 ): Promise<Scenario[]> {
-  if (userScenario === null || observer.fullObservation(userScenario) !== null) return [];
+  if (userScenario === null || observer.fullRunOutput(userScenario) !== null) return [];
   logProgress("explain", `runs the program with ${userScenario.flags}`);
   await observer.observe([userScenario], jobs);
-  const runOutput = observer.fullObservation(userScenario);
+  const runOutput = observer.fullRunOutput(userScenario);
   if (runOutput !== null && (await isWrongOutput(runOutput))) return [userScenario];
   if (runOutput !== null) {
     const isLong = userScenario.steps > LIMITS.kept_lines;

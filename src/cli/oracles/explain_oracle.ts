@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { LIMITS } from "../../base/limits.ts";
 import { YieldCounter } from "../../base/work.ts";
 import type { ExplainCache, ExplainOptions } from "../../diagnose/explain/explain.ts";
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import { explain } from "../../engine/explain.ts";
 import type { Lab } from "../../labs/lab.ts";
 import {
@@ -20,7 +20,7 @@ export interface ExplainOracle {
   /** Returns null if interrupted before a cause was known. */
   ask(
     lab: Lab,
-    observations: readonly Observation[],
+    runOutputs: readonly RunOutput[],
     queryOptions: ExplainQueryOptions,
   ): Promise<ExplainResponse | null>;
 }
@@ -43,7 +43,7 @@ class LocalExplainOracle implements ExplainOracle {
 
   async ask(
     lab: Lab,
-    observations: readonly Observation[],
+    runOutputs: readonly RunOutput[],
     queryOptions: ExplainQueryOptions,
   ): Promise<ExplainResponse | null> {
     // Once combinations are tried, Ctrl-C must not abort the call: the results of single mutations would be lost.
@@ -61,7 +61,7 @@ class LocalExplainOracle implements ExplainOracle {
     const { memory } = this;
     const options = { runContext, single: LOCAL_BUDGET, memory, ...queryOptions, onSeveral };
     try {
-      return await explain(lab, observations, options);
+      return await explain(lab, runOutputs, options);
     } catch (error) {
       if (error instanceof AbortedError) return null;
       throw error;
@@ -83,22 +83,22 @@ class RemoteExplainOracle implements ExplainOracle {
 
   async ask(
     lab: Lab,
-    observations: readonly Observation[],
+    runOutputs: readonly RunOutput[],
     { timer_fits = [] }: ExplainQueryOptions,
   ): Promise<ExplainResponse> {
-    const answer = await this.post(lab, observations, timer_fits);
+    const answer = await this.post(lab, runOutputs, timer_fits);
     if (answer.lab === lab.id) return answer;
     throw new OracleError(`${this.endpoint} answered for another lab`);
   }
 
   private async post(
     lab: Lab,
-    observations: readonly Observation[],
+    runOutputs: readonly RunOutput[],
     timer_fits: readonly string[],
   ): Promise<ExplainResponse> {
     const hasTimers = this.takesTimers && timer_fits.length > 0;
-    const hasEvents = this.takesEvents && observations.some((runOutput) => runOutput.events_sha256);
-    const sent = observations.map((runOutput) => serialiseObservation(runOutput, hasEvents));
+    const hasEvents = this.takesEvents && runOutputs.some((runOutput) => runOutput.events_sha256);
+    const sent = runOutputs.map((runOutput) => serialiseRunOutput(runOutput, hasEvents));
     const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
     const request = { path: "explain", body, type: "application/json" };
     try {
@@ -107,13 +107,13 @@ class RemoteExplainOracle implements ExplainOracle {
       if (!(error instanceof RefusedError) || !(hasTimers || hasEvents)) throw error;
       if (hasTimers) this.takesTimers = false;
       else this.takesEvents = false;
-      return this.post(lab, observations, timer_fits);
+      return this.post(lab, runOutputs, timer_fits);
     }
   }
 }
 
-function serialiseObservation(
-  { scenario, events_sha256, ...others }: Observation,
+function serialiseRunOutput(
+  { scenario, events_sha256, ...others }: RunOutput,
   takesEvents: boolean,
 ) {
   const printed = takesEvents && events_sha256 ? { ...others, events_sha256 } : others;

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import {
   type CaseOutputs,
   type Execution,
@@ -67,7 +67,7 @@ export async function findDifferingStates(
 /** Repeats the `max` shortest of these runs, and returns the first difference; null if there is none. */
 export async function findDifferingRunsAmong(
   timed: TimedProgram,
-  failed: readonly Observation[],
+  failed: readonly RunOutput[],
   max: number,
   interruption: Interruption,
 ): Promise<DifferingRuns | null> {

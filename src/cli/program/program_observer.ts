@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
-import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import {
   type Capabilities,
   lacks,
@@ -28,7 +28,7 @@ export interface FailedRun {
   readonly trouble: RunFailure;
 }
 
-interface StoredObservation extends Observation {
+interface StoredRunOutput extends RunOutput {
   /** The digests. Only added to the observation when the oracle asks for them, as most are correct and never needed. */
   readonly printed: readonly string[] | null;
 }
@@ -40,7 +40,7 @@ export class ProgramObserver {
   readonly run: Set<string>;
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
-  private readonly outputsByFlags = new Map<string, StoredObservation>();
+  private readonly outputsByFlags = new Map<string, StoredRunOutput>();
   private readonly collector: OutputCollector;
   private readonly timeouts = new TimeoutLimit();
   /** The program isn't asked again for what it lacks. */
@@ -60,7 +60,7 @@ export class ProgramObserver {
     this.isOver = isOver;
   }
 
-  get observations(): readonly Observation[] {
+  get runOutputs(): readonly RunOutput[] {
     return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
@@ -70,7 +70,7 @@ export class ProgramObserver {
   }
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
-  fullObservation({ flags }: Scenario): Observation | null {
+  fullRunOutput({ flags }: Scenario): RunOutput | null {
     const { printed = null, ...runOutput } = this.outputsByFlags.get(flags) ?? {};
     return "scenario" in runOutput ? { ...runOutput, digests: printed } : null;
   }
@@ -98,7 +98,7 @@ export class ProgramObserver {
     return hasShown;
   }
 
-  private async runScenario(scenario: Scenario): Promise<StoredObservation> {
+  private async runScenario(scenario: Scenario): Promise<StoredRunOutput> {
     const { flags, steps } = scenario;
     // As after a refusal, the diagnosis learns that this scenario has no output.
     if (leftOutFlagOf(scenario, this.timed.without) !== undefined)

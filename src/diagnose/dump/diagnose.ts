@@ -13,7 +13,7 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { distinguishingScenarios, idsPreferringSmallSuites } from "../../labs/parts/suite.ts";
 import { lookUpCauses } from "../cause_index/look_up.ts";
 import { withEffects } from "../effects/bug_effects.ts";
-import type { Diagnosis, Finding, FindingEvidence, NextObservation } from "../findings.ts";
+import type { Diagnosis, Finding, FindingEvidence, NextRun } from "../findings.ts";
 import {
   countCauses,
   describeClass,
@@ -536,7 +536,7 @@ class DumpDiagnoser {
   }
 
   /** The next step: usually the digests, which cover every state and not only the last. */
-  private next(best: string | null): NextObservation | null {
+  private next(best: string | null): NextRun | null {
     if (this.isUnexplained || this.isTransportCorruption) return null;
     // If the program belongs to another lab, more states don't help.
     if (this.bugMatches.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;

@@ -19,12 +19,12 @@ import {
   type ReproductionOptions,
 } from "../program/reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
-import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";
+import { type RunOutput, RunOutputChecker, UNLIMITED } from "./run_outputs.ts";
 
 /** A program that can be run again. */
 export interface RunnableProgram {
   /** Runs scenarios. The result lacks those in which the program failed. */
-  observe(scenarios: readonly Scenario[]): Promise<readonly Observation[]>;
+  observe(scenarios: readonly Scenario[]): Promise<readonly RunOutput[]>;
   /** Returns true when no more scenarios should be run. */
   isOver(): boolean;
 }
@@ -58,7 +58,7 @@ class Confirmation {
   private readonly evidence: Evidence;
   private readonly program: RunnableProgram;
   private readonly options: ReproductionOptions;
-  private readonly checker = new ObservationChecker(undefined, UNLIMITED);
+  private readonly checker = new RunOutputChecker(undefined, UNLIMITED);
   private readonly cases: Map<string, CaseEvidence>;
   private latest: EvidenceDiagnosis | null = null;
 
@@ -129,8 +129,8 @@ class Confirmation {
 
   /** Runs scenarios. Returns false if the program gave no answer in any. */
   private async observe(scenarios: readonly Scenario[]): Promise<boolean> {
-    const observations = await this.program.observe(scenarios);
-    for (const runOutput of observations) {
+    const runOutputs = await this.program.observe(scenarios);
+    for (const runOutput of runOutputs) {
       const { flags } = runOutput.scenario;
       const { caseEvidence, work } = await this.checker.of(runOutput);
       const earlier = this.cases.get(flags);
@@ -138,7 +138,7 @@ class Confirmation {
       if (work > 0) cacheWorkOfCorrectRun(caseEvidence.scenario, work);
       this.cases.set(flags, caseEvidence);
     }
-    return observations.length > 0;
+    return runOutputs.length > 0;
   }
 
   /**

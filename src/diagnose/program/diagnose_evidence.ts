@@ -1,6 +1,6 @@
 import type { Bug } from "../../labs/parts/bug.ts";
 import { diagnosticSuites, distinguishingScenarios } from "../../labs/parts/suite.ts";
-import type { Certainty, Diagnosis, Finding, NextObservation, Predictions } from "../findings.ts";
+import type { Certainty, Diagnosis, Finding, NextRun, Predictions } from "../findings.ts";
 import { bestDistinguishingScenario } from "../hypotheses/distinguish_causes.ts";
 import {
   countCauses,
@@ -81,7 +81,7 @@ export async function diagnoseEvidence(
     told_apart_by: distinguishedBy(evidence, classes),
     decided_by: best ?? undefined,
     foretold,
-    next: certainty === "proven" ? null : chooseNextObservation(evidence, classes, best, foretold),
+    next: certainty === "proven" ? null : chooseNextRun(evidence, classes, best, foretold),
     tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
     left_out,
     candidates,
@@ -145,12 +145,12 @@ function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[
 }
 
 /** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
-function chooseNextObservation(
+function chooseNextRun(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],
   best: string | null,
   predicted: Predictions | null,
-): NextObservation | null {
+): NextRun | null {
   if (classes.length === 0) return null;
   if (
     !evidence.cases.some((caseEvidence) => hasWrongHash(caseEvidence) && hasAllStates(caseEvidence))

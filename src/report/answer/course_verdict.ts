@@ -1,12 +1,12 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
-import { mayFollowCourse, type Observations, unexcusedHarm } from "../course/whose_rule.ts";
+import { type CourseFacts, mayFollowCourse, unexcusedHarm } from "../course/whose_rule.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
 /** Collects the facts about an exam that {@link mayFollowCourse} needs. */
-export function collectCourseFacts(exam: Exam, facts: LeadFacts): Observations {
+export function collectCourseFacts(exam: Exam, facts: LeadFacts): CourseFacts {
   const { cases, conclusion } = exam;
   return {
     beyond_course: (conclusion ?? deriveCourseMarks(exam)).beyond_course,
@@ -34,7 +34,7 @@ function deriveCourseMarks({ cases }: Exam): CourseMarks {
  * program is also wrong under the course's rules.
  */
 export function findDecidingHarm(
-  courseFacts: Observations,
+  courseFacts: CourseFacts,
   causes: readonly Cause[],
 ): InvariantFinding | null {
   const harm = unexcusedHarm(courseFacts, causes);

@@ -12,7 +12,7 @@ import type { Report } from "../schema.ts";
 export const OTHER_RUNS = [WRONG_STEP_ID, "wrong-scenario"];
 
 /** A command reports these facts about a failing program. */
-export interface Observations extends CourseMarks {
+export interface CourseFacts extends CourseMarks {
   /** The reports on its dumps and hashes. */
   readonly reports?: readonly (Report | null | undefined)[];
   /** Its first wrong states and events. */
@@ -30,7 +30,7 @@ export interface Observations extends CourseMarks {
  * Whether the program may be correct by the course, so that no report may say that it has a bug. It can't be if the course fixes the
  * expected output, if it does something that no rules excuse, or if a bug that the course forbids was found.
  */
-export function mayFollowCourse(facts: Observations, causes: readonly Cause[]): boolean {
+export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): boolean {
   if (!facts.beyond_course || isWrongByAnyRules(facts) || unexcusedHarm(facts, causes))
     return false;
   const [first] = causes;
@@ -41,7 +41,7 @@ export function mayFollowCourse(facts: Observations, causes: readonly Cause[]): 
   return isPair || first.bug === null || !isSure(first);
 }
 
-function isWrongByAnyRules(facts: Observations): boolean {
+function isWrongByAnyRules(facts: CourseFacts): boolean {
   const { reports = [], divergences = [] } = facts;
   if (facts.hasCrashed || facts.hasOtherHash || facts.hasInexcusableFinding) return true;
   const isImpossible = divergences.some(
@@ -78,7 +78,7 @@ export function unexcusedViolation({
 
 /** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
 export function unexcusedHarm(
-  { failures = 0 }: Observations,
+  { failures = 0 }: CourseFacts,
   [first]: readonly Cause[],
 ): Cause["harm"] {
   if (!first?.harm || first.harm.course_may_break || first.difference) return undefined;
@@ -88,7 +88,7 @@ export function unexcusedHarm(
 /** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */
 export function withWhoseRule<Summary extends { readonly causes: readonly Cause[] }>(
   summary: Summary,
-  facts: Observations,
+  facts: CourseFacts,
   causes = summary.causes,
 ): Summary & { readonly mayFollowCourse: boolean } {
   const answer = { mayFollowCourse: mayFollowCourse(facts, causes) };

@@ -4,12 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/dump/budget.ts";
 import type { DifferenceShape } from "../../diagnose/dump/difference_shape.ts";
 import type { PartialMatch } from "../../diagnose/dump/dump_scorer.ts";
-import type {
-  Diagnosis,
-  Finding,
-  FindingEvidence,
-  NextObservation,
-} from "../../diagnose/findings.ts";
+import type { Diagnosis, Finding, FindingEvidence, NextRun } from "../../diagnose/findings.ts";
 import { REQUIRED_PREDICTIONS } from "../../diagnose/findings.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
 import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
@@ -280,7 +275,7 @@ export function describeDecidingScenario(scenario: string, needed: NeededFlags):
   return `Run scenario ${scenario}: it tells the possible causes apart.${describeNeededFlags(needed)}`;
 }
 
-function describeNext(lab: Lab, next: NextObservation): string {
+function describeNext(lab: Lab, next: NextRun): string {
   switch (next.kind) {
     case "listing":
       return `Run assay bisect to find the first wrong ${lab.step_name}.`;

@@ -6,7 +6,7 @@ import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { hasInexcusableFinding, type LeadFacts } from "../answer/leads.ts";
 import { findWrongDigest } from "../answer/pattern.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
-import type { Observations } from "../course/whose_rule.ts";
+import type { CourseFacts } from "../course/whose_rule.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
 
@@ -52,11 +52,11 @@ export function collectLeadFacts(report: ExplainReport): LeadFacts {
 }
 
 /** Collects the facts of `explain` that the rule in course/whose_rule.ts needs. */
-export function observationsOfExplain(
+export function collectExplainFacts(
   lab: Lab,
   { beyond_course, first_wrong: first, seen: observed }: ExplainResponse,
   report: ExplainReport | null,
-): Observations {
+): CourseFacts {
   const divergences = report?.faults ?? [];
   if (first === null && divergences.length === 0) return {};
   const isAfterHeal =

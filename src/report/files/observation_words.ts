@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { unnamedPath } from "../../dumps/layout/unnamed_bytes.ts";
 import type { FilesFindings } from "../../files/diff/files_findings.ts";
 
-type Observation = NonNullable<FilesFindings["observation"]>;
+type RunOutput = NonNullable<FilesFindings["observation"]>;
 
 /** An observation is a hint: what it says of the bytes is certain, but the reason isn't. */
 export function observationDocument({ observation, ignored }: FilesFindings) {
@@ -12,7 +12,7 @@ export function observationDocument({ observation, ignored }: FilesFindings) {
   return { observation: observation.kind, hint: except + describeObservation(observation) };
 }
 
-function describeObservation(observation: Observation): string {
+function describeObservation(observation: RunOutput): string {
   switch (observation.kind) {
     case "byte-order": {
       const groups = observation.width === null ? "several sizes" : `${observation.width} bytes`;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { hashRun } from "../../../scripts/support/evidence.ts";
 import { runExtraScenarios } from "../../../src/cli/exam/extra_scenarios.ts";
-import type { Observation } from "../../../src/diagnose/explain/observations.ts";
+import type { RunOutput } from "../../../src/diagnose/explain/run_outputs.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { quoteOfSection } from "../../../src/report/diagnosis/rule_quote.ts";
@@ -10,7 +10,7 @@ const kv = findLab("kv");
 
 /** Observes our own runs instead of a program's. */
 class Observer {
-  private readonly seen = new Map<string, Observation>();
+  private readonly seen = new Map<string, RunOutput>();
   private readonly options: RunOptions;
 
   constructor(options: RunOptions) {
@@ -25,7 +25,7 @@ class Observer {
     }
   }
 
-  fullObservation({ flags }: Scenario): Observation | null {
+  fullRunOutput({ flags }: Scenario): RunOutput | null {
     return this.seen.get(flags) ?? null;
   }
 }

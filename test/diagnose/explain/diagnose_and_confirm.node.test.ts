@@ -12,7 +12,7 @@ import {
   diagnoseAndConfirm,
   type RunnableProgram,
 } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
-import type { Observation } from "../../../src/diagnose/explain/observations.ts";
+import type { RunOutput } from "../../../src/diagnose/explain/run_outputs.ts";
 import { REQUIRED_PREDICTIONS } from "../../../src/diagnose/findings.ts";
 import {
   diagnoseEvidence,
@@ -33,7 +33,7 @@ async function said(
     withRunLogs = true,
     isOver = (): boolean => false,
     budget = PATIENT,
-    damage = (seen: Observation, _index: number) => seen,
+    damage = (seen: RunOutput, _index: number) => seen,
   } = {},
 ): Promise<{ readonly diagnosis: EvidenceDiagnosis; readonly asked: readonly Scenario[] }> {
   const evidence = await examEvidence(kv, program, "thorough", { withRunLogs });
@@ -166,7 +166,7 @@ test.for(["digests_sha256", "events_sha256"])(
   { tags: "deep" },
   async (output) => {
     const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
-    const damage = (seen: Observation, index: number) =>
+    const damage = (seen: RunOutput, index: number) =>
       index === 150 ? { ...seen, [output]: "0".repeat(64) } : seen;
     expect((await said(program, { damage })).diagnosis.candidates).toEqual([]);
   },

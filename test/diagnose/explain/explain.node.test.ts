@@ -4,7 +4,7 @@ import {
   explainRunOutputs,
   type ProgramExplanation,
 } from "../../../src/diagnose/explain/explain.ts";
-import type { Observation } from "../../../src/diagnose/explain/observations.ts";
+import type { RunOutput } from "../../../src/diagnose/explain/run_outputs.ts";
 import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -34,7 +34,7 @@ async function observe(
   scenario: Scenario,
   options: RunOptions,
   { withRunLogs }: Output,
-): Promise<Observation & { readonly all: readonly string[] | null }> {
+): Promise<RunOutput & { readonly all: readonly string[] | null }> {
   const run = scenario.start(options);
   const seen = withRunLogs ? await hashRun(run) : null;
   return {
@@ -150,7 +150,7 @@ describe("the explanation of a program", () => {
 
   test("is not proven if a scenario gave no answer", { tags: "deep" }, async () => {
     const scenarios = listedScenarios(kv).map((one) => instantiateScenario(kv, one));
-    const seen: Observation[] = [];
+    const seen: RunOutput[] = [];
     for (const [i, scenario] of scenarios.entries()) {
       const { all, ...one } = await observe(scenario, having("commit-late"), {
         withRunLogs: false,

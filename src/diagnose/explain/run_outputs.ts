@@ -7,7 +7,7 @@ import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { CaseEvidence, Evidence } from "../program/evidence.ts";
 
 /** The hashes that a program printed for one scenario, correct or wrong, in lower case. */
-export interface Observation {
+export interface RunOutput {
   readonly scenario: Scenario;
   /** The hash of the final dump; null if there is none. */
   readonly sha256: string | null;
@@ -20,8 +20,8 @@ export interface Observation {
 }
 
 /** An observation compared with the correct run. */
-export interface CheckedObservation {
-  readonly observation: Observation;
+export interface CheckedRunOutput {
+  readonly runOutput: RunOutput;
   /** The observation as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
   readonly caseEvidence: CaseEvidence;
   readonly isWrong: boolean;
@@ -32,14 +32,14 @@ export interface CheckedObservation {
 }
 
 /** Limits for all correct runs together. */
-export interface ObservationLimits {
+export interface RunOutputLimits {
   readonly work: number;
   readonly steps: number;
   /** Bytes of states to write and hash. */
   readonly bytes: number;
 }
 
-export const UNLIMITED: ObservationLimits = {
+export const UNLIMITED: RunOutputLimits = {
   work: Number.POSITIVE_INFINITY,
   steps: Number.POSITIVE_INFINITY,
   bytes: Number.POSITIVE_INFINITY,
@@ -53,14 +53,14 @@ interface ExpectedHashes {
 }
 
 /** Compares observations with the expected hashes: from the suite if possible, or else from a simulation. */
-export class ObservationChecker {
+export class RunOutputChecker {
   private readonly runContext: RunContext | undefined;
   private work: number;
   private steps: number;
   private bytes: number;
-  private readonly limits: ObservationLimits;
+  private readonly limits: RunOutputLimits;
 
-  constructor(runContext: RunContext | undefined, limits: ObservationLimits) {
+  constructor(runContext: RunContext | undefined, limits: RunOutputLimits) {
     this.runContext = runContext;
     this.limits = limits;
     this.work = limits.work;
@@ -69,9 +69,9 @@ export class ObservationChecker {
   }
 
   /** Throws a WorkLimitError if a limit is exceeded. */
-  async of(observation: Observation): Promise<CheckedObservation> {
-    const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = observation;
-    const expected = await this.expectedHashes(observation);
+  async of(runOutput: RunOutput): Promise<CheckedRunOutput> {
+    const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = runOutput;
+    const expected = await this.expectedHashes(runOutput);
     const states =
       digests?.map((hash, step) => ({
         step,
@@ -90,7 +90,7 @@ export class ObservationChecker {
     const final = sha256 === null ? null : { sha256, agrees: sha256 === expected.sha256 };
     const wrong = states.find(({ agrees }) => !agrees);
     return {
-      observation,
+      runOutput,
       caseEvidence: { scenario, final, digestsHash, states, events },
       isWrong: wrong !== undefined || digestsHash?.agrees === false || final?.agrees === false,
       first_wrong_step: wrong?.step ?? null,
@@ -98,8 +98,8 @@ export class ObservationChecker {
     };
   }
 
-  private async expectedHashes(observation: Observation): Promise<ExpectedHashes> {
-    const { scenario, digests, sha256, digests_sha256 } = observation;
+  private async expectedHashes(runOutput: RunOutput): Promise<ExpectedHashes> {
+    const { scenario, digests, sha256, digests_sha256 } = runOutput;
     const { listed, steps } = scenario;
     const isPrecomputed =
       listed !== null &&
@@ -161,7 +161,7 @@ export class ObservationChecker {
 
 const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
 
-export function evidenceOf(lab: Lab, observed: readonly CheckedObservation[]): Evidence {
+export function evidenceOf(lab: Lab, observed: readonly CheckedRunOutput[]): Evidence {
   return { lab, cases: observed.map(({ caseEvidence }) => caseEvidence).filter(hasAnyHash) };
 }
 
