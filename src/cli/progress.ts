@@ -1,5 +1,5 @@
 import type { Case } from "../report/exam/exam.ts";
-import { caseSummary, isBad, shownName } from "../report/exam/summary.ts";
+import { caseSummary, formatName, isBad } from "../report/exam/summary.ts";
 import { warn } from "./usage.ts";
 
 /** Prints a command's progress on standard error. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
@@ -43,7 +43,7 @@ export function createFirstFailureLogger(
     const failure = row[at];
     if (isDone || !failure) return;
     isDone = true;
-    const name = [names[at] ?? [], shownName(failure.name)].flat().join(":");
+    const name = [names[at] ?? [], formatName(failure.name)].flat().join(":");
     logProgress(command, `first failure, in ${name}: ${caseSummary(failure) || failure.outcome}`);
   };
 }

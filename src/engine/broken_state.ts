@@ -1,6 +1,6 @@
 import type { Scenario } from "../labs/lab.ts";
 import { dumpCommand } from "../labs/parts/dump_command.ts";
-import { unexcusedViolation } from "../report/course/whose_rule.ts";
+import { findCourseViolation } from "../report/course/course_verdict.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import type { Report } from "../report/schema.ts";
 
@@ -10,7 +10,7 @@ export function findBrokenState(
   { lab, listed, flags, steps, after }: Scenario,
   report: Report,
 ): RunDivergence["broken"] {
-  const violation = unexcusedViolation(report);
+  const violation = findCourseViolation(report);
   if (violation === undefined) return undefined;
   // A shorter run ends with that step, and its program may lack --dump-after.
   const step = after === steps - 1 ? null : after;

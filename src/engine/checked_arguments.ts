@@ -68,12 +68,12 @@ function isNamedText(value: unknown): value is { name: string; text: string } {
 }
 
 export function invalidArgument(parameter: string, value: unknown, expected: string): Problem {
-  const shown = typeof value === "string" ? JSON.stringify(value.slice(0, 80)) : shownValue(value);
+  const shown = typeof value === "string" ? JSON.stringify(value.slice(0, 80)) : formatValue(value);
   const detail = `${parameter} is ${shown}; expected ${expected}`;
   return new Problem("invalid-parameters", [{ parameter, detail }]);
 }
 
 /** Omits the contents of objects, which may be large or not serialisable. */
-function shownValue(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === "object" && value !== null ? "an object" : String(value);
 }

@@ -25,7 +25,7 @@ export interface Cause {
   readonly harm?: FindingDocument["harm"];
   /** Given if it is a difference from Assay's specification: what the course says about it. */
   readonly difference?: FindingDocument["difference"];
-  /** Whether the program with this cause may be correct by the course (course/whose_rule.ts). */
+  /** Whether the program with this cause may be correct by the course (course/course_verdict.ts). */
   readonly mayFollowCourse?: boolean;
   /** Whether only the details have `departure` and `harm`, which are simulated. */
   readonly hidesEffects?: boolean;

@@ -2,9 +2,9 @@ import { plural } from "../base/text/plural.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "./cause.ts";
+import { withCourseVerdict } from "./course/course_verdict.ts";
 import { IF_SPECIFICATION } from "./course/course_words.ts";
 import { describeNeededFlags } from "./course/needed_flags.ts";
-import { withWhoseRule } from "./course/whose_rule.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
 import { YOUR_PROGRAM } from "./dump/unknown_program.ts";
 import {
@@ -40,8 +40,8 @@ export function suggestFoundation({ mayFollowCourse }: ReportSummary): Suggested
 }
 
 /** The step after a wrong state whose events are unknown; null after any other finding. */
-export function suggestEvents({ wrong }: ReportSummary): SuggestedStep | null {
-  const { events_link: link, has_own_log } = wrong?.state_only ?? {};
+export function suggestEvents({ divergence }: ReportSummary): SuggestedStep | null {
+  const { events_link: link, has_own_log } = divergence?.state_only ?? {};
   if (!link) return null;
   const text = has_own_log
     ? "Your event log isn't in Assay's form, so only --cross reads it. Print that form, and Assay names the first wrong event and its rule. Read how:"
@@ -165,7 +165,7 @@ export function summarizeRunLog(
   hasAssay = reproduce.curl === null,
   examined: ProgramUnderTest = { lab, program: YOUR_PROGRAM },
 ): ReportSummary {
-  const summary = withWhoseRule(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
+  const summary = withCourseVerdict(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,
   });
   if (diagnosis === null || isExplained(summary)) return summary;

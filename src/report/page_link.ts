@@ -7,7 +7,7 @@ import {
   type Subject,
 } from "./page_url.ts";
 import type { Report } from "./schema.ts";
-import { shownExpected, shownValue } from "./words/shown_value.ts";
+import { formatExpectedValue, formatFieldValue } from "./words/format_value.ts";
 
 /** In UTF-16 units. */
 const MAX_LINKED_VALUE_LENGTH = 80;
@@ -64,7 +64,7 @@ export function linkedFinding(first: Report["first_divergence"]): LinkedFinding 
   return {
     offset,
     field,
-    expected: shownExpected(type, expected_value, expected_bytes),
-    actual: first.shift ? "not at its offset" : shownValue(type, actual_value, actual_bytes),
+    expected: formatExpectedValue(type, expected_value, expected_bytes),
+    actual: first.shift ? "not at its offset" : formatFieldValue(type, actual_value, actual_bytes),
   };
 }

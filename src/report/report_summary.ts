@@ -2,7 +2,7 @@ import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
-import { withWhoseRule } from "./course/whose_rule.ts";
+import { withCourseVerdict } from "./course/course_verdict.ts";
 import { describeMiscount } from "./diagnosis/entry_words.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
@@ -18,7 +18,7 @@ import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
  */
 export interface ReportSummary {
   /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
-  readonly wrong: RunDivergence | null;
+  readonly divergence: RunDivergence | null;
   /** The rule that the program breaks, quoted. */
   readonly rule: QuotedRule | null;
   /** The likeliest first. */
@@ -29,7 +29,7 @@ export interface ReportSummary {
   readonly searchTarget: string | null;
   /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
   readonly untried?: string | undefined;
-  /** Whether to say that the program may be correct by the course (course/whose_rule.ts). */
+  /** Whether to say that the program may be correct by the course (course/course_verdict.ts). */
   readonly mayFollowCourse?: boolean;
   readonly next: SuggestedStep | null;
 }
@@ -45,7 +45,7 @@ export interface SuggestedStep {
 }
 
 export const EMPTY_SUMMARY: ReportSummary = {
-  wrong: null,
+  divergence: null,
   rule: null,
   causes: [],
   searchTarget: null,
@@ -156,7 +156,7 @@ export function summarizeReport(report: Report): ReportSummary {
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     untried: describeUntried(report.diagnosis),
   };
-  return withWhoseRule(summary, { beyond_course: report.beyond_course, reports: [report] });
+  return withCourseVerdict(summary, { beyond_course: report.beyond_course, reports: [report] });
 }
 
 function isReproducingBug(cause: Cause): boolean {

@@ -3,7 +3,7 @@ import { plural } from "../base/text/plural.ts";
 import { entrySuffix } from "./diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_words.ts";
 import type { Report } from "./schema.ts";
-import { shownExpected, shownValue } from "./words/shown_value.ts";
+import { formatExpectedValue, formatFieldValue } from "./words/format_value.ts";
 import { visible } from "./words/visible.ts";
 
 /** Names for the dump in the sentence. */
@@ -68,8 +68,8 @@ export function wrongFieldIn(report: Report): WrongField | null {
   if (verdict !== "mismatch" || first === null) return null;
   const width = wrongWidthIn(report);
   const { field, node } = width ?? first;
-  const expected = shownExpected(first.type, first.expected_value, first.expected_bytes);
-  const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
+  const expected = formatExpectedValue(first.type, first.expected_value, first.expected_bytes);
+  const actual = formatFieldValue(first.type, first.actual_value, first.actual_bytes);
   const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
   const text =
     describeShift(report) ?? `${describeField({ field, node })} is ${is}${entrySuffix(report)}`;

@@ -11,7 +11,7 @@ import { shownDivergence } from "../../src/report/exam/summary.ts";
 import { summarizeReport } from "../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { renderText, reportBlocks } from "../../src/report/text.ts";
-import { shownBlocks } from "../../src/report/words/block.ts";
+import { selectBlocks } from "../../src/report/words/block.ts";
 
 const META = "meta: {id: book, endian: le}\n";
 const BOOK = `
@@ -79,7 +79,7 @@ test("a submission shows the bytes, the team's row and the cause, without generi
 
 test("a case of an exam has the same blocks, and its command", async () => {
   const report = await check(REVERSED);
-  const blocks = shownBlocks(reportBlocks(report, summarizeReport(report)).flat());
+  const blocks = selectBlocks(reportBlocks(report, summarizeReport(report)).flat());
   expect(blocks.map(({ label }) => label)).toEqual(["00000000", "runbook", "cause", "rerun"]);
 });
 

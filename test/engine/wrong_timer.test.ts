@@ -47,7 +47,7 @@ const labelsOf = (blocks: readonly Block[]) =>
   blocks.filter(({ lines }) => lines.length > 0).map(({ label }) => label);
 
 const blocksOf = (wrong: RunDivergence | undefined) =>
-  findingBlocks({ ...EMPTY_SUMMARY, wrong: wrong ?? null, rule: wrong?.rule ?? null });
+  findingBlocks({ ...EMPTY_SUMMARY, divergence: wrong ?? null, rule: wrong?.rule ?? null });
 
 /** The log ends before the late timer expires. The node has got two types of message since it set the timer. */
 const unexplained = (seed = 0, rounds = 400) =>

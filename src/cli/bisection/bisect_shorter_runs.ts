@@ -4,7 +4,7 @@ import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
-import { withWhoseRule } from "../../report/course/whose_rule.ts";
+import { withCourseVerdict } from "../../report/course/course_verdict.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import { renderParagraphs } from "../../report/words/block.ts";
 import type { Paint } from "../../report/words/labelled.ts";
@@ -54,9 +54,9 @@ export async function bisectByShorterRuns(
   );
   const firstWrongStep = async () => listing?.first_step ?? null;
   await finder.addShorterRuns([{ scenario, report, firstWrongStep }]);
-  const [wrong] = finder.divergences;
+  const [divergence] = finder.divergences;
   const isLeftOut = examConfig.without.includes("dump-after");
-  if (wrong === undefined) {
+  if (divergence === undefined) {
     const advice = isLeftOut ? "" : "; add --dump-after to your program";
     const known =
       listing?.first_step == null
@@ -73,13 +73,13 @@ export async function bisectByShorterRuns(
   const courseFacts = {
     beyond_course: marks?.beyond_course,
     reports: [report],
-    divergences: [wrong],
+    divergences: [divergence],
   };
   const blocks = diagnosisBlocks(
-    withWhoseRule({ ...EMPTY_SUMMARY, wrong, rule: wrong.rule }, courseFacts),
+    withCourseVerdict({ ...EMPTY_SUMMARY, divergence, rule: divergence.rule }, courseFacts),
   );
   const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
   const text = (paint: Paint) =>
     `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${renderParagraphs([blocks], { paint })}`;
-  return { ...result, note: `with ${wrong.command}: ${wrong.sentence}`, text };
+  return { ...result, note: `with ${divergence.command}: ${divergence.sentence}`, text };
 }

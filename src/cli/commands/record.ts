@@ -3,7 +3,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
-import { caseLines, shownName } from "../../report/exam/summary.ts";
+import { caseLines, formatName } from "../../report/exam/summary.ts";
 import { renderBlocks } from "../../report/words/block.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { visible } from "../../report/words/visible.ts";
@@ -88,7 +88,7 @@ async function recordIn(
   const recorded = selected.map(({ name, recordedCase }, i) => {
     const recording = recordings[i] as Recording;
     return {
-      name: shownName(name),
+      name: formatName(name),
       recording,
       result: caseOf(name, program, recordedCase, recording),
     };
@@ -165,7 +165,7 @@ function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[])
   if (first === undefined) return [];
   const commandLine = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
   return [
-    `Assay kept the old recording. To replace ${shownName(first)}:`,
+    `Assay kept the old recording. To replace ${formatName(first)}:`,
     commandLine(first),
     ...(others.length > 0 ? ["To replace all changed cases:", commandLine("*")] : []),
   ];

@@ -4,7 +4,7 @@ import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { findingBlocks } from "../../report/blocks.ts";
-import { withWhoseRule } from "../../report/course/whose_rule.ts";
+import { withCourseVerdict } from "../../report/course/course_verdict.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { summarizeDiagnosis } from "../../report/next_step.ts";
 import { renderBlocks } from "../../report/words/block.ts";
@@ -31,7 +31,7 @@ export class ProofProgress implements ProofListener {
       true,
     );
     // Only the log knows enough for the line on the course.
-    const lines = renderBlocks(findingBlocks(withWhoseRule(summary, this.course)));
+    const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
     const heading = `this fits so far. More runs test it${suggestInterrupt("skip them")}`;
     logProgress("exam", [heading, ...lines].join("\n"));
   }

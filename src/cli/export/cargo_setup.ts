@@ -2,7 +2,12 @@ import { basename, join, resolve } from "node:path";
 import { globSync } from "tinyglobby";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
-import { type ProjectFile, pathLiteral, readProjectFile, shownPath } from "./project_files.ts";
+import {
+  formatRelativePath,
+  type ProjectFile,
+  pathLiteral,
+  readProjectFile,
+} from "./project_files.ts";
 import { type TestSetup, unusedName } from "./test_language.ts";
 
 export const CARGO_FILE = "Cargo.toml";
@@ -23,15 +28,19 @@ export function cargoSetup(
   const notes: string[] = [];
   if (owner !== nearest) {
     notes.push(
-      `It is a workspace without a package, so the test must belong to a member, such as ${shownPath(owner.folder)}.`,
+      `It is a workspace without a package, so the test must belong to a member, such as ${formatRelativePath(owner.folder)}.`,
     );
   }
   if (members.length > 1) notes.push("For another member, export the test into its tests/.");
   if (workspace !== undefined && workspace !== owner && selectsMembers(workspace)) {
-    notes.push(`A plain cargo test for the workspace ${shownPath(workspace.path)} may skip it.`);
+    notes.push(
+      `A plain cargo test for the workspace ${formatRelativePath(workspace.path)} may skip it.`,
+    );
   }
   const manifest =
-    owner.folder === resolve() ? "" : ` --manifest-path ${fileWord(shownPath(owner.path))}`;
+    owner.folder === resolve()
+      ? ""
+      : ` --manifest-path ${fileWord(formatRelativePath(owner.path))}`;
   return {
     project: nearest,
     workingFolder: owner.folder,

@@ -2,7 +2,12 @@ import { readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
-import { type ProjectFile, pathLiteral, relativePath, shownPath } from "./project_files.ts";
+import {
+  formatRelativePath,
+  type ProjectFile,
+  pathLiteral,
+  relativePath,
+} from "./project_files.ts";
 import { type TestSetup, unusedName } from "./test_language.ts";
 
 /** The test is empty without this macro. Tests up to 0.11.0 don't use it. */
@@ -37,7 +42,7 @@ export function cmakeSetup(
     ...(owner === undefined ? testLines : []),
   ];
   const [root, build] = [top.folder, join(top.folder, "build")].map((folder) =>
-    fileWord(shownPath(folder)),
+    fileWord(formatRelativePath(folder)),
   );
   return {
     project: top,
@@ -45,7 +50,9 @@ export function cmakeSetup(
     notes:
       top === nearest
         ? []
-        : [`It is the top one: enable_testing() isn't enough in ${shownPath(nearest.path)}.`],
+        : [
+            `It is the top one: enable_testing() isn't enough in ${formatRelativePath(nearest.path)}.`,
+          ],
     steps: [
       ...(owner?.lacksMacro ? [{ file: owner.file.path, lines: [macroLine(owner.target)] }] : []),
       ...(lines.length === 0 ? [] : [{ file: top.path, lines }]),
@@ -89,7 +96,9 @@ function macroLine(target: string): string {
 function compilerCommand(path: string, folder: string): string {
   const program = basename(path, ".cpp");
   const command = `c++ -std=c++17 -D${MAIN_MACRO} -o ${program} ${fileWord(relativePath(folder, path))} && ./${program}`;
-  return folder === resolve() ? command : `(cd ${fileWord(shownPath(folder))} && ${command})`;
+  return folder === resolve()
+    ? command
+    : `(cd ${fileWord(formatRelativePath(folder))} && ${command})`;
 }
 
 /** The top file is the first project that no file above it adds as a subdirectory. */

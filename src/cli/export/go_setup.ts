@@ -1,7 +1,12 @@
 import { dirname, resolve } from "node:path";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
-import { findProjectFiles, type ProjectFile, relativePath, shownPath } from "./project_files.ts";
+import {
+  findProjectFiles,
+  formatRelativePath,
+  type ProjectFile,
+  relativePath,
+} from "./project_files.ts";
 import type { SetupStep, TestSetup } from "./test_language.ts";
 
 /** The test uses `min`, `max` and `slices`, which came with Go 1.21. */
@@ -22,21 +27,30 @@ export function goSetup(
     steps.push({ file: module.path, lines: ["module conformance", `go ${version}`] });
   } else if (isTooOld(module)) {
     notes.push(`The test needs Go ${version}.`);
-    steps.push({ command: `go mod edit -go=${version} ${fileWord(shownPath(module.path))}` });
+    steps.push({
+      command: `go mod edit -go=${version} ${fileWord(formatRelativePath(module.path))}`,
+    });
   }
   if (work !== undefined && isTooOld(work)) {
-    steps.push({ command: `go work edit -go=${version} ${fileWord(shownPath(work.path))}` });
+    steps.push({
+      command: `go work edit -go=${version} ${fileWord(formatRelativePath(work.path))}`,
+    });
   }
   if (work && !valuesOf(work, "use").some((used) => resolve(work.folder, used) === module.folder)) {
     const used = JSON.stringify(`./${relativePath(work.folder, module.folder)}`);
     steps.push({ file: work.path, lines: [`use ${used}`] });
   }
   if (isIgnored(folder, module)) {
-    notes.push(`go test ./... skips ${shownPath(folder)}, so your CI needs the command below.`);
+    notes.push(
+      `go test ./... skips ${formatRelativePath(folder)}, so your CI needs the command below.`,
+    );
   } else if (outer !== undefined) {
-    notes.push(`go test ./... in the outer module ${shownPath(outer.path)} may skip this one.`);
+    notes.push(
+      `go test ./... in the outer module ${formatRelativePath(outer.path)} may skip this one.`,
+    );
   }
-  const command = folder === resolve() ? "go test" : `go test -C ${fileWord(shownPath(folder))}`;
+  const command =
+    folder === resolve() ? "go test" : `go test -C ${fileWord(formatRelativePath(folder))}`;
   return { project: module, workingFolder: folder, notes, steps, command };
 }
 

@@ -47,7 +47,7 @@ export function pathLiteral(from: string, to: string): string {
 }
 
 /** A path for a message: relative to the working directory, unless it is far outside. */
-export function shownPath(path: string): string {
+export function formatRelativePath(path: string): string {
   const near = relativePath(".", path);
   return near.startsWith("../..") ? resolve(path) : near;
 }

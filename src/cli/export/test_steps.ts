@@ -1,6 +1,6 @@
 import { basename, dirname } from "node:path";
 import { isFile } from "../files.ts";
-import { shownPath } from "./project_files.ts";
+import { formatRelativePath } from "./project_files.ts";
 import type { TestFile } from "./test_file.ts";
 import type { SetupStep } from "./test_language.ts";
 
@@ -8,8 +8,8 @@ import type { SetupStep } from "./test_language.ts";
 export function describeTest({ path, source, setup, stub, wrongLab }: TestFile): string[] {
   const { project, notes, command, link, alternative } = setup;
   const projectNote = isFile(project.path)
-    ? `Found ${shownPath(project.path)}.`
-    : `Found no ${basename(project.path)} in ${shownPath(dirname(path))} or above. If your project is elsewhere, export the test into it.`;
+    ? `Found ${formatRelativePath(project.path)}.`
+    : `Found no ${basename(project.path)} in ${formatRelativePath(dirname(path))} or above. If your project is elsewhere, export the test into it.`;
   const steps = [
     ...(wrongLab ? [`In ${path}, change ${wrongLab.actual} to ${wrongLab.expected}.`] : []),
     ...setup.steps.map(describeStep),
@@ -31,7 +31,7 @@ export function describeTest({ path, source, setup, stub, wrongLab }: TestFile):
 
 function describeStep(step: SetupStep): string {
   if ("command" in step) return `Run: ${step.command}`;
-  const file = shownPath(step.file);
+  const file = formatRelativePath(step.file);
   const lines = step.lines.length === 1 ? "this line" : "these lines";
   const action = isFile(step.file)
     ? `Add ${lines} to the end of ${file}:`

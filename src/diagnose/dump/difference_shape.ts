@@ -78,8 +78,8 @@ export function detectImpossibleNumber(
   const fixed = Uint8Array.from(dump);
   fixed.set(first.expected, first.field_offset);
   if (dumpParseError(map, fixed) !== null) return null;
-  const shown = (bytes: Uint8Array): string => String(readInteger(type, viewOf(bytes), 0));
-  const [expected, actual] = [shown(first.expected), shown(first.actual)];
+  const format = (bytes: Uint8Array): string => String(readInteger(type, viewOf(bytes), 0));
+  const [expected, actual] = [format(first.expected), format(first.actual)];
   return { kind: "impossible", field: first.path, expected, actual };
 }
 

@@ -50,12 +50,12 @@ export function differingValues(
   return leftNodes.flatMap((values, node) =>
     Object.entries(values).flatMap(([name, first]) => {
       const second = rightNodes[node]?.[name] ?? first;
-      return first === second ? [] : [{ node, name, first: shown(first), second: shown(second) }];
+      return first === second ? [] : [{ node, name, first: format(first), second: format(second) }];
     }),
   );
 }
 
-const shown = (value: ScopeValue) => (value === NEVER ? "never" : value);
+const format = (value: ScopeValue) => (value === NEVER ? "never" : value);
 
 interface ReactionOptions {
   /** Whether to read the hidden columns too, which takes longer. */

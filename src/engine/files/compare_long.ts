@@ -138,7 +138,7 @@ class BlockComparer {
         : `line ${number} still agrees`;
     const last = Math.max(...after.map((entries) => endOf(entries).line));
     return this.reportOn(cut(longer, Math.max(0, matching - 1), wrong + ENTRIES_AFTER), [
-      actualLine === undefined ? "the first lines differ" : `${before}: ${shownLine(actualLine)}`,
+      actualLine === undefined ? "the first lines differ" : `${before}: ${formatLine(actualLine)}`,
       `nothing was compared after line ${last}; the hashes cover only the bytes read`,
     ]);
   }
@@ -258,6 +258,6 @@ function bytesOf(entries: readonly Entry[]): Uint8Array {
   return concatenated(entries.flatMap(({ lines }) => lines));
 }
 
-function shownLine(line: Uint8Array): string {
+function formatLine(line: Uint8Array): string {
   return shorten(new TextDecoder().decode(line).trimEnd(), SHOWN_CHARACTERS);
 }

@@ -25,8 +25,11 @@ export function firstDifferentLine(a: TextLines, b: TextLines): DifferentLine | 
     if (lineA === null && lineB === null) return null;
     if (lineA === null || lineB === null || !areEqual(lineA, lineB)) {
       const at = lineA && lineB ? firstDifference(lineA, lineB) : 0;
-      const sides: DifferentLine["sides"] = [lineA && shown(lineA, at), lineB && shown(lineB, at)];
-      return { line, before: before.map((equal) => shown(equal, 0)), sides };
+      const sides: DifferentLine["sides"] = [
+        lineA && formatExcerpt(lineA, at),
+        lineB && formatExcerpt(lineB, at),
+      ];
+      return { line, before: before.map((equal) => formatExcerpt(equal, 0)), sides };
     }
     if (before.push(lineA) > CONTEXT_LINES) before.shift();
   }
@@ -38,7 +41,7 @@ function contentOf(line: Uint8Array | null): Uint8Array | null {
   return line.subarray(0, line.at(-2) === 0x0d ? -2 : -1);
 }
 
-function shown(line: Uint8Array, at: number): string {
+function formatExcerpt(line: Uint8Array, at: number): string {
   if (line.length <= MAX_LINE_BYTES) return losslessText(line);
   const start = characterStart(line, Math.max(0, at - BYTES_BEFORE));
   const end = characterStart(line, Math.min(line.length, start + MAX_LINE_BYTES));

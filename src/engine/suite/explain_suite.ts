@@ -136,9 +136,9 @@ function findBrokenDump(
     })
     .map((caseResult) => ({ caseResult, dump: requestDump(caseResult, context) }));
   if (context.posted.isPending) return undefined;
-  const isUnexcused = ({ invariant }: Violation) =>
+  const violatesCourse = ({ invariant }: Violation) =>
     !courseMarkOfInvariant(lab, invariant).course_may_break;
-  return dumps.find(({ dump }) => findDumpViolations(lab, dump).some(isUnexcused))?.caseResult;
+  return dumps.find(({ dump }) => findDumpViolations(lab, dump).some(violatesCourse))?.caseResult;
 }
 
 /** The driver for a job. It checks determinism on just one execution, and can't prove a cause. */

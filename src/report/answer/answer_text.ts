@@ -1,6 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { excuseBlock } from "../course/ways_on.ts";
+import { excuseBlock } from "../course/next_steps.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
@@ -9,7 +9,7 @@ import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
 import { adviceLines, buildCaseCommand, describeSharedFailures } from "../exam/programs_exam.ts";
 import { scoreLine } from "../exam/score.ts";
-import { idOfCase, isBad, isDigestsFailure, shownName } from "../exam/summary.ts";
+import { formatName, idOfCase, isBad, isDigestsFailure } from "../exam/summary.ts";
 import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
@@ -27,7 +27,10 @@ const LISTED_NAMES = 6;
  * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
  * is printed once, after the last program that it applies to.
  */
-export function renderAnswers(answers: readonly Answer[], look: RenderOptions = {}): string[][] {
+export function renderAnswers(
+  answers: readonly Answer[],
+  renderOptions: RenderOptions = {},
+): string[][] {
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   return answers.map((answer) => {
     if (isSingleReport(answer.exam)) return [];
@@ -35,20 +38,26 @@ export function renderAnswers(answers: readonly Answer[], look: RenderOptions = 
     const ending = [aloneBlock(answer), ...course, ...(hasFailed(answer) ? answer.next : [])];
     const { cross, trouble } = answer;
     const findings = cross
-      ? renderCrossFindings(answer, cross, look)
-      : renderFindings(answer, look);
-    const troubleLines = trouble ? renderTitledCase(trouble, answer, look) : [];
+      ? renderCrossFindings(answer, cross, renderOptions)
+      : renderFindings(answer, renderOptions);
+    const troubleLines = trouble ? renderTitledCase(trouble, answer, renderOptions) : [];
     // No blank line after the count, so that the answer starts on the second line.
     return [
       ...countLine(answer),
-      ...joinParagraphs([...findings, troubleLines, renderBlocks(ending, look)]),
+      ...joinParagraphs([...findings, troubleLines, renderBlocks(ending, renderOptions)]),
     ];
   });
 }
 
 /** Renders the answers followed by the remarks, for formats that list the cases separately. */
-export function renderOverview(answers: readonly Answer[], look: RenderOptions = {}): string[] {
-  return joinParagraphs([...renderAnswers(answers, look), renderRemarks(answers, look)]);
+export function renderOverview(
+  answers: readonly Answer[],
+  renderOptions: RenderOptions = {},
+): string[] {
+  return joinParagraphs([
+    ...renderAnswers(answers, renderOptions),
+    renderRemarks(answers, renderOptions),
+  ]);
 }
 
 /**
@@ -56,7 +65,7 @@ export function renderOverview(answers: readonly Answer[], look: RenderOptions =
  */
 export function renderRemarks(
   answers: readonly Answer[],
-  look: RenderOptions = {},
+  renderOptions: RenderOptions = {},
   hasScore = true,
 ): string[] {
   const [answer] = answers;
@@ -78,7 +87,7 @@ export function renderRemarks(
     ...(hasFailed(answer) ? [] : next),
   ];
   const scoreLines = score !== null && isScored && hasScore ? scoreLine(score) : [];
-  return [...scoreLines, ...renderBlocks(blocks, look)];
+  return [...scoreLines, ...renderBlocks(blocks, renderOptions)];
 }
 
 /** In a multi-program exam, the command that reruns the shown case for this program only. */
@@ -120,7 +129,7 @@ function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
       : []),
     ...describeDisagreement(exam).map(visible),
   ];
-  return [`${name && `${shownName(name)}: `}${[...counts, ...facts].join("; ")}`];
+  return [`${name && `${formatName(name)}: `}${[...counts, ...facts].join("; ")}`];
 }
 
 function describeBadOutcome({ outcome, trouble }: Case): string {

@@ -1,4 +1,4 @@
-import { unexcusedViolation } from "../course/whose_rule.ts";
+import { findCourseViolation } from "../course/course_verdict.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
@@ -45,7 +45,7 @@ function findInReport(
   name: string,
   run: Pick<InvariantFinding, "command" | "case">,
 ): InvariantFinding | null {
-  const violation = report && unexcusedViolation(report);
+  const violation = report && findCourseViolation(report);
   if (!violation) return null;
   const {
     invariant,

@@ -6,11 +6,11 @@ import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
 import {
   caseSummary,
+  formatCaseCommand,
   isBad,
   isDigestsFailure,
   reportSummaryOf,
   type SummarizedCase,
-  shownCommand,
 } from "../exam/summary.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
@@ -72,7 +72,7 @@ function buildRow(
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
     reason: caseSummary({ ...testCase, summary }),
     cause: causesInBrief(reproducing),
-    rerun: shownCommand(testCase),
+    rerun: formatCaseCommand(testCase),
     failureClass: isFailing ? classifyFailure(exam, testCase, reproducing) : null,
   };
 }

@@ -3,7 +3,7 @@ import { describeHints } from "../diagnosis/field_hint.ts";
 import { describeGroups } from "../exam/cross_words.ts";
 import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
-import { caseLines, type SummarizedCase, shownName } from "../exam/summary.ts";
+import { caseLines, formatName, type SummarizedCase } from "../exam/summary.ts";
 import { hasLabForm, renderText } from "../text.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { UNPAINTED } from "../words/labelled.ts";
@@ -13,12 +13,12 @@ import type { Answer, CaseRow } from "./answer.ts";
 export function renderTitledCase(
   testCase: SummarizedCase,
   { name, exam, hasOwnCause }: Answer,
-  look: RenderOptions,
-  lines = caseLines(testCase, { hidesCause: !hasOwnCause, ...look }),
+  renderOptions: RenderOptions,
+  lines = caseLines(testCase, { hidesCause: !hasOwnCause, ...renderOptions }),
 ): string[] {
-  const { paint = UNPAINTED } = look;
+  const { paint = UNPAINTED } = renderOptions;
   const repeatCount = exam.cases.filter((other) => isRepeatOf(other, testCase)).length - 1;
-  const title = shownName(nameInProgram(name, testCase));
+  const title = formatName(nameInProgram(name, testCase));
   return [
     `${paint("bad", testCase.outcome.toUpperCase())}  ${title}`,
     ...lines,

@@ -1,5 +1,5 @@
 import { isEncodingOrTransport } from "../cause.ts";
-import { withWhoseRule } from "../course/whose_rule.ts";
+import { withCourseVerdict } from "../course/course_verdict.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -42,7 +42,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const brokenDump = findBrokenDump(exam, publishedFailure);
   const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
   const causes = hasOwnCause ? caseCauses : summary.causes;
-  const judgedSummary = withWhoseRule(summary, courseFacts, causes);
+  const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
   const cases = exam.cases.map((testCase) => withCaseSummary(testCase, exam, judgedSummary));
   const findFailedCase = (caseName?: string) =>
     cases.find((testCase) => testCase.name === caseName && testCase.outcome === "failed");
@@ -64,13 +64,13 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const details = {
     ...EMPTY_SUMMARY,
     causes: [...(hasCauses ? [] : eligible.causes), ...detailsOnly.causes, ...doubtful.causes],
-    wrong: (hasDivergence ? null : judgedSummary.wrong) ?? doubtful.wrong,
+    divergence: (hasDivergence ? null : judgedSummary.divergence) ?? doubtful.divergence,
     rule: judgedSummary.rule,
   };
 
   const leadingInvariant = kind === "invariant" && !publishedFailure ? broken : null;
   const failure = findFailedCase(leadingInvariant?.case) ?? findFailedCase(topFailure?.name);
-  const shorterRuns = publishedFailure ? undefined : lead.wrong?.shorter_runs;
+  const shorterRuns = publishedFailure ? undefined : lead.divergence?.shorter_runs;
   const badCases = cases.filter(({ outcome }) => isBad(outcome));
   const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
@@ -99,7 +99,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   return { ...answer, rows: chooseRows(answer) };
 }
 
-const NO_DIVERGENCE = { wrong: null, rule: null };
+const NO_DIVERGENCE = { divergence: null, rule: null };
 
 /**
  * Adds the causes diagnosed from the dump of `failure` alone. Returns two summaries: the findings
@@ -115,7 +115,7 @@ function addCaseCause(
   if (caseSummary.causes.length === 0 || failure?.cross) return [summary, EMPTY_SUMMARY];
   if (failure?.report?.files) return [{ ...summary, searchTarget: null }, EMPTY_SUMMARY];
   const isLead =
-    summary.wrong === null || isExplained(caseSummary) || isEncodingOrTransport(caseSummary);
+    summary.divergence === null || isExplained(caseSummary) || isEncodingOrTransport(caseSummary);
   return isLead
     ? [{ ...summary, ...NO_DIVERGENCE, causes: caseSummary.causes }, EMPTY_SUMMARY]
     : [summary, caseSummary];

@@ -1,6 +1,6 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
-import { type CourseFacts, mayFollowCourse, unexcusedHarm } from "../course/whose_rule.ts";
+import { type CourseFacts, findCourseHarm, mayFollowCourse } from "../course/course_verdict.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
@@ -37,7 +37,7 @@ export function findDecidingHarm(
   courseFacts: CourseFacts,
   causes: readonly Cause[],
 ): InvariantFinding | null {
-  const harm = unexcusedHarm(courseFacts, causes);
+  const harm = findCourseHarm(courseFacts, causes);
   if (harm === undefined || !mayFollowCourse({ ...courseFacts, failures: 0 }, causes)) return null;
   const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;
   return { invariant: harm.invariant, sentence, command: null };

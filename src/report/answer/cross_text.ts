@@ -23,33 +23,38 @@ import { patternBlocks, renderFindings } from "./finding_text.ts";
 export function renderCrossFindings(
   answer: Answer,
   cross: CrossAnswer,
-  look: RenderOptions,
+  renderOptions: RenderOptions,
 ): string[][] {
   const { exam, failure, trouble } = answer;
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
   // If nothing failed, there is no run to show, so print the counts.
-  if (!failure && !trouble) return [renderBlocks([...programFaultBlocks(exam), ...counts], look)];
+  if (!failure && !trouble)
+    return [renderBlocks([...programFaultBlocks(exam), ...counts], renderOptions)];
   const paragraphs = cross.leadingOdd
-    ? oddParagraphs(cross.leadingOdd, look)
-    : pairParagraphs(answer, cross, look);
-  if (!look.isDetailed) return paragraphs;
+    ? oddParagraphs(cross.leadingOdd, renderOptions)
+    : pairParagraphs(answer, cross, renderOptions);
+  if (!renderOptions.isDetailed) return paragraphs;
   const { logs = [], splits = [] } = exam.cross ?? {};
   return [
     ...paragraphs,
     ...cross.odd
       .filter((odd) => odd !== cross.leadingOdd)
-      .flatMap((odd) => oddParagraphs(odd, look)),
-    ...logs.filter((log) => log !== cross.log).map((log) => renderBlocks(logBlocks(log), look)),
+      .flatMap((odd) => oddParagraphs(odd, renderOptions)),
+    ...logs
+      .filter((log) => log !== cross.log)
+      .map((log) => renderBlocks(logBlocks(log), renderOptions)),
     ...splits
       .filter((split) => split !== cross.split)
-      .map((split) => renderBlocks(splitBlocks(split, {}), look)),
-    renderBlocks(counts, look),
+      .map((split) => renderBlocks(splitBlocks(split, {}), renderOptions)),
+    renderBlocks(counts, renderOptions),
   ];
 }
 
-function oddParagraphs(odd: OddAnswer, look: RenderOptions): string[][] {
+function oddParagraphs(odd: OddAnswer, renderOptions: RenderOptions): string[][] {
   const why = `${odd.like} matches Assay's specification in every case, so Assay checked ${odd.name} against that.`;
-  const [first = [], ...rest] = renderFindings(odd, look).filter(({ length }) => length > 0);
+  const [first = [], ...rest] = renderFindings(odd, renderOptions).filter(
+    ({ length }) => length > 0,
+  );
   return [[...renderBlocks([block("odd", why)]), ...first], ...rest];
 }
 
@@ -67,10 +72,10 @@ function programFaultBlocks(exam: Exam): Block[] {
 function pairParagraphs(
   answer: Answer,
   { log, split }: CrossAnswer,
-  look: RenderOptions,
+  renderOptions: RenderOptions,
 ): string[][] {
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
-  const lines = (...blocks: readonly Block[]) => renderBlocks(blocks, look);
+  const lines = (...blocks: readonly Block[]) => renderBlocks(blocks, renderOptions);
   const hasDifferingLogs = leadKind === "event";
   const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log);
@@ -82,7 +87,7 @@ function pairParagraphs(
         isBesideLead: hasSuspect(answer),
       })
     : [];
-  const failed = failure && isFailureShown ? failureLines(failure, answer, look) : [];
+  const failed = failure && isFailureShown ? failureLines(failure, answer, renderOptions) : [];
   // Identical event logs can't be the lead, but they tell the user where not to look.
   const [lead, equalLogs] = hasDifferingLogs ? [[...logs, invariant], []] : [[invariant], logs];
   if (isPublished) return [lines(...faults), failed, lines(...lead, ...equalLogs, ...step)];
@@ -149,13 +154,17 @@ function dumpBlocks({ report }: GroupDifference, isBesideLead: boolean): Block[]
  * Renders a failed case. A simple mismatch in a built-in lab is shortened to one pair's first
  * divergence. Any other case gets its full report.
  */
-function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptions): string[] {
+function failureLines(
+  failure: SummarizedCase,
+  answer: Answer,
+  renderOptions: RenderOptions,
+): string[] {
   const { cross, note } = failure;
   const [difference] = cross?.differences ?? [];
   const isPlain =
     cross?.baseline && cross.baseline.provenance !== "recorded" && !cross.failures?.length;
-  if (!isPlain || difference === undefined || note !== null || look.isDetailed)
-    return renderTitledCase(failure, answer, look, caseLines(failure, look));
+  if (!isPlain || difference === undefined || note !== null || renderOptions.isDetailed)
+    return renderTitledCase(failure, answer, renderOptions, caseLines(failure, renderOptions));
   const { report } = difference;
   const commands = report
     ? [report.reproduce.program, report.reproduce.assay]
@@ -167,7 +176,7 @@ function failureLines(failure: SummarizedCase, answer: Answer, look: RenderOptio
   ];
   const lines = [
     visible(describeGroups(cross, describeGroupDifference)),
-    ...indented(renderBlocks(blocks, look)),
+    ...indented(renderBlocks(blocks, renderOptions)),
   ];
-  return renderTitledCase(failure, answer, look, lines);
+  return renderTitledCase(failure, answer, renderOptions, lines);
 }

@@ -63,7 +63,7 @@ function summarizeExam(
   const causes = weakCauses(diagnosis);
   return {
     summary: causes.length > 0 ? { ...summary, searchTarget: null } : summary,
-    doubtful: { ...EMPTY_SUMMARY, causes, wrong: doubtfulFault },
+    doubtful: { ...EMPTY_SUMMARY, causes, divergence: doubtfulFault },
   };
 }
 
@@ -81,7 +81,7 @@ export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): Repo
 
 /** Summarizes the first divergence, and the causes that fit all failures. */
 function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary {
-  const { diagnosis, in_common, first_fault: wrong = null } = conclusion;
+  const { diagnosis, in_common, first_fault: divergence = null } = conclusion;
   const isSingleScenario = countScenarios(exam) === 1;
   const diagnosed = summarizeDiagnosis(
     diagnosis,
@@ -92,10 +92,10 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
         ? fromOneScenario(causes, exam.cases.find(({ report }) => report)?.report)
         : causes,
   );
-  const summary = { ...diagnosed, wrong, rule: wrong?.rule ?? null };
+  const summary = { ...diagnosed, divergence, rule: divergence?.rule ?? null };
   // A bug below the protocol, such as wrong random numbers, affects all output. A cause that
   // explains only part of the output is then a coincidence.
-  if (wrong?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
+  if (divergence?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
   // Don't quote the rule where the divergence appears: the cause may break a different one.
   if (isExplained(summary)) return { ...summary, rule: null };
   const common = in_common.map((finding) => ({

@@ -3,7 +3,7 @@ import { describeCourseDifference } from "../course/course_words.ts";
 import { hasMoved } from "../diagnosis/shift_words.ts";
 import { OWN_FAILURES } from "../exam/cross_words.ts";
 import type { Case, Exam } from "../exam/exam.ts";
-import { isDigestsFailure, shownName } from "../exam/summary.ts";
+import { formatName, isDigestsFailure } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
 
 /**
@@ -25,7 +25,7 @@ export function classifyFailure(
   reproducing: readonly Cause[],
 ): FailureClass {
   const { outcome, report, trouble } = testCase;
-  const lab = shownName(report?.lab ?? exam.lab);
+  const lab = formatName(report?.lab ?? exam.lab);
   if (outcome === "unexpectedly-passed") {
     return {
       id: `${lab}/unexpectedly-passed`,
@@ -103,7 +103,7 @@ export function classifyFailure(
   if (culprit !== null) {
     // A built-in runbook's advice may vary by field, so it goes in each result, not in the class.
     const full = report.files === undefined ? RUNBOOK_RULE_TEXT : culprit.text;
-    return { id: `${lab}/${shownName(culprit.id)}`, short: culprit.where, full };
+    return { id: `${lab}/${formatName(culprit.id)}`, short: culprit.where, full };
   }
   return {
     id: `${lab}/${report.verdict}`,

@@ -17,29 +17,32 @@ const OTHER_RUN_NOTICE = block(
   "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
 );
 
-export function renderFindings(answer: Answer, look: RenderOptions): string[][] {
+export function renderFindings(answer: Answer, renderOptions: RenderOptions): string[][] {
   const { leadKind, layout, lead, isPublished } = answer;
-  const run = runLines(answer, look);
-  const details = look.isDetailed ? detailParagraphs(answer, look) : [];
+  const run = runLines(answer, renderOptions);
+  const details = renderOptions.isDetailed ? detailParagraphs(answer, renderOptions) : [];
   // Without a lead, these blocks say what was and wasn't tried.
-  if (leadKind === null) return [run, renderBlocks(causeListBlocks(lead), look), ...details];
-  const parts = buildLeadParts(answer, look);
+  if (leadKind === null)
+    return [run, renderBlocks(causeListBlocks(lead), renderOptions), ...details];
+  const parts = buildLeadParts(answer, renderOptions);
   const first = layout.first.flatMap((part) => parts[part]);
   const later = layout.later.flatMap((part) => parts[part]);
-  if (!isPublished) return [renderBlocks([...first, ...later], look), run, ...details];
-  return [renderBlocks(first, look), run, renderBlocks(later, look), ...details];
+  if (!isPublished) return [renderBlocks([...first, ...later], renderOptions), run, ...details];
+  return [renderBlocks(first, renderOptions), run, renderBlocks(later, renderOptions), ...details];
 }
 
 /** Builds the blocks for every part that a lead's layout can include. */
-function buildLeadParts(answer: Answer, look: RenderOptions): Record<LeadPart, Block[]> {
+function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<LeadPart, Block[]> {
   const { leadKind, layout, pattern, lead, failure, isPublished } = answer;
-  const { wrong } = lead;
-  const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, look);
+  const { divergence } = lead;
+  const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, renderOptions);
   // Unless a published hash is wrong, the log shows the run in which the divergence was found.
-  const isSameRun = wrong?.case === failure?.name || (!isPublished && leadKind !== "foundation");
+  const isSameRun =
+    divergence?.case === failure?.name || (!isPublished && leadKind !== "foundation");
   // The short log gives a second run's commands only if its divergence is the lead.
-  const hasCommands = isSameRun || leadKind === "event" || leadKind === "state" || look.isDetailed;
-  const isFromOtherRun = layout.later.includes("causes") || (wrong !== null && !isSameRun);
+  const hasCommands =
+    isSameRun || leadKind === "event" || leadKind === "state" || renderOptions.isDetailed;
+  const isFromOtherRun = layout.later.includes("causes") || (divergence !== null && !isSameRun);
   return {
     observation: observationBlocks(answer),
     causes,
@@ -93,7 +96,7 @@ function shownCauseBlocks(
  */
 function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readonly Block[]): Block {
   const hasHarm = causes.some(({ label, lines }) => label === "harm" && lines.length > 0);
-  const isShown = broken?.case === failure?.name || broken?.command === lead.wrong?.command;
+  const isShown = broken?.case === failure?.name || broken?.command === lead.divergence?.command;
   const command = leadKind === "invariant" && !isShown ? broken?.command : null;
   const isRedundant = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
   return { ...block("broken", broken?.sentence, command), isDetail: isRedundant };
@@ -105,53 +108,55 @@ function divergenceBlocks(
   { failure }: Answer,
   hasCommands = true,
 ): Block[] {
-  const { wrong } = summary;
-  const isRerun = [failure?.command, `${failure?.command} --dump`].includes(wrong?.command);
+  const { divergence } = summary;
+  const isRerun = [failure?.command, `${failure?.command} --dump`].includes(divergence?.command);
   const isRedundant =
-    wrong?.shorter_runs || isRerun || (wrong?.case === failure?.name && isExplained(summary));
-  const shownBy = block("shown by", hasCommands && !isRedundant ? wrong?.command : null);
+    divergence?.shorter_runs ||
+    isRerun ||
+    (divergence?.case === failure?.name && isExplained(summary));
+  const shownBy = block("shown by", hasCommands && !isRedundant ? divergence?.command : null);
   return [wrongBlock(summary), shownBy, ...leadBlocks(summary)];
 }
 
 /** Renders the log's example run: its first divergence, runbook row and commands. */
-function runLines(answer: Answer, look: RenderOptions): string[] {
+function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const { leadKind, lead, failure, isFailureShown } = answer;
-  if (!isFailureShown) return shorterRunLines(lead, look);
+  if (!isFailureShown) return shorterRunLines(lead, renderOptions);
   if (failure === undefined) return [];
   // The `trouble` case, which is printed next, already illustrates the hashing bug.
   if (answer.trouble && answer.pattern?.kind === "hash" && isDigestsFailure(failure)) return [];
   // A custom lab has no exam-wide diagnosis, so print the case's full report.
-  if (failure.report?.files) return renderTitledCase(failure, answer, look);
+  if (failure.report?.files) return renderTitledCase(failure, answer, renderOptions);
   const summary = failure.summary && { ...failure.summary, causes: lead.causes };
   const isDetail = failure.note === failure.detail_notes?.join("; ");
-  const note = isDetail && !look.isDetailed ? null : failure.note;
+  const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
-  const caseOptions = { ...look, isBesideLead: leadKind !== null, hidesCause: true };
-  return renderTitledCase(failure, answer, look, caseLines(shown, caseOptions));
+  const caseOptions = { ...renderOptions, isBesideLead: leadKind !== null, hidesCause: true };
+  return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions));
 }
 
 /**
  * Renders the first wrong byte of a shorter run, its runbook row, and the commands that pass and
  * fail.
  */
-function shorterRunLines(summary: ReportSummary, look: RenderOptions): string[] {
-  const report = summary.wrong?.shorter_runs?.report;
-  if (report === undefined) return renderBlocks(runBlocks(summary), look);
+function shorterRunLines(summary: ReportSummary, renderOptions: RenderOptions): string[] {
+  const report = summary.divergence?.shorter_runs?.report;
+  if (report === undefined) return renderBlocks(runBlocks(summary), renderOptions);
   const runbook = runbookBlocks(report, { cause: summary.causes[0], isBesideLead: true });
-  const lines = renderBlocks([...runbook, ...runBlocks(summary)], look);
-  return [renderVerdict(report, look.paint).trimEnd(), ...indented(lines)];
+  const lines = renderBlocks([...runbook, ...runBlocks(summary)], renderOptions);
+  return [renderVerdict(report, renderOptions.paint).trimEnd(), ...indented(lines)];
 }
 
-function detailParagraphs(answer: Answer, look: RenderOptions): string[][] {
+function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[][] {
   const { lead, details, failure, isPublished } = answer;
-  const causes = renderBlocks(causeListBlocks(details), look);
-  if (details.wrong === null) return [causes];
+  const causes = renderBlocks(causeListBlocks(details), renderOptions);
+  if (details.divergence === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
-  const also = isPublished && details.wrong.case !== failure?.name ? [OTHER_RUN_NOTICE] : [];
+  const also = isPublished && details.divergence.case !== failure?.name ? [OTHER_RUN_NOTICE] : [];
   return [
     causes,
-    renderBlocks([...also, ...divergenceBlocks(summary, answer)], look),
-    shorterRunLines(summary, look),
+    renderBlocks([...also, ...divergenceBlocks(summary, answer)], renderOptions),
+    shorterRunLines(summary, renderOptions),
   ];
 }

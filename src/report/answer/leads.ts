@@ -114,8 +114,8 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "foundation",
     // The course delivers messages in a different order, so a wrong order only ranks as `event`.
-    applies: ({ summary: { wrong } }) =>
-      wrong?.is_foundation === true && wrong.section !== FOUNDATIONS.order,
+    applies: ({ summary: { divergence } }) =>
+      divergence?.is_foundation === true && divergence.section !== FOUNDATIONS.order,
     arrange: () => ({ first: ["divergence"], later: ["pattern", "broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
@@ -159,8 +159,8 @@ const LEADS: readonly LeadRow[] = [
   },
   {
     kind: "event",
-    applies: ({ summary: { wrong }, cross }) =>
-      cross?.hasDifferingLogs ?? (wrong !== null && hasRule(wrong)),
+    applies: ({ summary: { divergence }, cross }) =>
+      cross?.hasDifferingLogs ?? (divergence !== null && hasRule(divergence)),
     arrange: () => ({ first: [], later: [...DIVERGENCE_PARTS, "broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
@@ -266,8 +266,10 @@ function hasRule({ section, rule, state_only }: RunDivergence): boolean {
 }
 
 /** Returns the first wrong state, unless it is a final dump, which the case already reports. */
-function findWrongState({ summary: { wrong } }: LeadFacts): RunDivergence | null {
-  return wrong === null || wrong.section !== null || wrong.is_final ? null : wrong;
+function findWrongState({ summary: { divergence } }: LeadFacts): RunDivergence | null {
+  return divergence === null || divergence.section !== null || divergence.is_final
+    ? null
+    : divergence;
 }
 
 /** Whether the first wrong state is in the run that breaks the invariant. */

@@ -1,5 +1,5 @@
 import { nextBlocks } from "../blocks.ts";
-import { waysOn } from "../course/ways_on.ts";
+import { describeNextExams } from "../course/next_steps.ts";
 import {
   ADD_DUMP,
   lacksDump,
@@ -65,7 +65,9 @@ function suggestAfterFailure(
   const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
   // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
   // not follow. So after a published exam, offer an option for each specification.
-  const courseSteps = conclusion?.is_published_exam ? [block("next", ...waysOn(exam))] : null;
+  const courseSteps = conclusion?.is_published_exam
+    ? [block("next", ...describeNextExams(exam))]
+    : null;
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead.next);
     return step && (courseSteps ?? nextBlocks(step));

@@ -63,7 +63,7 @@ export function quoteOf(
   const names = rules.filter((rule, i) => i > 0 || rule.kind === "procedure").map(nameOf);
   const calling = callingSteps(path);
   const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as RuleStep)));
-  const mainSteps = shownSteps(path, Math.max(max - before.length, CAUSE_LINES));
+  const mainSteps = selectSteps(path, Math.max(max - before.length, CAUSE_LINES));
   const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
   const unseen = inputsOf(path, [...calling, ...mainSteps.map(({ id }) => id), ...others]);
   return {
@@ -87,7 +87,7 @@ export function quoteOfSection(section: string): string[] {
  * Selects the relevant steps of a path's last rule, with their conditions and substeps. Adds surrounding steps while they fit in
  * `max` lines.
  */
-export function shownSteps(path: RulePath, max: number): RuleStep[] {
+export function selectSteps(path: RulePath, max: number): RuleStep[] {
   const all = stepsAtEnd(path);
   const { kind } = findRule(lastRuleOf(path)) as Rule;
   const marked = all.filter(({ id }) => path.steps.includes(id));

@@ -2,7 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport } from "../cause.ts";
-import { autoCommand, crossCommand, waysOn } from "../course/ways_on.ts";
+import { autoCommand, crossCommand, describeNextExams } from "../course/next_steps.ts";
 import { describeShiftCause } from "../diagnosis/shift_words.ts";
 import { suggestEvents, textStep } from "../next_step.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
@@ -34,7 +34,7 @@ export function suggestNextOutput(
   without: readonly string[] = [],
 ): SuggestedStep | null {
   const events = without.includes("--events") ? null : suggestEvents(summary);
-  const shorter = summary.wrong?.shorter_runs;
+  const shorter = summary.divergence?.shorter_runs;
   const isFieldUnknown = shorter !== undefined && shorter.report === undefined;
   return isHashOnly && isFieldUnknown && !without.includes("--dump") ? textStep(ADD_DUMP) : events;
 }
@@ -143,7 +143,7 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
     return [block("next", `Compare them in more scenarios: ${crossCommand(first, ports)}`)];
   }
   const programs = passed.map(({ program }) => program);
-  if (passed.some(mayDifferLater)) return [block("next", ...waysOn(first, programs))];
+  if (passed.some(mayDifferLater)) return [block("next", ...describeNextExams(first, programs))];
   return [block("next", `Rule out more bugs with a larger suite: ${autoCommand(first, programs)}`)];
 }
 

@@ -4,8 +4,8 @@ import { plural } from "../../base/text/plural.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import { type Block, block } from "../words/block.ts";
+import { formatFieldValue } from "../words/format_value.ts";
 import { columnLines } from "../words/labelled.ts";
-import { shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
@@ -115,7 +115,7 @@ export function describeGroupDifference(difference: GroupDifference): string {
     return `${at}${width.field} is ${both(width.actual, other)}`;
   }
   const value = (side: "actual" | "expected") =>
-    shownValue(first.type, first[`${side}_value`], first[`${side}_bytes`]);
+    formatFieldValue(first.type, first[`${side}_value`], first[`${side}_bytes`]);
   return `${at}${first.field} is ${both(value("actual"), value("expected"))}${entrySuffix(report, is_swapped)}`;
 }
 

@@ -16,7 +16,7 @@ import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/ru
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
-import { isMalformed } from "../course/whose_rule.ts";
+import { isMalformed } from "../course/course_verdict.ts";
 import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
@@ -35,8 +35,8 @@ import {
 } from "../runs/events_report.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
+import { formatExpectedValue, formatFieldValue } from "../words/format_value.ts";
 import { labelled } from "../words/labelled.ts";
-import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
 import type { StateOnly } from "./state_only_words.ts";
 
@@ -306,8 +306,8 @@ export function stateDivergence(
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
   const { field, type } = first;
-  const expected = shownExpected(type, first.expected_value, first.expected_bytes);
-  const actual = shownValue(type, first.actual_value, first.actual_bytes);
+  const expected = formatExpectedValue(type, first.expected_value, first.expected_bytes);
+  const actual = formatFieldValue(type, first.actual_value, first.actual_bytes);
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const ofLayout = layoutDivergence(lab, report, when, place);
   if (ofLayout !== null) return ofLayout;

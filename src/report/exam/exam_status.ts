@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Exam } from "./exam.ts";
-import { shownName } from "./summary.ts";
+import { formatName } from "./summary.ts";
 
 /**
  * Decides whether an exam passed. Every format prints this status, and the exit code must agree
@@ -37,8 +37,8 @@ export function listExamFailures(exam: Exam): ExamFailure[] {
   const stale = exam.stale_entries.map(
     (entry): ExamFailure => ({
       kind: "stale-entry",
-      name: `known-failing list: ${shownName(entry)}`,
-      message: `the known-failing list has ${shownName(entry)}, which matches no case: remove it`,
+      name: `known-failing list: ${formatName(entry)}`,
+      message: `the known-failing list has ${formatName(entry)}, which matches no case: remove it`,
     }),
   );
   const examWide = [findMissingVerdict(exam), findRandomDifference(exam)];
@@ -75,5 +75,5 @@ function findRandomDifference(exam: Exam): Omit<ExamFailure, "name"> | null {
 function describeInterruption(running: readonly string[]): string {
   if (running.length === 0) return "the exam was interrupted";
   const verb = running.length === 1 ? "was" : "were";
-  return `the exam was interrupted while ${joinList(running.map(shownName))} ${verb} running`;
+  return `the exam was interrupted while ${joinList(running.map(formatName))} ${verb} running`;
 }

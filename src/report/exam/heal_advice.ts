@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { autoCommand, crossCommand } from "../course/ways_on.ts";
+import { autoCommand, crossCommand } from "../course/next_steps.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 

@@ -6,7 +6,7 @@ import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { hasInexcusableFinding, type LeadFacts } from "../answer/leads.ts";
 import { findWrongDigest } from "../answer/pattern.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
-import type { CourseFacts } from "../course/whose_rule.ts";
+import type { CourseFacts } from "../course/course_verdict.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
 
@@ -31,7 +31,7 @@ export function summarizeExplanation(
   };
   return {
     ...EMPTY_SUMMARY,
-    wrong: report?.faults[0] ?? null,
+    divergence: report?.faults[0] ?? null,
     rule: report?.rule ?? null,
     causes: causes.length === 0 && partial !== null ? [partial] : causes,
     searchTarget: status === "unexplained" ? "what your program printed" : null,
@@ -51,7 +51,7 @@ export function collectLeadFacts(report: ExplainReport): LeadFacts {
   };
 }
 
-/** Collects the facts of `explain` that the rule in course/whose_rule.ts needs. */
+/** Collects the facts of `explain` that the rule in course/course_verdict.ts needs. */
 export function collectExplainFacts(
   lab: Lab,
   { beyond_course, first_wrong: first, seen: observed }: ExplainResponse,

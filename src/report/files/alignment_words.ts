@@ -176,7 +176,7 @@ function describeEdit(
       const isOne = expected.length === 1;
       const [range, verb] = isOne ? [subject, "is"] : [`${subject} to ${detail.last}`, "are"];
       if (actual.length === 0) return `${describeBytes(expected)} ${verb} missing at ${range}`;
-      const show = actual.length === expected.length ? shown : describeBytes;
+      const show = actual.length === expected.length ? formatExcerpt : describeBytes;
       return `${range} ${verb} ${show(actual)} instead of ${show(expected)}`;
     }
     case "fields-replaced":
@@ -186,7 +186,7 @@ function describeEdit(
     case "width-changed": {
       const extra = actual.subarray(expected.length);
       const follow = extra.length === 1 ? "follows" : "follow";
-      const zeros = root.kind === "widened" ? ` (${shown(extra)} ${follow})` : "";
+      const zeros = root.kind === "widened" ? ` (${formatExcerpt(extra)} ${follow})` : "";
       const value = detail.isSameValue || number === "some" ? "" : ", and holds another value";
       return `${subject} ${is} ${plural(actual.length, "byte")} wide instead of ${expected.length}${zeros}${value}`;
     }
@@ -296,11 +296,11 @@ function endOfPart({ type }: Leaf, bytes: Uint8Array, max: number): number {
 
 /** `3 bytes (00 00 00)` */
 function describeBytes(bytes: Uint8Array): string {
-  return `${plural(bytes.length, "byte")} (${shown(bytes)})`;
+  return `${plural(bytes.length, "byte")} (${formatExcerpt(bytes)})`;
 }
 
 /** `00 00 00`, or the first few and an ellipsis. */
-function shown(bytes: Uint8Array): string {
+function formatExcerpt(bytes: Uint8Array): string {
   const digits = Array.from(bytes.subarray(0, SHOWN_BYTES), (byte) => hex(Uint8Array.of(byte)));
   return `${digits.join(" ")}${bytes.length > SHOWN_BYTES ? " …" : ""}`;
 }

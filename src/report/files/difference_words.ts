@@ -6,8 +6,8 @@ import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
 import type { Diff, Difference, FloatSummary, OrderDifference } from "../../trees/difference.ts";
 import { ALL_LINES, type Path, type PathStep, pathText, wildcardPath } from "../../trees/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../trees/selection.ts";
+import { partsThatDiffer } from "../words/format_value.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
-import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
 import { explainLineDifference, explainNumberDifference } from "./number_hints.ts";
@@ -176,8 +176,8 @@ export function textsOf({
 function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
   const [actualText, expectedText] = disambiguate(partsThatDiffer(actual, expected, max));
-  const shown = (text: string) => (verb === "is" && text === NO_BYTES ? "empty" : text);
-  return `${verb} ${shown(actualText)}, expected ${shown(expectedText)}`;
+  const format = (text: string) => (verb === "is" && text === NO_BYTES ? "empty" : text);
+  return `${verb} ${format(actualText)}, expected ${format(expectedText)}`;
 }
 
 function describeChange(difference: Difference): string {
@@ -217,8 +217,8 @@ function firstPhrases(texts: readonly [string, string]): [string, string] {
     /^["…]/.test(text) ? [text] : text.split(", "),
   );
   const at = [...partsA, ""].findIndex((phrase, i) => phrase !== partsB[i]);
-  const shown = (all: string[]) => all.filter((_, i) => i === 0 || i === at).join(", ");
-  return [shown(partsA), shown(partsB)];
+  const format = (all: string[]) => all.filter((_, i) => i === 0 || i === at).join(", ");
+  return [format(partsA), format(partsB)];
 }
 
 function isEntry(step: PathStep | undefined): boolean {

@@ -9,7 +9,7 @@ import { crossTable } from "../exam/cross_words.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import type { Programs } from "../exam/programs_exam.ts";
-import { describeOutcome, shownDivergence, shownName, TOOL, totalsLine } from "../exam/summary.ts";
+import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "../exam/summary.ts";
 import { visible } from "../words/visible.ts";
 import { escapeHtml } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
@@ -49,11 +49,11 @@ export function renderMarkdown(answers: readonly Answer[]): string {
 /** The footer: program, lab, suite and versions. */
 function subject({ program, lab, suite, versions }: Exam): string {
   return [
-    ...(program === "" ? [] : [`program ${code(shownName(program))}`]),
-    `lab ${code(shownName(lab))}`,
-    `suite ${code(shownName(suite))}`,
-    `engine ${code(shownName(versions.engine))}`,
-    `specification ${code(shownName(versions.specification))}`,
+    ...(program === "" ? [] : [`program ${code(formatName(program))}`]),
+    `lab ${code(formatName(lab))}`,
+    `suite ${code(formatName(suite))}`,
+    `engine ${code(formatName(versions.engine))}`,
+    `specification ${code(formatName(versions.specification))}`,
   ].join(", ");
 }
 
@@ -100,7 +100,7 @@ function table(
 
 function row(testCase: CaseRow): string[] {
   const place = shownDivergence(testCase.report);
-  const cells = [code(shownName(testCase.name)), describeOutcome(testCase), place?.offset ?? ""];
+  const cells = [code(formatName(testCase.name)), describeOutcome(testCase), place?.offset ?? ""];
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
@@ -157,7 +157,7 @@ export function fenced(text: string, language = "text"): string {
 function report(testCase: CaseRow): string {
   return [
     "<details>",
-    `<summary><code>${escapeHtml(`${shownName(testCase.name)}: ${testCase.reason}`)}</code></summary>`,
+    `<summary><code>${escapeHtml(`${formatName(testCase.name)}: ${testCase.reason}`)}</code></summary>`,
     "",
     fenced(detailedRowLines(testCase).join("\n")),
     "",

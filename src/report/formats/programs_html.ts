@@ -5,7 +5,7 @@ import { renderOverview } from "../answer/answer_text.ts";
 import { rowHints } from "../answer/case_text.ts";
 import type { Exam } from "../exam/exam.ts";
 import { buildCaseCommand, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
-import { describeOutcome, shownDivergence, shownName, TOOL, totalsLine } from "../exam/summary.ts";
+import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "../exam/summary.ts";
 import { examParts, statusLine } from "./html.ts";
 import { escapeHtml, escapeHtmlLines, htmlDocument, table } from "./html_document.ts";
 
@@ -69,7 +69,7 @@ function totals(answer: Answer): string {
 function row(shared: SharedCase<CaseRow>, programs: readonly Answer[]): string {
   const cells = shared.results.map((testCase, i) => cell(testCase, (programs[i] as Answer).exam));
   const state = allPassed(shared) ? ' class="right"' : "";
-  return `<tr${state}><th scope="row">${escapeHtml(shownName(shared.name))}</th>${cells.join("")}</tr>`;
+  return `<tr${state}><th scope="row">${escapeHtml(formatName(shared.name))}</th>${cells.join("")}</tr>`;
 }
 
 function cell(testCase: CaseRow | null, exam: Exam): string {

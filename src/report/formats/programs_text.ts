@@ -11,14 +11,14 @@ import {
   otherCaseLines,
 } from "../exam/exam_text.ts";
 import { labelledExams, type Programs, sharedCases } from "../exam/programs_exam.ts";
-import { describeOutcome, shownName, totalsLine } from "../exam/summary.ts";
+import { describeOutcome, formatName, totalsLine } from "../exam/summary.ts";
 import { offsetInFiles } from "../exam/verdict_text.ts";
 import type { RenderOptions } from "../words/block.ts";
 import { columnLines, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
 /** Several programs, for a CI log: the answer of each, a table, and the totals of each at the end. */
-export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}): string {
-  const { paint = UNPAINTED, isDetailed } = look;
+export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {
+  const { paint = UNPAINTED, isDetailed } = renderOptions;
   const answers = chooseAnswers(value);
   const width = Math.max(...answers.map(({ name }) => name.length)) + 2;
   const rows = programsTable(answers);
@@ -26,15 +26,15 @@ export function renderProgramsText(value: ProgramsExam, look: RenderOptions = {}
   const listed = isCut ? rows.slice(0, 1 + LISTED_ROWS) : rows;
   const more = listed.length < rows.length ? [`and ${rows.length - listed.length} more`] : [];
   return paragraphs([
-    ...renderAnswers(answers, look),
+    ...renderAnswers(answers, renderOptions),
     [...columnLines(listed), ...more],
-    ...(isDetailed ? answers.flatMap((answer) => otherCaseLines(answer, look)) : []),
+    ...(isDetailed ? answers.flatMap((answer) => otherCaseLines(answer, renderOptions)) : []),
     labelledExams(answers).flatMap((exam, i) =>
       exam.folder === undefined ? [] : caveatLines(exam, answers[i]?.name),
     ),
     failureLines(mergeAnswers(answers).failures, paint),
     machineLines(answers.map(({ exam }) => exam)),
-    renderRemarks(answers, look),
+    renderRemarks(answers, renderOptions),
     answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
   ]);
 }
@@ -49,7 +49,7 @@ export function programsTable(programs: Programs): string[][] {
   if (listed.length === 0) return [];
   return [
     ["case", ...programs.map(({ name }) => name)],
-    ...listed.map(({ name, results }) => [shownName(name), ...results.map(cell)]),
+    ...listed.map(({ name, results }) => [formatName(name), ...results.map(cell)]),
   ];
 }
 

@@ -2,7 +2,7 @@ import type { Answer, CaseRow } from "../answer/answer.ts";
 import { renderOverview } from "../answer/answer_text.ts";
 import { rowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
-import { shownDivergence, shownName } from "../exam/summary.ts";
+import { formatName, shownDivergence } from "../exam/summary.ts";
 import { visible } from "../words/visible.ts";
 
 /** A value of a diagnostic: a scalar, or lines of text as a list. */
@@ -17,7 +17,7 @@ export function renderTap(answers: readonly Answer[]): string {
   const points = [
     ...rows.map((row) => ({
       isOk: row.outcome === "passed",
-      name: shownName(row.name),
+      name: formatName(row.name),
       directive: row.outcome === "known-failing" ? " # TODO known failing" : "",
       diagnostic: row.outcome === "passed" ? null : diagnostic(row),
     })),

@@ -9,7 +9,7 @@ import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { formatScenarioQuery } from "../build.ts";
-import { withWhoseRule } from "../course/whose_rule.ts";
+import { withCourseVerdict } from "../course/course_verdict.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
@@ -204,7 +204,7 @@ export function renderBisectResponse(
   const { status, message, known, next, diagnosis, account, reproduce } = response;
   const { first_divergence: first, versions } = response;
   const right = known.filter(({ agrees }) => agrees).length;
-  const summary = withWhoseRule(summarizeDiagnosis(diagnosis, "these states", false), response);
+  const summary = withCourseVerdict(summarizeDiagnosis(diagnosis, "these states", false), response);
   const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
   const groups = [
     [

@@ -46,7 +46,7 @@ export function describeGuess({ id, others }: GuessedScenario): string {
 }
 
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
-export function shownFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): string {
+export function formatRecognisedFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): string {
   return Object.entries(lab.parameters)
     .filter(([, { required }]) => required)
     .map(([name, { flag }]) => {

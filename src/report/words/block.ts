@@ -51,7 +51,7 @@ export function truncatedBlocks(label: string, lines: readonly string[], max: nu
 }
 
 /** The blocks of a short report, or of one with details. */
-export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block[] {
+export function selectBlocks(blocks: readonly Block[], isDetailed = false): Block[] {
   return blocks.filter(
     (candidate) =>
       candidate.lines.length > 0 && !(isDetailed ? candidate.isSummary : candidate.isDetail),
@@ -63,7 +63,7 @@ export function renderBlocks(
   blocks: readonly Block[],
   { paint = UNPAINTED, isDetailed, origin }: RenderOptions = {},
 ): string[] {
-  return shownBlocks(blocks, isDetailed).flatMap(({ label, lines, cites, painted }) => {
+  return selectBlocks(blocks, isDetailed).flatMap(({ label, lines, cites, painted }) => {
     const link = cites ? linkToRule(cites, origin) : null;
     return labelled(label, ...lines.map(visible), link && visible(link)).map((line, i) =>
       i === painted?.[0] ? paint(painted[1], line) : line,
@@ -74,11 +74,11 @@ export function renderBlocks(
 /** Groups of blocks as the indented paragraphs below a verdict. */
 export function renderParagraphs(
   groups: readonly (readonly Block[])[],
-  look: RenderOptions = {},
+  renderOptions: RenderOptions = {},
 ): string {
-  const [first] = shownBlocks(groups.flat(), look.isDetailed);
+  const [first] = selectBlocks(groups.flat(), renderOptions.isDetailed);
   const text = paragraphs(
-    groups.map((blocks) => renderBlocks(blocks, look).map((line) => `  ${line}`)),
+    groups.map((blocks) => renderBlocks(blocks, renderOptions).map((line) => `  ${line}`)),
   );
   return first?.standsApart ? `\n${text}` : text;
 }

@@ -5,7 +5,7 @@ import { INTEGERS, isIntegerType } from "../../dumps/layout/numbers.ts";
 import { isUnnamed } from "../../dumps/layout/unnamed_bytes.ts";
 import { decodeValue } from "../../dumps/layout/value.ts";
 import type { Leaf } from "../../dumps/layout/walk.ts";
-import { shownValue } from "../../report/words/shown_value.ts";
+import { formatFieldValue } from "../../report/words/format_value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import type { MarkedDifference } from "./differences.ts";
@@ -99,7 +99,7 @@ export function describeFieldValue(sides: Sides, side: Side, field: number): str
   // The magic number at the start of a dump is usually a word.
   const text = leaf.type === "hex" && !isUnnamed(leaf.kind) ? String.fromCharCode(...bytes) : "";
   if (/^\w{2,}$/.test(text)) return `"${text}"`;
-  return shownValue(leaf.type, cached ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
+  return formatFieldValue(leaf.type, cached ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
 }
 
 /** Zero-extends an unsigned integer of 1, 2 or 4 bytes to `size` bytes; null for anything else. */

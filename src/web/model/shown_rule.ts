@@ -5,7 +5,7 @@ import {
   oneLine,
   pathOfCause,
   type QuotableCause,
-  shownSteps,
+  selectSteps,
 } from "../../report/diagnosis/rule_quote.ts";
 
 /** A rule, quoted for somebody who hasn't read the specification. Code is in backticks. */
@@ -25,7 +25,7 @@ const MAX_LINES = 12;
 export function shownRule(path: RulePath): ShownRule | null {
   const rule = findRule(lastRuleOf(path));
   if (rule === undefined) return null;
-  const steps = shownSteps(path, MAX_LINES);
+  const steps = selectSteps(path, MAX_LINES);
   const paragraphs = steps.map(({ id, text }) => ({
     text: oneLine(text)
       .replaceAll("**", "")

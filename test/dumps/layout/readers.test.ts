@@ -35,7 +35,7 @@ import { isNumberType, isTextType } from "../../../src/dumps/layout/value.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_words.ts";
-import { shownValue } from "../../../src/report/words/shown_value.ts";
+import { formatFieldValue } from "../../../src/report/words/format_value.ts";
 
 /** A lab whose layout has field types that no published lab uses. Every reader of fields must support them. */
 interface Sensor {
@@ -251,7 +251,7 @@ describe("a field's type", () => {
     ["hex", false, false],
   ])("%s is a number: %s; a text: %s", (type, isNumber, isText) => {
     expect([isNumberType(type), isTextType(type)]).toEqual([isNumber, isText]);
-    expect(shownValue(type, "1", "31")).toBe(isText ? '"1"' : "1");
+    expect(formatFieldValue(type, "1", "31")).toBe(isText ? '"1"' : "1");
   });
 
   const reversed = sharedRows.find(({ id }) => id === "byte-order");

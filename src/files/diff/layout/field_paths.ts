@@ -48,7 +48,7 @@ export function keyInPath(fields: ParsedDump, at: number, key: string | null): s
 export function keyStep(fields: ParsedDump, at: number, key: string | null): Path[number] | null {
   const part = key === null ? -1 : findChildField(fields, at, key);
   if (key === null || part < 0) return null;
-  return { key, value: fields.shownTruncated([part, fields.next(part)]) };
+  return { key, value: fields.formatTruncated([part, fields.next(part)]) };
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */

@@ -73,7 +73,7 @@ function* siblingDifferences(
       const value = excerptValues(whole, null).expected_value;
       const [expected, actual] =
         what === "different"
-          ? shownValues(differences, at, spans.actual[0])
+          ? formatValues(differences, at, spans.actual[0])
           : [what === "missing" ? value : null, what === "added" ? value : null];
       yield { what, path, place, bytes: null, expected, actual };
     }
@@ -109,7 +109,7 @@ function element(what: LayoutDifference["what"], fields: ParsedDump, at: number)
 const WHOLE_BYTES = 64;
 const PART_BYTES = 8;
 
-function shownValues(
+function formatValues(
   { expected, actual }: LayoutDifferences,
   i: number,
   j: number,

@@ -81,7 +81,7 @@ function differenceOf(
 function sideOf(fields: ParsedDump, [node, until]: FieldRange): DifferenceSide | null {
   if (node === until) return null;
   const { type, leaf } = fields.kind(node);
-  const shown = fields.shownValues([node, fields.next(node)]);
+  const shown = fields.formatValues([node, fields.next(node)]);
   const kind = leaf !== null && "kind" in type ? type.kind : null;
   // Bytes and texts must not be taken for numbers.
   const isBytes = (kind === "bytes" || kind === "contents") && shown !== "";

@@ -216,7 +216,7 @@ export class BinaryTree implements Tree {
       );
       return [expectedStyle, expectedStyle === actualStyle ? "as many other bytes" : actualStyle];
     }
-    const ways = [...(region === "lead" ? [both(shownKey)] : []), styles];
+    const ways = [...(region === "lead" ? [both(formatKey)] : []), styles];
     return (
       ways.find(([a, b]) => a !== b && a !== "" && b !== "") ??
       both(({ tree, start, end }) => hexText(tree.bytes.subarray(start, end)))
@@ -272,7 +272,7 @@ function keyOf(tree: Tree, part: number): number {
   return (tree as BinaryTree).keyOf(part);
 }
 
-function shownKey({ tree, node }: NodeSpan): string {
+function formatKey({ tree, node }: NodeSpan): string {
   return tree.show(keyOf(tree, node));
 }
 

@@ -149,7 +149,7 @@ export class LayoutTree implements Tree {
   }
 
   show(node: number): string {
-    return this.fields.shownTruncated(this.rows(node));
+    return this.fields.formatTruncated(this.rows(node));
   }
 
   /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */

@@ -4,7 +4,7 @@ import { causeBlocks, describeNotFound } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_words.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
-import { type Block, shownBlocks } from "../../../report/words/block.ts";
+import { type Block, selectBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
@@ -65,7 +65,7 @@ export function CauseCard({
 }) {
   const { title, bug, certainty, findings, hidesEffects } = cause;
   const [finding] = findings;
-  const all = shownBlocks(causeBlocks(cause), true);
+  const all = selectBlocks(causeBlocks(cause), true);
   const folded = all.filter(({ isDetail }) => hidesEffects && isDetail);
   const blocks = all.filter((candidate) => !folded.includes(candidate));
   const edits = bug === null ? describeMutations(cause) : [];

@@ -16,8 +16,8 @@ import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { submissionBlocks, summarizeWithNextStep } from "../../../report/text.ts";
-import { shownBlocks } from "../../../report/words/block.ts";
-import { shownValue } from "../../../report/words/shown_value.ts";
+import { selectBlocks } from "../../../report/words/block.ts";
+import { formatFieldValue } from "../../../report/words/format_value.ts";
 import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
 import { fieldAt, fieldEnd, formatFieldPath, leafOf, startOf } from "../../model/dump_fields.ts";
@@ -122,7 +122,7 @@ export function DumpResult({
 function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<string, string>> {
   const blocks = submissionBlocks(report, summarizeWithNextStep(report, { isWeb: true })).flat();
   return Object.fromEntries(
-    shownBlocks(blocks, isDetailed).map(({ label, lines }) => [label, lines.join(" ")]),
+    selectBlocks(blocks, isDetailed).map(({ label, lines }) => [label, lines.join(" ")]),
   );
 }
 
@@ -164,7 +164,7 @@ function matchesExpectedDump(
   if (field === null) return offset === expected.length;
   const leaf = leafOf(fields, field);
   const bytes = expected.subarray(startOf(fields, field), fieldEnd(fields, field));
-  const value = shownValue(leaf.type, decodeValue(leaf, bytes, bytes.length), hex(bytes));
+  const value = formatFieldValue(leaf.type, decodeValue(leaf, bytes, bytes.length), hex(bytes));
   return (
     formatFieldPath(fields, field) === finding.field && linkedValue(value) === finding.expected
   );

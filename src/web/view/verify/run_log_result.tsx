@@ -3,7 +3,7 @@ import { runnableBugId } from "../../../report/diagnosis/findings.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
-import { shownBlocks } from "../../../report/words/block.ts";
+import { selectBlocks } from "../../../report/words/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { withPlaceholder } from "../../model/dump_script.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";
@@ -40,7 +40,7 @@ export function RunLogResult({
   const finding = answer.causes[0]?.findings[0] ?? null;
   const bug = finding && runnableBugId(finding);
   const isUnexplained = !isDiagnosing && !isExplained(answer);
-  const rows = shownBlocks(blocks, true).flatMap(({ label, lines }) =>
+  const rows = selectBlocks(blocks, true).flatMap(({ label, lines }) =>
     lines.map(
       (line, i) =>
         [

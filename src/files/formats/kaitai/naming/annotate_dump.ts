@@ -26,7 +26,7 @@ export function* annotateAsText(
     lines.text,
     (parsedField, ...path) => {
       unnamed.name(parsedField.start, parsedField.end);
-      lines.add(parsedField.start, parsedField.end, ...path, " = ", shownValue(parsedField));
+      lines.add(parsedField.start, parsedField.end, ...path, " = ", formatValue(parsedField));
     },
   );
   unnamed.end();
@@ -66,7 +66,7 @@ export function* listNamesAndValues(
     unnamed.name(start, end);
     if (type.kind !== "bytes" || end - start <= PART_BYTES) {
       const bytes = hidesBytes(parsedField, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
-      add(...path, " = ", shownValue(parsedField), bytes);
+      add(...path, " = ", formatValue(parsedField), bytes);
     } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
   });
   unused.end();
@@ -79,7 +79,7 @@ function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
   return new DumpWalk(layout, dump).withInstances();
 }
 
-function shownValue(parsedField: ParsedField): string {
+function formatValue(parsedField: ParsedField): string {
   const { kind, label } = parsedField.type;
   if (label === "nothing") return "nothing";
   if (kind === "text") return `"${formatParsedField(parsedField)}"`;

@@ -255,7 +255,7 @@ export class ParsedDump {
   }
 
   /** The first values in some fields or structures: `7,1`. */
-  shownValues([from, until]: FieldRange): string {
+  formatValues([from, until]: FieldRange): string {
     const values: string[] = [];
     for (let at = from; at < until && values.length < SHOWN_VALUES; at++) {
       const { leaf, isUnused } = this.kind(at);
@@ -264,9 +264,9 @@ export class ParsedDump {
     return values.join(",");
   }
 
-  /** Like {@link shownValues}, but truncates long text. Keys in paths have this form. */
-  shownTruncated(range: FieldRange): string {
-    const text = this.shownValues(range);
+  /** Like {@link formatValues}, but truncates long text. Keys in paths have this form. */
+  formatTruncated(range: FieldRange): string {
+    const text = this.formatValues(range);
     return text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text;
   }
 

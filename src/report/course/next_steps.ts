@@ -16,7 +16,7 @@ export function crossCommand(examined: ProgramUnderTest, programs = [examined.pr
 }
 
 /** The two exams that go beyond the published hashes, each with its command. */
-export function waysOn(examined: ProgramUnderTest, programs?: string[]): string[] {
+export function describeNextExams(examined: ProgramUnderTest, programs?: string[]): string[] {
   return [
     `${IF_COURSE}: ${crossCommand(examined, programs)}`,
     `${IF_SPECIFICATION}, check against it: ${autoCommand(examined, programs)}`,

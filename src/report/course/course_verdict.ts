@@ -31,7 +31,7 @@ export interface CourseFacts extends CourseMarks {
  * expected output, if it does something that no rules excuse, or if a bug that the course forbids was found.
  */
 export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): boolean {
-  if (!facts.beyond_course || isWrongByAnyRules(facts) || unexcusedHarm(facts, causes))
+  if (!facts.beyond_course || isWrongByAnyRules(facts) || findCourseHarm(facts, causes))
     return false;
   const [first] = causes;
   if (first === undefined || first.difference || OTHER_RUNS.includes(first.id)) return true;
@@ -52,7 +52,7 @@ function isWrongByAnyRules(facts: CourseFacts): boolean {
 
 function isWrongDump(report: Report): boolean {
   const hasNotConverged = report.first_divergence?.culprit?.id === CATCH_UP_ROW;
-  return hasNotConverged || isMalformed(report) || unexcusedViolation(report) !== undefined;
+  return hasNotConverged || isMalformed(report) || findCourseViolation(report) !== undefined;
 }
 
 /** Whether the bytes show that no rule of the protocol gives this dump. */
@@ -70,14 +70,14 @@ export function isMalformed({ verdict, first_divergence: first, diagnosis }: Rep
 export type ReportedViolation = Report["violations"][number];
 
 /** The first invariant that a dump breaks and that the course's rules keep too. */
-export function unexcusedViolation({
+export function findCourseViolation({
   violations,
 }: Pick<Report, "violations">): ReportedViolation | undefined {
   return violations.find(({ course_may_break }) => !course_may_break);
 }
 
 /** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
-export function unexcusedHarm(
+export function findCourseHarm(
   { failures = 0 }: CourseFacts,
   [first]: readonly Cause[],
 ): Cause["harm"] {
@@ -86,7 +86,7 @@ export function unexcusedHarm(
 }
 
 /** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */
-export function withWhoseRule<Summary extends { readonly causes: readonly Cause[] }>(
+export function withCourseVerdict<Summary extends { readonly causes: readonly Cause[] }>(
   summary: Summary,
   facts: CourseFacts,
   causes = summary.causes,

@@ -2,7 +2,7 @@ import { isTextType } from "../../dumps/layout/value.ts";
 import { visible } from "./visible.ts";
 
 /** Formats a field's value for display. Text is quoted, and a missing or incomplete value is described. */
-export function shownValue(
+export function formatFieldValue(
   type: string | null,
   value: string | number | null,
   hexBytes: string,
@@ -14,9 +14,9 @@ export function shownValue(
   return isText ? `"${visible(String(value))}"` : String(value);
 }
 
-/** Like {@link shownValue}, but reads well after "expected" if there is no such field. */
-export const shownExpected: typeof shownValue = (type, value, hexBytes) =>
-  hexBytes === "" && value === null ? "nothing" : shownValue(type, value, hexBytes);
+/** Like {@link formatFieldValue}, but reads well after "expected" if there is no such field. */
+export const formatExpectedValue: typeof formatFieldValue = (type, value, hexBytes) =>
+  hexBytes === "" && value === null ? "nothing" : formatFieldValue(type, value, hexBytes);
 
 /** How many characters of a long value are shown, and how many of them precede the first difference. */
 const MAX_SHOWN_LENGTH = 60;
