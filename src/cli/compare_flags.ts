@@ -10,24 +10,31 @@ import type { CommandLine } from "./options.ts";
 import { protectInput } from "./output_files/check_files.ts";
 
 /** Parses the comparison options of a command line, and reads the files that they name. */
-export function compareOptionsIn(line: CommandLine): CompareOptions {
+export function compareOptionsIn(commandLine: CommandLine): CompareOptions {
   return optionsFrom(({ name, kind, expected }) => {
-    if (kind === "flag") return line.has(name);
-    if (kind === "list") return line.all(name);
-    const text = line.text(name);
-    return kind === "file" && text !== undefined ? [optionFile(line, name, text, expected)] : text;
+    if (kind === "flag") return commandLine.has(name);
+    if (kind === "list") return commandLine.all(name);
+    const text = commandLine.text(name);
+    return kind === "file" && text !== undefined
+      ? [optionFile(commandLine, name, text, expected)]
+      : text;
   });
 }
 
 /** Reads the file of an option. Its imports are read from the disk when they are needed. */
-function optionFile(line: CommandLine, option: string, name: string, expected: string): OptionFile {
+function optionFile(
+  commandLine: CommandLine,
+  option: string,
+  name: string,
+  expected: string,
+): OptionFile {
   const open = (path: string, from: string): OptionFile | null => {
     const folders = path.startsWith("/") ? ancestorFolders(name) : [dirname(from)];
     const importPath = folders
       .map((folder) => join(folder, path))
       .find((candidate) => existsSync(candidate));
     if (importPath === undefined) return null;
-    protectInput(line, importPath, `imported by ${from}`);
+    protectInput(commandLine, importPath, `imported by ${from}`);
     return {
       name: importPath,
       text: readTextFile("the import", importPath, `expected ${expected}`),

@@ -32,7 +32,7 @@ import { EXIT, messagesOf, UsageError } from "./usage.ts";
 export async function diffFolders(
   a: string,
   b: string,
-  line: CommandLine,
+  commandLine: CommandLine,
   reportOn: (a: string, b: string, comparer: Comparer) => Promise<Report>,
   options: CompareOptions,
   context: CompareContext,
@@ -40,8 +40,8 @@ export async function diffFolders(
   const paired = pairFiles(a, b);
   const { pairs, unpaired, leftOut, confirmMatch } = await planFolders(paired, options, context);
   for (const { names } of pairs) {
-    protectInput(line, join(a, names[0]), "one of the compared files");
-    protectInput(line, join(b, names[1]), "one of the compared files");
+    protectInput(commandLine, join(a, names[0]), "one of the compared files");
+    protectInput(commandLine, join(b, names[1]), "one of the compared files");
   }
   const notes = [...paired.notes, ...describeExcludedFiles(leftOut)];
   const cases: Case[] = [];
@@ -110,7 +110,7 @@ export async function diffFolders(
   const describe = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
-      : renderText(mismatch, paint, line.has("details")),
+      : renderText(mismatch, paint, commandLine.has("details")),
     others.length > 0 ? wrongFilesTable(wrong) : "",
     end.join(""),
   ];
@@ -118,7 +118,7 @@ export async function diffFolders(
   const facts = { program: "", lab, suite: "two folders", versions };
   const artifact = isMatch ? null : findArtifact("", [mismatch.files?.actual ?? b]);
   const more = { artifact, ...(notes.length > 0 && { notes }) };
-  writeOutputs(line, buildExam(facts, cases, [], more), (paint) =>
+  writeOutputs(commandLine, buildExam(facts, cases, [], more), (paint) =>
     describe(paint)
       .filter((text) => text !== "")
       .join("\n"),

@@ -12,21 +12,21 @@ const EXAM_FORMATS = { ...REPORT_FORMATS, html: HTML };
  * `printBeginning` has already printed.
  */
 export function writeOutputs(
-  line: CommandLine,
+  commandLine: CommandLine,
   exam: Exam,
   text: TextRenderer,
   beginning = "",
 ): void {
-  writeRendered(line, (format) => EXAM_FORMATS[format].render(exam), text, beginning);
+  writeRendered(commandLine, (format) => EXAM_FORMATS[format].render(exam), text, beginning);
 }
 
 /** Writes the exam of one program, or a table of several. */
 export function writeExams(
-  line: CommandLine,
+  commandLine: CommandLine,
   programs: ProgramsExam["programs"],
   text: TextRenderer,
 ): void {
   const [only, ...others] = programs;
-  if (only !== undefined && others.length === 0) writeOutputs(line, only.exam, text);
-  else writeRendered(line, (format) => PROGRAMS_FORMATS[format]({ programs }), text);
+  if (only !== undefined && others.length === 0) writeOutputs(commandLine, only.exam, text);
+  else writeRendered(commandLine, (format) => PROGRAMS_FORMATS[format]({ programs }), text);
 }

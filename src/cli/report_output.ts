@@ -11,18 +11,18 @@ import { EXIT } from "./usage.ts";
  * and a GitHub alert points at one of `files`. Returns the exit code.
  */
 export async function writeReport(
-  line: CommandLine,
+  commandLine: CommandLine,
   report: Report,
   { name, command, files, beginning }: ReportedCase,
 ): Promise<number> {
   const text: TextRenderer = (paint, isDetailed) => renderText(report, paint, isDetailed);
-  if (line.outputs.every(({ format }) => format === "text")) {
-    writeRendered(line, () => "", text, beginning);
+  if (commandLine.outputs.every(({ format }) => format === "text")) {
+    writeRendered(commandLine, () => "", text, beginning);
   } else {
     // The other formats take longer to load than two small files take to compare.
     const { writeOutputs } = await import("./exam_output.ts");
     writeOutputs(
-      line,
+      commandLine,
       examOfReport(report, name, command, findArtifact("", files)),
       text,
       beginning,

@@ -84,18 +84,18 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
 
 /** Writes the result as an exam of one case. Returns the exit code. */
 function write(
-  line: CommandLine,
+  commandLine: CommandLine,
   lab: string,
   name: string,
   { text, ...bisection }: BisectResult,
   { versions, ...more }: Pick<Exam, "versions" | "without" | "folder">,
 ): number {
-  const program = programOf(line);
-  const facts = { ...invocationFields(line), program, lab, suite: BISECTION, versions };
+  const program = programOf(commandLine);
+  const facts = { ...invocationFields(commandLine), program, lab, suite: BISECTION, versions };
   const result = { name: `${lab}/${name}`, seconds: null, ...bisection };
   const exam = buildExam(facts, [result], [], { ...more, artifact: findArtifact(program) });
   writeOutputs(
-    line,
+    commandLine,
     exam,
     (paint, isDetailed) =>
       text?.(paint, isDetailed, exam) ?? renderExamText(exam, { paint, isDetailed }),

@@ -41,11 +41,11 @@ export async function run(call: Invocation): Promise<number> {
 }
 
 async function compareProgramEvents(
-  line: CommandLine,
+  commandLine: CommandLine,
   scenario: Scenario,
   range: EventRange,
 ): Promise<number> {
-  const timed = { ...settingsOf(line, scenario.lab), program: programOf(line) };
+  const timed = { ...settingsOf(commandLine, scenario.lab), program: programOf(commandLine) };
   checkScenarioFlags(scenario, timed);
   if (timed.without.includes("events")) {
     throw new UsageError("--without events leaves nothing to compare; use assay bisect");
@@ -57,12 +57,12 @@ async function compareProgramEvents(
     return EXIT.noVerdict;
   }
   const examined = {
-    ...invocationFields(line),
+    ...invocationFields(commandLine),
     ...buildSettingsFields(timed),
     lab: scenario.lab.id,
     program: timed.program,
   };
   const summary = summarizeRunLog(report, "events", true, examined);
-  writeFormats(line, RENDERERS, scenario, report, line.has("details"), summary);
+  writeFormats(commandLine, RENDERERS, scenario, report, commandLine.has("details"), summary);
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

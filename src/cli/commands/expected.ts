@@ -39,12 +39,12 @@ export async function run(call: Invocation): Promise<number> {
 }
 
 async function print<Case>(
-  line: CommandLine,
+  commandLine: CommandLine,
   lab: AnyLab<Case> & { digestsFailure?(testCase: Case): string | null },
   requestedCase: Case,
   after: number | null,
 ): Promise<number> {
-  const isAskedFor = (name: string) => line.outputs.some(({ format }) => format === name);
+  const isAskedFor = (name: string) => commandLine.outputs.some(({ format }) => format === name);
   const { dump, sha256, isHash } = await lab.dumpOf(requestedCase, after);
   if (isHash && ["dump", "annotated"].some(isAskedFor)) throw new UsageError(ONLY_HASHES);
   if (lab.annotate === null && isAskedFor("annotated")) {
@@ -57,7 +57,7 @@ async function print<Case>(
         "--format digests: the lab has no recorded digests, and no reference program prints them",
     );
   }
-  writeAll(line, ({ format, file }) => {
+  writeAll(commandLine, ({ format, file }) => {
     if (format === "dump") return dump;
     if (format === "annotated") return lab.annotate?.(dump) ?? [];
     if (digests !== null && format === "digests") return digestText(digests);

@@ -22,13 +22,18 @@ import { type CommandLine, loadLabOption, readCommandLine } from "../options.ts"
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export async function run(call: Invocation): Promise<number> {
-  const line = readCommandLine(call, ["lab", "suite", "require", "test"], { positionals: 1 });
-  const languages = [...new Set(line.texts("test"))].map(languageOf);
-  const existing = labFolderOf(line.text("lab"));
-  const folder = line.positionals[0] ?? existing;
+  const commandLine = readCommandLine(call, ["lab", "suite", "require", "test"], {
+    positionals: 1,
+  });
+  const languages = [...new Set(commandLine.texts("test"))].map(languageOf);
+  const existing = labFolderOf(commandLine.text("lab"));
+  const folder = commandLine.positionals[0] ?? existing;
   if (!folder) throw new UsageError("no folder is given; expected assay export --lab LAB FOLDER");
   const labFolder = existing ?? folder;
-  const { files, recorded } = await (existing === null ? newLab : existingLab)(line, labFolder);
+  const { files, recorded } = await (existing === null ? newLab : existingLab)(
+    commandLine,
+    labFolder,
+  );
 
   const all: NewFiles = new Map();
   const table = join(labFolder, OFFSET_TABLE);
@@ -74,10 +79,10 @@ function languageOf(name: string): TestLanguage {
   );
 }
 
-async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
-  const lab = await loadLabOption(line);
-  const suite = line.text("suite") ?? lab.suites[0].id;
-  const settings = readFlagSettings((option) => line.texts(option), lab);
+async function newLab(commandLine: CommandLine, folder: string): Promise<ExportedLab> {
+  const lab = await loadLabOption(commandLine);
+  const suite = commandLine.text("suite") ?? lab.suites[0].id;
+  const settings = readFlagSettings((option) => commandLine.texts(option), lab);
   const auto = await autoSuiteIn(lab, suite);
   const request = await requestSuite(lab, auto, auto?.cases ?? suiteCases(lab, suite), settings);
   const cases = [...planSuite(request, assumedCapabilities(settings)).keys()];
@@ -85,11 +90,11 @@ async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
   return withLabFileErrors(folder, exportLab(lab, cases, basename(resolve(folder)), options));
 }
 
-async function existingLab(line: CommandLine, folder: string): Promise<ExportedLab> {
-  if (line.texts("test").length === 0 && line.positionals.length > 0) {
+async function existingLab(commandLine: CommandLine, folder: string): Promise<ExportedLab> {
+  if (commandLine.texts("test").length === 0 && commandLine.positionals.length > 0) {
     throw new UsageError(`${folder} is a lab in a folder already; expected --test LANGUAGE`);
   }
-  const option = (["suite", "require"] as const).find((name) => line.all(name).length > 0);
+  const option = (["suite", "require"] as const).find((name) => commandLine.all(name).length > 0);
   if (option !== undefined) {
     throw new UsageError(`--${option} is for built-in labs; a test runs all cases of ${folder}`);
   }

@@ -15,9 +15,9 @@ import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 const MAX_ROUNDS = 32;
 
 export async function run(call: Invocation): Promise<number> {
-  const line = readCommandLine(call, ["output"], { positionals: 2 });
-  await checkOutputs(call, line, { text: null }, line.positionals.slice(0, 1));
-  const [program, type] = line.positionals;
+  const commandLine = readCommandLine(call, ["output"], { positionals: 2 });
+  await checkOutputs(call, commandLine, { text: null }, commandLine.positionals.slice(0, 1));
+  const [program, type] = commandLine.positionals;
   if (program === undefined || type === undefined) {
     throw new UsageError("expected a program and a type: assay layout ./game State");
   }
@@ -29,7 +29,7 @@ export async function run(call: Invocation): Promise<number> {
     );
   }
   const layout = writeLayout(name, struct);
-  writeAll(line, () => layout.text);
+  writeAll(commandLine, () => layout.text);
   for (const note of layout.notes) notice(`assay layout: ${note}`);
   return EXIT.match;
 }

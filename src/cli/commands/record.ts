@@ -45,23 +45,23 @@ export const hasProgress = true;
 
 export async function run(call: Invocation): Promise<number> {
   rejectBareUpdate(call);
-  const line = readCommandLine(call, [
+  const commandLine = readCommandLine(call, [
     ...([...PROGRAM_OPTIONS, "lab", "update", "force", "scenario", "jobs"] as const),
     ...REPORT_OPTIONS,
   ]);
-  await checkOutputs(call, line);
-  const name = requireText(line, "lab", "a folder with cases.tsv, such as ./skirmish");
+  await checkOutputs(call, commandLine);
+  const name = requireText(commandLine, "lab", "a folder with cases.tsv, such as ./skirmish");
   const folder = labFolderOf(name);
   if (folder === null) {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
-  const command = programOf(line);
-  return withFolderLock(folder, () => recordIn(folder, line, command, call));
+  const command = programOf(commandLine);
+  return withFolderLock(folder, () => recordIn(folder, commandLine, command, call));
 }
 
 async function recordIn(
   folder: string,
-  line: CommandLine,
+  commandLine: CommandLine,
   command: string,
   call: Invocation,
 ): Promise<number> {
@@ -72,18 +72,25 @@ async function recordIn(
     );
   }
   const all = lab.cases.map((recordedCase) => folderCase(lab, recordedCase));
-  const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
+  const named = commandLine.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
   const updated = new Set(named.map(({ recordedCase }) => recordedCase.name));
-  const context = await createLabContext(line, folder, lab);
+  const context = await createLabContext(commandLine, folder, lab);
   const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (recordedCase: RecordedCase) => updated.has(recordedCase.name);
-  const recorder = { context, golden, program, mayChange, call, isForced: line.has("force") };
-  const selected = selectCasesByPattern(all, { scenario: line.text("scenario") });
+  const recorder = {
+    context,
+    golden,
+    program,
+    mayChange,
+    call,
+    isForced: commandLine.has("force"),
+  };
+  const selected = selectCasesByPattern(all, { scenario: commandLine.text("scenario") });
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
     selected.map(({ recordedCase }) => recordedCase),
-    parseJobs(line),
+    parseJobs(commandLine),
   );
   const recorded = selected.map(({ name, recordedCase }, i) => {
     const recording = recordings[i] as Recording;
@@ -105,7 +112,7 @@ async function recordIn(
     .filter((_, i) => recordings[i]?.kind === "changed")
     .map((testCase) => testCase.recordedCase.name);
   warnOfOrphanDumps("record", folder, lab);
-  writeOutputs(line, exam, (paint, isDetailed) =>
+  writeOutputs(commandLine, exam, (paint, isDetailed) =>
     renderRecordingText(
       recorded,
       [
@@ -163,11 +170,11 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
 
 function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[]): string[] {
   if (first === undefined) return [];
-  const commandLine = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
+  const formatUpdate = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
   return [
     `Assay kept the old recording. To replace ${formatName(first)}:`,
-    commandLine(first),
-    ...(others.length > 0 ? ["To replace all changed cases:", commandLine("*")] : []),
+    formatUpdate(first),
+    ...(others.length > 0 ? ["To replace all changed cases:", formatUpdate("*")] : []),
   ];
 }
 

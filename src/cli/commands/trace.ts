@@ -41,13 +41,17 @@ export async function run(call: Invocation): Promise<number> {
   return EXIT.match;
 }
 
-function linesOf(scenario: Scenario, line: CommandLine) {
-  const bounds = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
-  const range = { ...bounds, stride: integerOption(line, "step", 1, 1, 0xffff_ffff) };
-  const fields = line.text("fields") ?? "scope";
+function linesOf(scenario: Scenario, commandLine: CommandLine) {
+  const bounds = eventRangeOf(scenario, commandLine.text("from"), commandLine.text("until"), "--");
+  const range = { ...bounds, stride: integerOption(commandLine, "step", 1, 1, 0xffff_ffff) };
+  const fields = commandLine.text("fields") ?? "scope";
   if (fields !== "scope" && fields !== "all") {
     throw new UsageError(`--fields is ${JSON.stringify(fields)}; expected scope or all`);
   }
-  const selection = { changes: line.has("changes"), events: line.has("events"), fields } as const;
+  const selection = {
+    changes: commandLine.has("changes"),
+    events: commandLine.has("events"),
+    fields,
+  } as const;
   return [...traceOf(scenario, range, selection)];
 }

@@ -77,7 +77,7 @@ type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
 
 /** Writes the reports, and returns the exit code. */
 export function writeCrossExam<TCase extends NamedCase>(
-  line: CommandLine,
+  commandLine: CommandLine,
   examiner: CrossExaminer<TCase>,
   {
     suite,
@@ -103,7 +103,13 @@ export function writeCrossExam<TCase extends NamedCase>(
     ignored?.ignored_flags ? { name, flags: ignored.ignored_flags } : [],
   );
   const program = joinList(programs.map(({ name }) => name));
-  const facts = { program, lab: lab.id, suite, versions: lab.versions, ...invocationFields(line) };
+  const facts = {
+    program,
+    lab: lab.id,
+    suite,
+    versions: lab.versions,
+    ...invocationFields(commandLine),
+  };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
   const alerted = programs.find(({ name }) => name === differing) ?? programs[0];
   const exam = buildExam(facts, cases, stale_entries, {
@@ -118,8 +124,8 @@ export function writeCrossExam<TCase extends NamedCase>(
     ...(untested_heal && { untested_heal }),
     ...(shared_property && { shared_property }),
     artifact: findArtifact(alerted?.command ?? "", [
-      line.text("known-failing"),
-      line.text("suite"),
+      commandLine.text("known-failing"),
+      commandLine.text("suite"),
     ]),
     not_run,
     ...interruptionFields(interruption, ...programs.map(({ runner }) => runner)),
@@ -128,6 +134,8 @@ export function writeCrossExam<TCase extends NamedCase>(
     compared: { ...findings.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });
-  writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));
+  writeOutputs(commandLine, exam, (paint, isDetailed) =>
+    renderExamText(exam, { paint, isDetailed }),
+  );
   return exitCodeOf(exam);
 }

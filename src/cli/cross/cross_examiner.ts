@@ -60,16 +60,16 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   /** Throws a UsageError unless the command line has several programs and no reference. */
   constructor(
     lab: CrossLab<TCase>,
-    line: CommandLine,
+    commandLine: CommandLine,
     planner: Planner<TCase>,
     interruption: Interruption,
   ) {
-    if (line.text("reference") !== undefined) {
+    if (commandLine.text("reference") !== undefined) {
       throw new UsageError("--cross takes no program as correct; give --reference as a --program");
     }
     this.lab = lab;
     this.planner = planner;
-    this.programs = parsePrograms(line).map((named) => {
+    this.programs = parsePrograms(commandLine).map((named) => {
       const program = new UserProgram(named.command, lab.settings);
       const runner = new PlannedRuns(
         planner,

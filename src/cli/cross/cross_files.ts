@@ -21,12 +21,12 @@ import { exitCodeOf, notice, UsageError } from "../usage.ts";
 
 /** `assay diff A B C`. `pasted` has the arguments that are bytes. Returns the exit code. */
 export async function diffSeveral(
-  line: CommandLine,
+  commandLine: CommandLine,
   options: CompareOptions,
   comparer: Comparer,
   pasted: readonly (NamedFile | null)[],
 ): Promise<number> {
-  const words = line.positionals;
+  const words = commandLine.positionals;
   const folder = words.find(isFolder);
   if (folder !== undefined) {
     throw new UsageError(`${folder} is a folder; expected only files, or exactly two folders`);
@@ -65,7 +65,7 @@ export async function diffSeveral(
   );
   const caveat = reports.find(({ files }) => files?.caveat)?.files?.finding;
   const diffCase = {
-    ...crossCase(`${lab}/diff`, diffCommand(words, options, line.assay), cross),
+    ...crossCase(`${lab}/diff`, diffCommand(words, options, commandLine.assay), cross),
     note: isPartial
       ? (caveat ?? "some files only agree apart from what is ignored or tolerated")
       : null,
@@ -75,7 +75,7 @@ export async function diffSeveral(
     artifact,
   });
   writeOutputs(
-    line,
+    commandLine,
     exam,
     (paint, isDetailed) => `${caseLines(diffCase, { paint, isDetailed }).join("\n")}\n`,
   );

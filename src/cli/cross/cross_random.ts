@@ -24,25 +24,25 @@ import { simulatedCrossLab } from "./cross_simulated.ts";
 /** `assay random --cross` in a built-in lab. Returns the exit code. */
 export async function crossRandomScenarios(
   lab: Lab,
-  line: CommandLine,
+  commandLine: CommandLine,
   settings: ProgramSettings,
   suite: string,
   planner: Planner<SuiteCase>,
   interruption: Interruption,
 ): Promise<number> {
   const examiner = new CrossExaminer(
-    await simulatedCrossLab(lab, line, settings),
-    line,
+    await simulatedCrossLab(lab, commandLine, settings),
+    commandLine,
     planner,
     interruption,
   );
   const schedule = {
-    jobs: parseJobs(line),
+    jobs: parseJobs(commandLine),
     interruption,
     shouldStopAfter,
     onRow: createFirstFailureLogger("random"),
   };
-  clearOutputs(line);
+  clearOutputs(commandLine);
   const plan = await examiner.open(schedule);
   const undrawn = notesOnUndrawnFlags(
     examiner.capabilities,
@@ -52,7 +52,7 @@ export async function crossRandomScenarios(
   const results = await examiner.examineAll(plan, schedule);
   const cases = await shrinkFailures(examiner, results, async ({ name, scenario }, fails) => ({
     name,
-    scenario: await shrink(scenario, line.effort.shrinkAttempts, (simpler) =>
+    scenario: await shrink(scenario, commandLine.effort.shrinkAttempts, (simpler) =>
       fails({ name, scenario: simpler }),
     ),
   }));
@@ -60,7 +60,7 @@ export async function crossRandomScenarios(
   const findings = await explainCross(examiner, results, interruption);
   const notes = [...findings.notes, ...undrawn];
   return writeCrossExam(
-    line,
+    commandLine,
     examiner,
     { ...findings, suite, cases, not_run, notes, isRandom: true },
     interruption,

@@ -35,18 +35,18 @@ import { searchSplits } from "./split_search.ts";
 /** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
 export async function simulatedCrossLab(
   lab: Lab,
-  line: CommandLine,
+  commandLine: CommandLine,
   settings: ProgramSettings,
   auto: AutoSuite | null = null,
 ): Promise<CrossLab<SuiteCase>> {
-  if (line.text("endpoint") !== undefined) {
+  if (commandLine.text("endpoint") !== undefined) {
     throw new UsageError("--cross asks no oracle; expected no --endpoint with it");
   }
-  const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
+  const context = { registry: REGISTRY, assay: commandLine.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
   const timed = ({ command }: UserProgram, { is_large, is_required }: SuiteCase) => {
     const usual = { ...settings, program: command };
-    return is_large && !is_required ? withLargeRunTimeout(usual, line.effort) : usual;
+    return is_large && !is_required ? withLargeRunTimeout(usual, commandLine.effort) : usual;
   };
   const collect = (program: UserProgram, testCase: SuiteCase, plan: CasePlan) =>
     collectScenario(timed(program, testCase), testCase.scenario, {
@@ -94,8 +94,8 @@ export async function simulatedCrossLab(
     },
 
     async conclude(runner, results, pairs, interruption) {
-      const { splits, notes } = await searchSplits(runner, pairs, line, interruption);
-      const odd = await examineOddPrograms(lab, line, runner, results, interruption);
+      const { splits, notes } = await searchSplits(runner, pairs, commandLine, interruption);
+      const odd = await examineOddPrograms(lab, commandLine, runner, results, interruption);
       return {
         cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
         notes,

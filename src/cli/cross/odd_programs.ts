@@ -20,7 +20,7 @@ import type { CrossRunner } from "./cross_lab.ts";
  */
 export async function examineOddPrograms(
   lab: Lab,
-  line: CommandLine,
+  commandLine: CommandLine,
   runner: CrossRunner<SuiteCase>,
   results: ReadonlyMap<SuiteCase, Case>,
   interruption: Interruption,
@@ -46,7 +46,7 @@ export async function examineOddPrograms(
     if (interruption.isOver || !rows.some(([, result]) => differs(name, result))) continue;
     const allies = alliesOf(name);
     if (allies.length > alliesOf(like.name).length || allies[0]?.name !== name) continue;
-    const plain = await examineAlone(lab, line, runner, command, cases, interruption);
+    const plain = await examineAlone(lab, commandLine, runner, command, cases, interruption);
     oddPrograms.push({ name, like: like.name, ...plain });
   }
   return oddPrograms;
@@ -58,14 +58,18 @@ function agree({ cross }: Case, a: string, b: string): boolean {
 
 async function examineAlone(
   lab: Lab,
-  line: CommandLine,
+  commandLine: CommandLine,
   { lab: { settings }, plannedAlone }: CrossRunner<SuiteCase>,
   program: string,
   cases: readonly SuiteCase[],
   interruption: Interruption,
 ): Promise<Omit<OddProgram, "name" | "like">> {
-  const examConfig = buildExamConfig(line, { ...settings, program }, await checkerOf(line));
-  const schedule = { jobs: parseJobs(line), interruption };
+  const examConfig = buildExamConfig(
+    commandLine,
+    { ...settings, program },
+    await checkerOf(commandLine),
+  );
+  const schedule = { jobs: parseJobs(commandLine), interruption };
   const planned = await planProgram(examinerOf(examConfig), plannedAlone, schedule);
   const { rows, tallies } = await examineAll([planned], cases, schedule);
   const results = resultsForProgram(cases, rows, 0);

@@ -13,12 +13,12 @@ import type { CrossRunner, DifferingPair } from "./cross_lab.ts";
 export async function searchSplits(
   runner: CrossRunner<SuiteCase>,
   pairs: readonly DifferingPair<SuiteCase>[],
-  line: CommandLine,
+  commandLine: CommandLine,
   interruption: Interruption,
 ): Promise<{ readonly splits: Split[]; readonly notes: string[] }> {
   const { programs, capabilities } = runner;
-  const end = line.effort.now() + 1000 * DIVERGENCE_SEARCH_SECONDS;
-  const shouldContinue = () => !interruption.isOver && line.effort.now() <= end;
+  const end = commandLine.effort.now() + 1000 * DIVERGENCE_SEARCH_SECONDS;
+  const shouldContinue = () => !interruption.isOver && commandLine.effort.now() <= end;
   const timed = (name: string) => ({
     ...runner.lab.settings,
     program: programs.find((program) => program.name === name)?.command ?? "",

@@ -32,26 +32,28 @@ export async function prepareSimulatedExam(
   call: Invocation,
   optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<SuiteCase>> {
-  const line = readCommandLine(call, optionNames, { repeated: ["program"] });
-  await checkOutputs(call, line);
-  const lab = await loadLabOption(line);
-  const suite = line.text("suite") ?? (await defaultSuite(lab, line.text("scenario")));
-  const settings = settingsOf(line, lab);
+  const commandLine = readCommandLine(call, optionNames, { repeated: ["program"] });
+  await checkOutputs(call, commandLine);
+  const lab = await loadLabOption(commandLine);
+  const suite =
+    commandLine.text("suite") ?? (await defaultSuite(lab, commandLine.text("scenario")));
+  const settings = settingsOf(commandLine, lab);
   const auto = await autoSuiteIn(lab, suite);
   const casesInSuite = auto?.cases ?? suiteCases(lab, suite);
   const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
   const isLarge = (name = "") => idInLab(lab, name) === LARGE;
   // If the user asks for the large run, the program must pass it like any other case.
-  const asked = large && isLarge(line.text("scenario")) ? { ...large, is_required: true } : null;
-  const named = asked ?? (line.texts("skip").some(isLarge) ? large : null);
+  const asked =
+    large && isLarge(commandLine.text("scenario")) ? { ...large, is_required: true } : null;
+  const named = asked ?? (commandLine.texts("skip").some(isLarge) ? large : null);
   const cases = named ? [...casesInSuite, named] : casesInSuite;
   if (auto || namedSuite(lab, suite))
-    await rejectCaseOfOtherSuite(lab, suite, cases, line.text("scenario"));
+    await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
   // --list runs nothing, so it can't find out what the program offers.
-  if (auto && line.has("list"))
+  if (auto && commandLine.has("list"))
     notice("assay exam: auto adds cases for optional flags; to list them, name those in --require");
   return {
-    line,
+    line: commandLine,
     id: lab.id,
     suite,
     cases,
@@ -59,13 +61,18 @@ export async function prepareSimulatedExam(
     createPlanner: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
     commandOf: (program, { scenario }) => formatScenarioCommand(program, scenario),
     crossLab: async () =>
-      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line, settings, auto),
+      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(
+        lab,
+        commandLine,
+        settings,
+        auto,
+      ),
     async createExaminers(programs, interruption) {
-      const checker = await checkerOf(line);
-      const oracle = await batchOracleOf(line, lab);
-      const jobs = parseJobs(line);
+      const checker = await checkerOf(commandLine);
+      const oracle = await batchOracleOf(commandLine, lab);
+      const jobs = parseJobs(commandLine);
       return programs.map((program): ConcludingExaminer<SuiteCase> => {
-        const examConfig = buildExamConfig(line, { ...settings, program }, checker);
+        const examConfig = buildExamConfig(commandLine, { ...settings, program }, checker);
         const batched = oracle && batchedExaminer(examConfig, oracle, { jobs, interruption });
         return {
           ...(batched ?? examinerOf(examConfig)),

@@ -31,7 +31,7 @@ export interface ExamConfig extends TimedProgram, FlagSettings {
 
 /** Applies --endpoint. */
 export function buildExamConfig(
-  line: CommandLine,
+  commandLine: CommandLine,
   settings: TimedProgram & FlagSettings,
   checker: Checker,
 ): ExamConfig {
@@ -39,8 +39,8 @@ export function buildExamConfig(
   return {
     ...timed,
     checker,
-    effort: line.effort,
-    digestChecker: new DigestChecker(timed, stateOracleOf(line.text("endpoint"))),
+    effort: commandLine.effort,
+    digestChecker: new DigestChecker(timed, stateOracleOf(commandLine.text("endpoint"))),
   };
 }
 

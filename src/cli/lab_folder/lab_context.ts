@@ -50,35 +50,34 @@ export const DUMP_OPTIONS = COMPARE_OPTIONS.filter(
   .map(({ name }) => name);
 
 /** The comparison options on the command line with their values, for commands that repeat the comparison. */
-export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {
+export function dumpOptionsIn(commandLine: CommandLine): [option: string, value: string][] {
   return DUMP_OPTIONS.flatMap((name) =>
-    (name === "ignore" ? line.texts(name) : line.all(name)).map((value): [string, string] => [
-      name,
-      value,
-    ]),
+    (name === "ignore" ? commandLine.texts(name) : commandLine.all(name)).map(
+      (value): [string, string] => [name, value],
+    ),
   );
 }
 
 /** Applies `--reference` and the comparison options to an opened lab. */
 export async function createLabContext(
-  line: CommandLine,
+  commandLine: CommandLine,
   folder: string,
   lab: RecordedLab,
   isAdHocCase = false,
 ): Promise<RecordedLabContext> {
   // Random flags come without the lab's cases.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
-  const flagSettings = settingsOf(line, { cases });
-  const typed = line.text("reference");
+  const flagSettings = settingsOf(commandLine, { cases });
+  const typed = commandLine.text("reference");
   const withAllFlags = { ...flagSettings, without: [] };
   const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), withAllFlags);
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await withLabFileErrors(folder, checkLabOptions(lab));
-  const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
+  const lists = { ignore: commandLine.texts("ignore"), tolerance: commandLine.texts("tolerance") };
   const settings = await labSettingsWith(lab, {
-    ...compareOptionsIn(line),
+    ...compareOptionsIn(commandLine),
     ...lists,
     lab: undefined,
   });
@@ -87,7 +86,7 @@ export async function createLabContext(
   if (without.length < flagSettings.without.length)
     warn("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
   const programSettings = { ...flagSettings, without };
-  return { line, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
+  return { line: commandLine, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
@@ -108,9 +107,9 @@ export async function readLabContext(
     "endpoint",
     ...optionNames,
   ] as const;
-  const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
+  const commandLine = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
   // The URL of a served lab already names the oracle.
-  if (line.text("endpoint") !== undefined && !isServedLab(folder)) {
+  if (commandLine.text("endpoint") !== undefined && !isServedLab(folder)) {
     throw new UsageError(
       `--lab ${folder} is a folder; with --endpoint, expected the name of a lab that is served there, such as ${basename(resolve(folder))}`,
     );
@@ -120,21 +119,21 @@ export async function readLabContext(
     .map(shellWord)
     .join(" ");
   const isAdHocCase = end < args.length;
-  if (isAdHocCase && line.text("reference") === undefined && !line.has("cross")) {
+  if (isAdHocCase && commandLine.text("reference") === undefined && !commandLine.has("cross")) {
     throw new UsageError(
       "flags after -- need --reference CMD, which gives the expected dump for them",
     );
   }
-  if (isAdHocCase && line.text("scenario") !== undefined) {
+  if (isAdHocCase && commandLine.text("scenario") !== undefined) {
     throw new UsageError(
       "--scenario can't be combined with flags after --; expected one or the other",
     );
   }
   const lab = await openLabFolder(
     folder,
-    isAdHocCase ? () => [caseOfFlags(flags)] : await selectedSuite(line, folder),
+    isAdHocCase ? () => [caseOfFlags(flags)] : await selectedSuite(commandLine, folder),
   );
-  return createLabContext(line, folder, lab, isAdHocCase);
+  return createLabContext(commandLine, folder, lab, isAdHocCase);
 }
 
 /** A case with the name by which it is selected and reported: `orchard/spring`. */
@@ -180,10 +179,10 @@ export function folderInfoOf({
 
 /** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
 async function selectedSuite(
-  line: CommandLine,
+  commandLine: CommandLine,
   folder: string,
 ): Promise<CasesOverride | undefined> {
-  const suite = line.text("suite");
+  const suite = commandLine.text("suite");
   if (suite === undefined || suite === "published") return undefined;
   if (isAbsent(suite) || isOldReport(suite)) {
     const { source } = await withLabFileErrors(
@@ -216,6 +215,6 @@ export function selectedCase({ line, lab }: RecordedLabContext): RecordedCase {
 }
 
 /** The step of `--after`; null for the final state. */
-export function selectedStep(line: CommandLine): number | null {
-  return integerOption(line, "after", null, 0, Number.MAX_SAFE_INTEGER);
+export function selectedStep(commandLine: CommandLine): number | null {
+  return integerOption(commandLine, "after", null, 0, Number.MAX_SAFE_INTEGER);
 }

@@ -32,16 +32,22 @@ export interface Checker {
 }
 
 /** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */
-export async function checkerOf(line: CommandLine, runContext?: RunContext): Promise<Checker> {
-  const endpoint = line.text("endpoint");
-  if (endpoint === undefined) return new LocalChecker(line.assay, runContext);
+export async function checkerOf(
+  commandLine: CommandLine,
+  runContext?: RunContext,
+): Promise<Checker> {
+  const endpoint = commandLine.text("endpoint");
+  if (endpoint === undefined) return new LocalChecker(commandLine.assay, runContext);
   const { RemoteChecker } = await import("./remote_checker.ts");
   return new RemoteChecker(endpoint);
 }
 
 /** The oracle of `--endpoint`, if it can decide cases of this lab in batches; else null. */
-export async function batchOracleOf(line: CommandLine, lab: Lab): Promise<BatchOracle | null> {
-  const endpoint = line.text("endpoint");
+export async function batchOracleOf(
+  commandLine: CommandLine,
+  lab: Lab,
+): Promise<BatchOracle | null> {
+  const endpoint = commandLine.text("endpoint");
   if (endpoint === undefined) return null;
   return (await import("./batch_oracle.ts")).BatchOracle.at(endpoint, lab);
 }

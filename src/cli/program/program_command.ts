@@ -5,8 +5,10 @@ import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
 
 /** The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing. */
-export function programOf(line: CommandLine): string {
-  return quoteProgram(requireText(line, "program", "the command that runs the program under exam"));
+export function programOf(commandLine: CommandLine): string {
+  return quoteProgram(
+    requireText(commandLine, "program", "the command that runs the program under exam"),
+  );
 }
 
 /**

@@ -12,17 +12,22 @@ export interface ProgramSettings extends ExecutionSettings, FlagSettings {}
 
 /** Reads --timeout, --without and --require. */
 export function settingsOf(
-  line: CommandLine,
+  commandLine: CommandLine,
   lab: Parameters<typeof readFlagSettings>[1],
 ): ProgramSettings {
-  const flags = readFlagSettings((option) => line.texts(option), lab);
-  return { ...flags, timeoutMilliseconds: timeoutOf(line) };
+  const flags = readFlagSettings((option) => commandLine.texts(option), lab);
+  return { ...flags, timeoutMilliseconds: timeoutOf(commandLine) };
 }
 
 /** The members of a report that say how Assay was called, for the commands that it prints. */
-export function invocationFields(line: CommandLine): Pick<Exam, "assay" | "timeout_seconds"> {
-  const isGiven = line.text("timeout") !== undefined;
-  return { assay: line.assay, ...(isGiven && { timeout_seconds: timeoutOf(line) / 1000 }) };
+export function invocationFields(
+  commandLine: CommandLine,
+): Pick<Exam, "assay" | "timeout_seconds"> {
+  const isGiven = commandLine.text("timeout") !== undefined;
+  return {
+    assay: commandLine.assay,
+    ...(isGiven && { timeout_seconds: timeoutOf(commandLine) / 1000 }),
+  };
 }
 
 /** Throws a UsageError if the scenario that the user names needs a flag of --without. */

@@ -47,44 +47,44 @@ export async function randomRecordedLab(
   interruption: Interruption,
 ): Promise<number> {
   const end = endOfOptions(call.args);
-  const line = readCommandLine({ ...call, args: call.args.slice(0, end) }, OPTIONS, {
+  const commandLine = readCommandLine({ ...call, args: call.args.slice(0, end) }, OPTIONS, {
     repeated: ["program"],
   });
-  await checkOutputs(call, line);
+  await checkOutputs(call, commandLine);
   const pattern = readPatternOf(folder, call.args.slice(end + 1));
-  const draws = new Draws(seedOf(line));
-  if (line.has("list")) return list(line, pattern, draws);
-  const programs = parsePrograms(line);
-  const context = await openLabContext(folder, line);
+  const draws = new Draws(seedOf(commandLine));
+  if (commandLine.has("list")) return list(commandLine, pattern, draws);
+  const programs = parsePrograms(commandLine);
+  const context = await openLabContext(folder, commandLine);
   const plan = {
     context,
     reference: context.expectedDumps.reference as UserProgram,
     programs: programs.map(({ command }) => new UserProgram(command, context.programSettings)),
     pattern,
     draws,
-    jobs: parseJobs(line),
-    ...boundsOf(line, interruption),
+    jobs: parseJobs(commandLine),
+    ...boundsOf(commandLine, interruption),
   };
-  if (line.has("cross")) {
-    if (line.has("keep"))
+  if (commandLine.has("cross")) {
+    if (commandLine.has("keep"))
       throw new UsageError("--keep records a reference's dumps; expected no --cross with it");
     const { crossRandomFlags } = await import("../cross/cross_random.ts");
     return crossRandomFlags(plan, interruption);
   }
-  clearOutputs(line);
+  clearOutputs(commandLine);
   const randomRuns = await runRandomFlags(plan);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {
-    exams.push(await examOfRuns(plan, randomRuns, i, line.text("seed") ?? "1"));
+    exams.push(await examOfRuns(plan, randomRuns, i, commandLine.text("seed") ?? "1"));
   }
-  const storedNames = line.has("keep")
+  const storedNames = commandLine.has("keep")
     ? await keepFindings(plan, exams, interruption.runContext)
     : null;
   const named = programs.map(({ name }, i) => ({
     name,
     exam: { ...(exams[i] as Exam), ...interruptionFields(interruption) },
   }));
-  writeExams(line, named, (paint) => renderRandomText(named, storedNames, paint));
+  writeExams(commandLine, named, (paint) => renderRandomText(named, storedNames, paint));
   return exitCodeOf(exams, interruption.isOver);
 }
 
@@ -97,32 +97,35 @@ function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
 }
 
 /** Prints the flags of the runs that `--list` asks for. */
-function list(line: CommandLine, pattern: FlagPattern, draws: Draws): number {
-  const count = integerOption(line, "count", 20, 1, LIMITS.random_scenarios);
+function list(commandLine: CommandLine, pattern: FlagPattern, draws: Draws): number {
+  const count = integerOption(commandLine, "count", 20, 1, LIMITS.random_scenarios);
   for (let i = 0; i < count; i++) process.stdout.write(`${flagText(drawFlags(pattern, draws))}\n`);
   return EXIT.match;
 }
 
 /** Reads `--count` and `--minutes`. With minutes alone, the count defaults to its maximum. */
-function boundsOf(line: CommandLine, interruption: Interruption) {
-  const minutes = integerOption(line, "minutes", null, 1, 1_440);
+function boundsOf(commandLine: CommandLine, interruption: Interruption) {
+  const minutes = integerOption(commandLine, "minutes", null, 1, 1_440);
   const usual = minutes === null ? 1_000 : LIMITS.random_scenarios;
   const until = minutes === null ? Number.POSITIVE_INFINITY : performance.now() + minutes * 60_000;
   return {
-    count: integerOption(line, "count", usual, 1, LIMITS.random_scenarios),
+    count: integerOption(commandLine, "count", usual, 1, LIMITS.random_scenarios),
     isOver: () => interruption.isOver || performance.now() > until,
     isInterrupted: () => interruption.isOver,
   };
 }
 
 /** Opens the lab for its layout. Its cases play no part. */
-async function openLabContext(folder: string, line: CommandLine): Promise<RecordedLabContext> {
+async function openLabContext(
+  folder: string,
+  commandLine: CommandLine,
+): Promise<RecordedLabContext> {
   const lab = await openLabFolder(folder, () => []);
   const recordedBy = recordingProgram(lab.manifest?.program);
   const hint = recordedBy
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`
     : "";
   const expected = `the reference program of ${basename(resolve(folder))}${hint}`;
-  if (!line.has("cross")) requireText(line, "reference", expected);
-  return createLabContext(line, folder, lab, true);
+  if (!commandLine.has("cross")) requireText(commandLine, "reference", expected);
+  return createLabContext(commandLine, folder, lab, true);
 }
