@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { differenceOf } from "../../src/labs/parts/course.ts";
 import { describeDetection, nameOfSuiteDetecting } from "../../src/labs/parts/suite.ts";
-import { describeStance } from "../../src/report/course/course_words.ts";
+import { describeStance } from "../../src/report/course/course_messages.ts";
 import { code, table } from "./reference.ts";
 
 /**

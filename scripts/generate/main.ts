@@ -15,7 +15,7 @@ import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { LabEntry } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_words.ts";
+import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_messages.ts";
 import { describeStaleness, findChangedHashes } from "./lab_state.ts";
 import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./steps.ts";
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";

@@ -16,7 +16,7 @@ import {
   type PartlyEqual,
   type WrongFile,
   wrongFilesTable,
-} from "../report/files/folder_words.ts";
+} from "../report/files/folder_messages.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";

@@ -14,7 +14,7 @@ import type { Scenario } from "../labs/lab.ts";
 import { ownFlagsOf } from "../labs/scenario_flags.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
 import { summariseStep } from "../labs/trace/step_summary.ts";
-import type { StateContext } from "../report/exam/divergence_words.ts";
+import type { StateContext } from "../report/exam/divergence_messages.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";

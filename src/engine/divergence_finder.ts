@@ -11,11 +11,11 @@ import {
   digestDivergence,
   eventDivergence,
   stateDivergence,
-} from "../report/exam/divergence_words.ts";
+} from "../report/exam/divergence_messages.ts";
 import { valuesOfRule } from "../report/exam/rule_values.ts";
-import { describeStateOnly } from "../report/exam/state_only_words.ts";
+import { describeStateOnly } from "../report/exam/state_only_messages.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
-import { describeDeadline } from "../report/runs/event_cause_words.ts";
+import { describeDeadline } from "../report/runs/event_cause_messages.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import { findBrokenState } from "./broken_state.ts";

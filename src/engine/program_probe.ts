@@ -1,5 +1,5 @@
 import type { Scenario } from "../labs/lab.ts";
-import type { DivergenceDescription } from "../report/exam/divergence_words.ts";
+import type { DivergenceDescription } from "../report/exam/divergence_messages.ts";
 import type { EventDifferenceDocument, EventsReport } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";

@@ -1,7 +1,11 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import type { HealedState } from "../diagnose/recognition/healed_state.ts";
 import { WRONG_STEP_ID } from "./diagnosis/findings.ts";
-import { describeGuess, describeHealedState, type ScenarioGuess } from "./runs/scenario_words.ts";
+import {
+  describeGuess,
+  describeHealedState,
+  type ScenarioGuess,
+} from "./runs/scenario_messages.ts";
 import type { FindingDocument, Report } from "./schema.ts";
 import { type Block, block } from "./words/block.ts";
 import { parameterOptions } from "./words/local_commands.ts";

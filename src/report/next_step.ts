@@ -2,10 +2,10 @@ import { plural } from "../base/text/plural.ts";
 import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "./cause.ts";
+import { IF_SPECIFICATION } from "./course/course_messages.ts";
 import { withCourseVerdict } from "./course/course_verdict.ts";
-import { IF_SPECIFICATION } from "./course/course_words.ts";
 import { describeNeededFlags } from "./course/needed_flags.ts";
-import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
+import { describeDecidingScenario } from "./diagnosis/diagnosis_messages.ts";
 import { YOUR_PROGRAM } from "./dump/unknown_program.ts";
 import {
   closestCauses,

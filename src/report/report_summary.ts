@@ -3,13 +3,13 @@ import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
 import { withCourseVerdict } from "./course/course_verdict.ts";
-import { describeMiscount } from "./diagnosis/entry_words.ts";
+import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
-import { describeShiftCause } from "./diagnosis/shift_words.ts";
-import { describeSkippedCandidates } from "./diagnosis/tried_words.ts";
+import { describeShiftCause } from "./diagnosis/shift_messages.ts";
+import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
-import { causeOfFiles } from "./files/files_cause_words.ts";
+import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
-import { entrySuffix } from "./diagnosis/entry_words.ts";
-import { describeShift, wrongWidthIn } from "./diagnosis/shift_words.ts";
+import { entrySuffix } from "./diagnosis/entry_messages.ts";
+import { describeShift, wrongWidthIn } from "./diagnosis/shift_messages.ts";
 import type { Report } from "./schema.ts";
 import { formatExpectedValue, formatFieldValue } from "./words/format_value.ts";
 import { visible } from "./words/visible.ts";

@@ -19,7 +19,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_messages.ts";
 import { renderText } from "../../src/report/text.ts";
 import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 

@@ -3,7 +3,7 @@ import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { describeRun } from "../../src/report/runs/scenario_words.ts";
+import { describeRun } from "../../src/report/runs/scenario_messages.ts";
 
 const OUTAGE = "300,600,0,1,300,600,0,2,300,600,1,0,300,600,2,0";
 

@@ -6,7 +6,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_messages.ts";
 import type { DiagnosisDocument } from "../../src/report/schema.ts";
 import { published } from "./scenarios.ts";
 

@@ -18,7 +18,7 @@ import { computeVersions, suiteSha256 } from "../../labs/version.ts";
 import { renderAnswers, renderRemarks } from "../../report/answer/answer_text.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { causeSuffix } from "../../report/blocks.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import { conclusionOf, diagnosisForCase, hasOneCause } from "../../report/exam/conclusion.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";

@@ -6,7 +6,7 @@ import { PERTURBATION } from "../../engine/verdict/perturbation.ts";
 import { DUMP_PLACEHOLDER, namesDumpPath, needsDumpFlag } from "../../recorded/case_output.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { IF_SPECIFICATION } from "../../report/course/course_words.ts";
+import { IF_SPECIFICATION } from "../../report/course/course_messages.ts";
 import { visible } from "../../report/words/visible.ts";
 import type { LabAdapter } from "../labs/lab_adapter.ts";
 

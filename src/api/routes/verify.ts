@@ -11,7 +11,7 @@ import {
   describeAmbiguity,
   describeShownParameters,
   guessOf,
-} from "../../report/runs/scenario_words.ts";
+} from "../../report/runs/scenario_messages.ts";
 import { sentHashSchema } from "../../report/schema.ts";
 import { getExpectedDump } from "../http/expected_store.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";

@@ -2,7 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
 import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
-import { describeDifferingRuns } from "../../report/exam/cross_words.ts";
+import { describeDifferingRuns } from "../../report/exam/cross_messages.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";

@@ -5,7 +5,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { findingBlocks } from "../../report/blocks.ts";
 import { withCourseVerdict } from "../../report/course/course_verdict.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import { summarizeDiagnosis } from "../../report/next_step.ts";
 import { renderBlocks } from "../../report/words/block.ts";
 import { inParallel } from "../in_parallel.ts";

@@ -4,7 +4,7 @@ import { globSync } from "tinyglobby";
 import { capitalise } from "../../base/text/sentences.ts";
 import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
-import { HINTS, NO_HINT } from "./test_words.ts";
+import { HINTS, NO_HINT } from "./test_messages.ts";
 
 /** All files of a folder must be in one package. */
 function packageIn(folder: string): string {

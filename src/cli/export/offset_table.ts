@@ -34,13 +34,13 @@ import {
   type RecordedLab,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
-import { BEYOND_COURSE } from "../../report/course/course_words.ts";
+import { BEYOND_COURSE } from "../../report/course/course_messages.ts";
 import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
 import { type FieldSpan, fieldSpans } from "./field_spans.ts";
-import { NO_HINT, ONLY_DUMPS } from "./test_words.ts";
+import { NO_HINT, ONLY_DUMPS } from "./test_messages.ts";
 import { watchedFileRows } from "./watched_files.ts";
 
 export const OFFSET_TABLE = "golden/offsets.tsv";

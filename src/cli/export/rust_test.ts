@@ -1,6 +1,6 @@
 import { CARGO_FILE, cargoSetup } from "./cargo_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
-import { HINTS, NO_HINT } from "./test_words.ts";
+import { HINTS, NO_HINT } from "./test_messages.ts";
 
 /** Before the edition of 2021, `panic!` and `assert!` print a lone string as it is, so their messages here have arguments. */
 export const rust: TestLanguage = {

@@ -8,7 +8,7 @@ import { FORMATS } from "../../files/formats/index.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { reportOfFiles } from "../../report/files/files_report.ts";
-import { describeDamage } from "../../report/files/pasted_words.ts";
+import { describeDamage } from "../../report/files/pasted_messages.ts";
 
 interface BytesToCompare {
   readonly names: readonly [a: string, b: string];

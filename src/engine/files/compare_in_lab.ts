@@ -10,7 +10,7 @@ import type { ByteSpan, TwoFiles } from "../../files/diff/files_findings.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { buildDumpPairReport } from "../../report/build.ts";
-import { caveatDocument } from "../../report/files/match_words.ts";
+import { caveatDocument } from "../../report/files/match_messages.ts";
 import type { Report } from "../../report/schema.ts";
 
 interface LabDumps {

@@ -3,8 +3,8 @@ import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { haveSameValues } from "../../files/diff/layout/read_and_compare.ts";
 import { IGNORE_LEFTOVER_KEY } from "../../files/formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
-import { describePlace } from "../../report/files/difference_words.ts";
-import { orderDocument } from "../../report/files/order_words.ts";
+import { describePlace } from "../../report/files/difference_messages.ts";
+import { orderDocument } from "../../report/files/order_messages.ts";
 import { compareLabDumps } from "../check_recorded.ts";
 
 /** How many names a sentence lists. */

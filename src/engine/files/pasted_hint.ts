@@ -3,7 +3,7 @@ import { ENCODINGS } from "../../base/pasted/encodings.ts";
 import type { ByteNotation } from "../../base/pasted/notation.ts";
 import { detectNotation, readPasted, textIn } from "../../base/pasted/read_pasted.ts";
 import { DIGEST_BYTES } from "../../files/diff/raw/digests.ts";
-import { type DecodedComparison, describePastedHint } from "../../report/files/pasted_words.ts";
+import { type DecodedComparison, describePastedHint } from "../../report/files/pasted_messages.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import type { NamedFile } from "./decoded_files.ts";
 

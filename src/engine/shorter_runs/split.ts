@@ -3,7 +3,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { observeStep } from "../../diagnose/events/observed_step.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { GroupDifference, Split } from "../../report/exam/exam.ts";
-import { describeActions } from "../../report/exam/shorter_run_words.ts";
+import { describeActions } from "../../report/exam/shorter_run_messages.ts";
 import type { Capabilities } from "../verdict/capabilities.ts";
 import { chooseRuns } from "./choose_runs.ts";
 import { findWrongRunLength, type HashProbe } from "./wrong_length.ts";

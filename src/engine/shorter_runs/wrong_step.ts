@@ -6,14 +6,14 @@ import { observeStep } from "../../diagnose/events/observed_step.ts";
 import { countCauses } from "../../diagnose/hypotheses/equivalence_classes.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import { stateDivergence } from "../../report/exam/divergence_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
+import { stateDivergence } from "../../report/exam/divergence_messages.ts";
 import {
   describeActions,
   describeReorderedHash,
   findFirstRule,
   hashDivergence,
-} from "../../report/exam/shorter_run_words.ts";
+} from "../../report/exam/shorter_run_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import { findStateContext } from "../divergence_context.ts";
 import type { ProgramProbe, ReproducibleDivergence } from "../program_probe.ts";

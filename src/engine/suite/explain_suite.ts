@@ -8,7 +8,7 @@ import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { rankFailures } from "../../report/answer/rank_failures.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";

@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { excuseBlock } from "../course/next_steps.ts";
-import { describeTried } from "../diagnosis/tried_words.ts";
+import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import { describeDisagreement } from "../exam/cross_conclusion.ts";

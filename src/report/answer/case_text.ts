@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
-import { describeGroups } from "../exam/cross_words.ts";
+import { describeGroups } from "../exam/cross_messages.ts";
 import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { caseLines, formatName, type SummarizedCase } from "../exam/summary.ts";

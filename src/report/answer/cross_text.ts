@@ -8,7 +8,7 @@ import {
   describeLogs,
   differenceBlocks,
   differingCommands,
-} from "../exam/cross_words.ts";
+} from "../exam/cross_messages.ts";
 import type { Exam, GroupDifference, LogDifference, Split } from "../exam/exam.ts";
 import { caseLines, type SummarizedCase } from "../exam/summary.ts";
 import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";

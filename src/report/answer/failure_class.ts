@@ -1,7 +1,7 @@
 import type { Cause } from "../cause.ts";
-import { describeCourseDifference } from "../course/course_words.ts";
-import { hasMoved } from "../diagnosis/shift_words.ts";
-import { OWN_FAILURES } from "../exam/cross_words.ts";
+import { describeCourseDifference } from "../course/course_messages.ts";
+import { hasMoved } from "../diagnosis/shift_messages.ts";
+import { OWN_FAILURES } from "../exam/cross_messages.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { formatName, isDigestsFailure } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";

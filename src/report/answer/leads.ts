@@ -1,7 +1,7 @@
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
-import { FOUNDATIONS } from "../runs/event_cause_words.ts";
+import { FOUNDATIONS } from "../runs/event_cause_messages.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import type { Pattern, Patterns } from "./pattern.ts";
 

@@ -11,7 +11,11 @@ import {
   nameOfSuiteDetecting,
   withBasicLast,
 } from "../../labs/parts/suite.ts";
-import { describeCourseDifference, describeStance, STANCE_CAVEAT } from "../course/course_words.ts";
+import {
+  describeCourseDifference,
+  describeStance,
+  STANCE_CAVEAT,
+} from "../course/course_messages.ts";
 import { courseDifferenceSchema } from "../schema.ts";
 import { columnLines } from "../words/labelled.ts";
 

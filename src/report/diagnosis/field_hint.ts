@@ -4,7 +4,7 @@ import { hasCustomLayout } from "../files/custom_lab.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { unwrapped, visible } from "../words/visible.ts";
-import { hasMoved } from "./shift_words.ts";
+import { hasMoved } from "./shift_messages.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 

@@ -1,6 +1,6 @@
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
-import { describeDecidingScenario } from "../diagnosis/diagnosis_words.ts";
+import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
   formatAssayCommand,

@@ -2,7 +2,12 @@ import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
-import { describeBaseline, describeChange, describeGroups, OWN_FAILURES } from "./cross_words.ts";
+import {
+  describeBaseline,
+  describeChange,
+  describeGroups,
+  OWN_FAILURES,
+} from "./cross_messages.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
 /** Sums up a cross exam: which programs agree, and which have the published hashes. */

@@ -17,7 +17,7 @@ import {
   effectsDocument,
   leftOutDocument,
   SIMILAR_BUG_EVIDENCE,
-} from "../diagnosis/diagnosis_words.ts";
+} from "../diagnosis/diagnosis_messages.ts";
 import { EMPTY_STATE, fragmentOf, scenarioToSubject } from "../page_url.ts";
 import { stepSummaryDocument } from "../runs/trace_schema.ts";
 import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";

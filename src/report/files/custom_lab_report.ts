@@ -2,7 +2,7 @@ import type { FilesFindings } from "../../files/diff/files_findings.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { Report } from "../schema.ts";
 import { isDamaged } from "./custom_lab.ts";
-import { orderDocument } from "./order_words.ts";
+import { orderDocument } from "./order_messages.ts";
 
 /**
  * Adapts the report on two files to a custom lab. The team knows its program better than Assay does, so its runbook row replaces

@@ -1,7 +1,7 @@
 import type { Diff, Difference, FloatSummary } from "../../trees/difference.ts";
 import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
-import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_words.ts";
+import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_messages.ts";
 
 type Files = NonNullable<Report["files"]>;
 

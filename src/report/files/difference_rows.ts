@@ -13,7 +13,7 @@ import {
   partOfLine,
   respelledPart,
   textsOf,
-} from "./difference_words.ts";
+} from "./difference_messages.ts";
 import { disambiguate } from "./disambiguate.ts";
 
 /** A difference as a row of a table. A value is null if the file lacks it. */

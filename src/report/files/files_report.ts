@@ -6,20 +6,20 @@ import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../words/phrases.ts";
-import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
-import { binaryDocument, binaryNotes } from "./binary_words.ts";
+import { alignmentDocument, skippedDocument } from "./alignment_messages.ts";
+import { binaryDocument, binaryNotes } from "./binary_messages.ts";
 import {
   describeFilesCause,
   describeLayoutDifference,
   widthsDocument,
-} from "./files_cause_words.ts";
+} from "./files_cause_messages.ts";
+import { describeNote, formatDocument, formatNotes } from "./format_messages.ts";
 import { encodingPlace, formatPlace } from "./format_place.ts";
-import { describeNote, formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
-import { caveatDocument } from "./match_words.ts";
+import { caveatDocument } from "./match_messages.ts";
 import { describeOffByOne } from "./number_hints.ts";
-import { observationDocument } from "./observation_words.ts";
-import { orderDocument } from "./order_words.ts";
+import { observationDocument } from "./observation_messages.ts";
+import { orderDocument } from "./order_messages.ts";
 
 export interface FileNames {
   readonly expected: string;

@@ -5,8 +5,8 @@ import type { ResizedField } from "../../files/diff/layout/resized_field.ts";
 import type { Difference } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
-import { describeDifference, floatNotes } from "./difference_words.ts";
-import { describeLengthUnits } from "./files_cause_words.ts";
+import { describeDifference, floatNotes } from "./difference_messages.ts";
+import { describeLengthUnits } from "./files_cause_messages.ts";
 
 type Files = NonNullable<Report["files"]>;
 type ReportedMembers = Pick<

@@ -5,7 +5,7 @@ import { renderOverview } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
-import { crossTable } from "../exam/cross_words.ts";
+import { crossTable } from "../exam/cross_messages.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import type { Programs } from "../exam/programs_exam.ts";

@@ -10,8 +10,8 @@ import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { formatScenarioQuery } from "../build.ts";
 import { withCourseVerdict } from "../course/course_verdict.ts";
-import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
-import { describeTried } from "../diagnosis/tried_words.ts";
+import { diagnosisDocument } from "../diagnosis/diagnosis_messages.ts";
+import { describeTried } from "../diagnosis/tried_messages.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
 import { isExplained } from "../report_summary.ts";
 import {
@@ -27,9 +27,9 @@ import {
 } from "../schema.ts";
 import { asDetails, block, renderParagraphs } from "../words/block.ts";
 import { postCommand } from "../words/curl_command.ts";
-import { describeVersions } from "../words/versions_words.ts";
+import { describeVersions } from "../words/versions_messages.ts";
+import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
-import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 /** The requests and responses of a bisection. */
 

@@ -4,7 +4,7 @@ import type { TraceWindow } from "../../labs/trace/window.ts";
 import { formatScenarioQuery } from "../build.ts";
 import { escapeHtml } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";
-import { eventAsRow } from "./event_words.ts";
+import { eventAsRow } from "./event_messages.ts";
 import {
   type Colour,
   colourOfState,

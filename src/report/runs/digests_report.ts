@@ -9,8 +9,8 @@ import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { formatScenarioQuery } from "../build.ts";
-import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
-import { describeTried } from "../diagnosis/tried_words.ts";
+import { diagnosisDocument } from "../diagnosis/diagnosis_messages.ts";
+import { describeTried } from "../diagnosis/tried_messages.ts";
 import { summarizeRunLog } from "../next_step.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import {
@@ -25,9 +25,9 @@ import {
 } from "../schema.ts";
 import { asDetails, type Block, block, renderParagraphs } from "../words/block.ts";
 import { postCommand } from "../words/curl_command.ts";
-import { describeVersions } from "../words/versions_words.ts";
+import { describeVersions } from "../words/versions_messages.ts";
+import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
-import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 export const digestsReportSchema = z
   .strictObject({

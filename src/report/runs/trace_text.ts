@@ -1,6 +1,6 @@
 import type { Lab, ScopeValue } from "../../labs/lab.ts";
 import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
-import { eventAsRow } from "./event_words.ts";
+import { eventAsRow } from "./event_messages.ts";
 
 /** A line of the trace as JSON: the schema is traceLineSchema(lab). */
 export function traceLineAsJson(

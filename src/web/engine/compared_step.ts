@@ -9,8 +9,8 @@ import {
 import type { StepDifference } from "../../diagnose/events/step_difference.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
-import { fieldName, firstDifferingMember } from "../../report/runs/effect_words.ts";
-import { describeEvent, describeEventBriefly } from "../../report/runs/event_words.ts";
+import { fieldName, firstDifferingMember } from "../../report/runs/effect_messages.ts";
+import { describeEvent, describeEventBriefly } from "../../report/runs/event_messages.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import type { DrawnEvent, LogTail } from "../model/story_event.ts";
 import { electionDeadlineColumn } from "../model/timeline.ts";

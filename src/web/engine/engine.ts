@@ -7,7 +7,7 @@ import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_pla
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
-import { describeRun } from "../../report/runs/scenario_words.ts";
+import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import type {
   BugRunInput,

@@ -3,7 +3,7 @@ import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 
 export interface SetDiagnosis {

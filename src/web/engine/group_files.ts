@@ -9,7 +9,7 @@ import {
   describeCross,
   describeSwapped,
   sidesOfDifference,
-} from "../../report/exam/cross_words.ts";
+} from "../../report/exam/cross_messages.ts";
 import { type ComparerInput, comparerFor } from "./file_comparer.ts";
 import type { GroupedFiles, InputFile } from "./protocol.ts";
 

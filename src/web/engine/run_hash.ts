@@ -4,7 +4,7 @@ import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
-import { describeRun } from "../../report/runs/scenario_words.ts";
+import { describeRun } from "../../report/runs/scenario_messages.ts";
 import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
 import type { RunHash, RunInput } from "./protocol.ts";
 import { loadLabById, scenarioOfSubject } from "./subject.ts";

@@ -2,7 +2,10 @@ import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import { verifyDigests } from "../../engine/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../engine/verify_events.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type DivergenceDescription, eventDivergence } from "../../report/exam/divergence_words.ts";
+import {
+  type DivergenceDescription,
+  eventDivergence,
+} from "../../report/exam/divergence_messages.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import {
@@ -10,13 +13,13 @@ import {
   digestsVerdict,
   renderDigestsReport,
 } from "../../report/runs/digests_report.ts";
-import { describeDeadline } from "../../report/runs/event_cause_words.ts";
+import { describeDeadline } from "../../report/runs/event_cause_messages.ts";
 import {
   eventsBlocks,
   eventsVerdict,
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
-import { describeRun } from "../../report/runs/scenario_words.ts";
+import { describeRun } from "../../report/runs/scenario_messages.ts";
 import { shownRule } from "../model/shown_rule.ts";
 import type { RunInput, RunLogReport } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";

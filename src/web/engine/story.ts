@@ -11,7 +11,7 @@ import { workOf } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Run, Scenario } from "../../labs/lab.ts";
 import { isMessage } from "../../labs/parts/events.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
-import { describeEvent } from "../../report/runs/event_words.ts";
+import { describeEvent } from "../../report/runs/event_messages.ts";
 import {
   type LogChange,
   maxTailEntries,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
-import { BEYOND_COURSE } from "../../../src/report/course/course_words.ts";
+import { BEYOND_COURSE } from "../../../src/report/course/course_messages.ts";
 import { examSchema } from "../../../src/report/exam/exam.ts";
 import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";

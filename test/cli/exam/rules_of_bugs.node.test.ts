@@ -7,7 +7,7 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
-import { eventDivergence } from "../../../src/report/exam/divergence_words.ts";
+import { eventDivergence } from "../../../src/report/exam/divergence_messages.ts";
 import { eventsReport } from "../../../src/report/runs/events_report.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });

@@ -8,7 +8,7 @@ import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
-import { eventDivergence } from "../../../src/report/exam/divergence_words.ts";
+import { eventDivergence } from "../../../src/report/exam/divergence_messages.ts";
 import { eventsReport } from "../../../src/report/runs/events_report.ts";
 
 /** The rule that is quoted for a program that prints the expected event log, changed by `edit`. */

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { portTestFiles } from "../../../scripts/golden/port_tests.ts";
 import { go } from "../../../src/cli/export/go_test.ts";
 import { runbookHints } from "../../../src/cli/export/runbook_hints.ts";
-import { ONLY_DUMPS } from "../../../src/cli/export/test_words.ts";
+import { ONLY_DUMPS } from "../../../src/cli/export/test_messages.ts";
 import { compare, expected, verify } from "../../../src/index.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { TEST_PROJECTS, type TestProject } from "../../../scripts/exam/test_projects.ts";
-import { HINTS } from "../../../src/cli/export/test_words.ts";
-import { BEYOND_COURSE } from "../../../src/report/course/course_words.ts";
+import { HINTS } from "../../../src/cli/export/test_messages.ts";
+import { BEYOND_COURSE } from "../../../src/report/course/course_messages.ts";
 import {
   type Damage,
   flip,

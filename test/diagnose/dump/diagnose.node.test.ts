@@ -9,7 +9,7 @@ import { simulate } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_messages.ts";
 import { dumpWith } from "../../support/bugs.ts";
 import { testRows } from "../../support/deep.ts";
 import {

@@ -22,7 +22,7 @@ import type { CaseEvidence, Evidence } from "../../../src/diagnose/program/evide
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
-import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_words.ts";
+import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_messages.ts";
 
 const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 

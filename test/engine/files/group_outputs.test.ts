@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { groupOutputs } from "../../../src/engine/files/group_outputs.ts";
-import { describeCross } from "../../../src/report/exam/cross_words.ts";
+import { describeCross } from "../../../src/report/exam/cross_messages.ts";
 
 /** Groups numbers, named a, b, c and d. Neighbours agree. */
 const group = (values: readonly number[]) =>

@@ -13,7 +13,7 @@ import { givenOutput, OUTPUT_NAMES } from "../../../src/engine/verdict/outputs.t
 import { readPrintedDigests } from "../../../src/engine/verdict/printed_digests.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { describeGroups } from "../../../src/report/exam/cross_words.ts";
+import { describeGroups } from "../../../src/report/exam/cross_messages.ts";
 import { CASES, offeredBy, programs } from "./drawn_program.ts";
 import { answersOf, byJob, cases } from "./drawn_suite.ts";
 

@@ -6,7 +6,7 @@ import {
   FROM_SPECIFICATION,
   IF_COURSE,
   IF_SPECIFICATION,
-} from "../../../report/course/course_words.ts";
+} from "../../../report/course/course_messages.ts";
 import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";

@@ -2,7 +2,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
 import { causeBlocks, describeNotFound } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
-import { BEYOND_COURSE } from "../../../report/course/course_words.ts";
+import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, selectBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";

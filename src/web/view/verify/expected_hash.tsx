@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { BEYOND_COURSE } from "../../../report/course/course_words.ts";
+import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";

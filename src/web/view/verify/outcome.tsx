@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import type { LinkedFinding } from "../../../report/page_url.ts";
-import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { LabSummary, VerifyResult } from "../../engine/protocol.ts";
 import type { ViewProps } from "../parts/props.ts";
 import { withLink } from "../parts/share.tsx";

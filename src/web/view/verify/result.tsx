@@ -2,9 +2,9 @@ import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../dumps/layout/value.ts";
-import { IF_SPECIFICATION } from "../../../report/course/course_words.ts";
+import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
-import { describeTried } from "../../../report/diagnosis/tried_words.ts";
+import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import {
   nextStepAfterMatch,

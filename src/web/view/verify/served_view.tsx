@@ -7,7 +7,7 @@ import {
   namesRun,
   type Subject,
 } from "../../../report/page_url.ts";
-import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
 import { runJob } from "../../engine/client.ts";

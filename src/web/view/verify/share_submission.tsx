@@ -10,7 +10,7 @@ import {
   type PageState,
   type Subject,
 } from "../../../report/page_url.ts";
-import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import {
   describeParameters,

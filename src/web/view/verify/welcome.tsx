@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
-import { IF_SPECIFICATION } from "../../../report/course/course_words.ts";
+import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";

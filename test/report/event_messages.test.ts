@@ -3,8 +3,8 @@ import { effectsOfBug } from "../../src/diagnose/effects/bug_effects.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { instantiateScenario, listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { describeBugDivergence, describeHarm } from "../../src/report/runs/effect_words.ts";
-import { describeEvent, eventAsRow } from "../../src/report/runs/event_words.ts";
+import { describeBugDivergence, describeHarm } from "../../src/report/runs/effect_messages.ts";
+import { describeEvent, eventAsRow } from "../../src/report/runs/event_messages.ts";
 import { ring } from "../support/ring/index.ts";
 
 const [raft, paxos] = [findLab("raft"), findLab("paxos")];

@@ -4,9 +4,9 @@ import type { ObservedStep, StepAction } from "../../diagnose/events/observed_st
 import { pathsToEffect } from "../../diagnose/rules/suspect.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
-import { describeEventBriefly } from "../runs/event_words.ts";
-import type { DivergenceDescription } from "./divergence_words.ts";
-import { sectionOfProcedure } from "./state_only_words.ts";
+import { describeEventBriefly } from "../runs/event_messages.ts";
+import type { DivergenceDescription } from "./divergence_messages.ts";
+import { sectionOfProcedure } from "./state_only_messages.ts";
 
 /** Describes the step in which shorter runs turn wrong. */
 

@@ -3,7 +3,7 @@ import { differingMembers, type EventRecord } from "../../diagnose/events/event_
 import type { BugDivergence } from "../../diagnose/events/run_divergence.ts";
 import type { DifferingField } from "../../diagnose/events/step_difference.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { describeEventBriefly } from "./event_words.ts";
+import { describeEventBriefly } from "./event_messages.ts";
 
 /** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
 export function describeBugDivergence(

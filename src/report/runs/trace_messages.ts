@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
-import { eventAsRow } from "./event_words.ts";
+import { eventAsRow } from "./event_messages.ts";
 
 /** Describes what a correct run does in a step, and which fields it changes. */
 export function stepSummaryLines(lab: Lab, account: StepSummary): string[] {

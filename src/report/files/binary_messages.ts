@@ -4,8 +4,8 @@ import type { Difference } from "../../trees/difference.ts";
 import { pathText } from "../../trees/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
-import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_words.ts";
-import { describeNote } from "./format_words.ts";
+import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_messages.ts";
+import { describeNote } from "./format_messages.ts";
 
 /** Builds a report's findings and notes for two files of a binary format. */
 

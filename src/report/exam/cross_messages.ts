@@ -1,8 +1,8 @@
 import { hexOffset } from "../../base/hex.ts";
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { entrySuffix } from "../diagnosis/entry_words.ts";
-import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
+import { entrySuffix } from "../diagnosis/entry_messages.ts";
+import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
 import { type Block, block } from "../words/block.ts";
 import { formatFieldValue } from "../words/format_value.ts";
 import { columnLines } from "../words/labelled.ts";

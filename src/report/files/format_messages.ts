@@ -6,7 +6,7 @@ import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
 import type { Diff } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument, orderOfDiff } from "./diff_document.ts";
-import { describeDiff, floatNotes, formNotes } from "./difference_words.ts";
+import { describeDiff, floatNotes, formNotes } from "./difference_messages.ts";
 import { leadingParseError, lineNumberAt } from "./format_place.ts";
 
 /** Builds a report's findings and notes for two files of a text format. */

@@ -6,7 +6,7 @@ import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { ArrivedMessage, FoundationDefect } from "../../labs/parts/events.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
-import { describeEventBriefly } from "./event_words.ts";
+import { describeEventBriefly } from "./event_messages.ts";
 
 type LabVocabulary = Pick<Lab, "events" | "scope" | "step_name">;
 

@@ -10,7 +10,7 @@ import { describeHidden } from "../blocks.ts";
 import { namesOfRules, quoteOf } from "../diagnosis/rule_quote.ts";
 import { eventsLink, linkToRule } from "../diagnosis/specification_address.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
-import { describeDeadline, messageTypes } from "../runs/event_cause_words.ts";
+import { describeDeadline, messageTypes } from "../runs/event_cause_messages.ts";
 
 /** A wrong state or timer tells where a mistake shows, not where it is. This lists what may lie before it. */
 

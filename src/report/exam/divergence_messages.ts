@@ -17,16 +17,16 @@ import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { isMalformed } from "../course/course_verdict.ts";
-import { entrySuffix } from "../diagnosis/entry_words.ts";
-import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
+import { entrySuffix } from "../diagnosis/entry_messages.ts";
+import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
 import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
-import { alignmentSentences } from "../files/alignment_words.ts";
+import { alignmentSentences } from "../files/alignment_messages.ts";
 import {
   describeEventCause,
   describeFoundation,
   describeTimer,
-} from "../runs/event_cause_words.ts";
-import { describeEventBriefly } from "../runs/event_words.ts";
+} from "../runs/event_cause_messages.ts";
+import { describeEventBriefly } from "../runs/event_messages.ts";
 import {
   type EventDifferenceDocument,
   findBrokenSection,
@@ -38,7 +38,7 @@ import { type Block, block } from "../words/block.ts";
 import { formatExpectedValue, formatFieldValue } from "../words/format_value.ts";
 import { labelled } from "../words/labelled.ts";
 import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
-import type { StateOnly } from "./state_only_words.ts";
+import type { StateOnly } from "./state_only_messages.ts";
 
 /** Describes the first wrong event or state in a program's output. */
 export interface DivergenceDescription {

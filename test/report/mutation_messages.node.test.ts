@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { describeMutation, ruleBrokenAt } from "../../src/report/diagnosis/mutation_words.ts";
+import { describeMutation, ruleBrokenAt } from "../../src/report/diagnosis/mutation_messages.ts";
 
 const page = (name: string) => readFileSync(`docs/specification/${name}.md`, "utf8");
 /** Matches identifiers in a sentence: function calls, snake_case and camelCase. */

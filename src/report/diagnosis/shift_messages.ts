@@ -3,7 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Shift, ShiftPlace } from "../../dumps/align/shift.ts";
 import { WIDTHS } from "../../dumps/align/widths.ts";
 import type { Report } from "../schema.ts";
-import { describeEntry } from "./entry_words.ts";
+import { describeEntry } from "./entry_messages.ts";
 
 /** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
 
