@@ -46,8 +46,8 @@ export function bisectRecordedLab(
   program: UserProgram,
   testCase: RecordedCase,
 ): Promise<BisectResult> {
-  const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
-  const budget = integerOption(context.line, "budget", 120, 1, 86_400);
+  const steps = integerOption(context.commandLine, "steps", null, 1, 2 ** 40);
+  const budget = integerOption(context.commandLine, "budget", 120, 1, 86_400);
   return context.expectedDumps.reference === null || program.settings.without.includes("dump-after")
     ? bisectByDigests(context, program, testCase)
     : bisectCase(new ReferenceSteps(context, program, testCase, steps, budget));
@@ -354,7 +354,7 @@ class ReferenceSteps implements SteppedCase {
         `assay bisect: the digests of ${unproven.count} steps differ; comparing their dumps for up to ${this.budget} s`,
       );
     }
-    const { now } = this.context.line.effort;
+    const { now } = this.context.commandLine.effort;
     const deadline = now() + 1000 * this.budget;
     const { step, skipped } = await searchUnproven(this, unproven, () => now() >= deadline);
     // Digests may cover less state than dumps, so the last step that counts as correct is checked.

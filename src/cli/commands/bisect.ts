@@ -40,16 +40,16 @@ export async function run(call: Invocation): Promise<number> {
     ...DUMP_OPTIONS,
     ...REPORT_OPTIONS,
   ]);
-  const { line, lab } = context;
-  await checkOutputs(call, line);
+  const { commandLine, lab } = context;
+  await checkOutputs(call, commandLine);
   if (lab.hasInputs)
     throw new UsageError(
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
-  const program = new UserProgram(programOf(line), context.programSettings);
+  const program = new UserProgram(programOf(commandLine), context.programSettings);
   const testCase = selectedCase(context);
   const bisection = await bisectRecordedLab(context, program, testCase);
-  return write(line, lab.id, testCase.name, bisection, {
+  return write(commandLine, lab.id, testCase.name, bisection, {
     ...buildSettingsFields(context.programSettings),
     folder: folderInfoOf(context),
     versions: recordedVersions(lab),
@@ -57,26 +57,26 @@ export async function run(call: Invocation): Promise<number> {
 }
 
 async function bisectSimulatedLab(call: Invocation): Promise<number> {
-  const line = await readScenarioCommandLine(call, [
+  const commandLine = await readScenarioCommandLine(call, [
     ...PROGRAM_OPTIONS,
     "endpoint",
     ...REPORT_OPTIONS,
   ]);
-  await checkOutputs(call, line);
-  const lab = await loadLabOption(line);
-  const timed = { ...settingsOf(line, lab), program: programOf(line) };
-  const scenario = await resolveScenarioFlags(line, lab);
+  await checkOutputs(call, commandLine);
+  const lab = await loadLabOption(commandLine);
+  const timed = { ...settingsOf(commandLine, lab), program: programOf(commandLine) };
+  const scenario = await resolveScenarioFlags(commandLine, lab);
   checkScenarioFlags(scenario, timed);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
   const target = {
-    ...buildExamConfig(line, timed, await checkerOf(line)),
-    oracle: stateOracleOf(line.text("endpoint")),
+    ...buildExamConfig(commandLine, timed, await checkerOf(commandLine)),
+    oracle: stateOracleOf(commandLine.text("endpoint")),
   };
   const bisection = (await lacksDumpAfter(target, scenario))
     ? await bisectByShorterRuns(target, scenario)
     : await bisectCase(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
-  return write(line, lab.id, name, bisection, {
+  return write(commandLine, lab.id, name, bisection, {
     ...buildSettingsFields(timed),
     versions: await oracleVersions([bisection], lab),
   });

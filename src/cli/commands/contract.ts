@@ -23,38 +23,38 @@ const RENDERERS: Renderers<[Contract]> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = await readScenarioCommandLine(call, [
+  const commandLine = await readScenarioCommandLine(call, [
     ...PROGRAM_OPTIONS,
     "jobs",
     "format",
     "output",
   ]);
-  await checkOutputs(call, line, RENDERERS);
-  const lab = await loadLabOption(line);
-  const program = programOf(line);
+  await checkOutputs(call, commandLine, RENDERERS);
+  const lab = await loadLabOption(commandLine);
+  const program = programOf(commandLine);
   const [first] = lab.suites[0].scenarios;
   const scenario =
-    namesScenario(line) || first === undefined
-      ? await resolveScenarioFlags(line, lab)
+    namesScenario(commandLine) || first === undefined
+      ? await resolveScenarioFlags(commandLine, lab)
       : instantiateScenario(lab, first);
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
   }
-  const timed = { ...settingsOf(line, lab), program };
+  const timed = { ...settingsOf(commandLine, lab), program };
   checkScenarioFlags(scenario, timed);
   let checks = await runContractChecks(timed, scenario);
   if (checks.every(({ outcome }) => outcome !== "trouble")) {
-    const scenarios = namesScenario(line) ? [scenario] : contractScenarios(lab);
+    const scenarios = namesScenario(commandLine) ? [scenario] : contractScenarios(lab);
     checks = withBadScenario(
       checks,
-      await findBadScenario(timed, scenarios, { jobs: parseJobs(line) }),
+      await findBadScenario(timed, scenarios, { jobs: parseJobs(commandLine) }),
     );
   }
   const contract = contractOf(
     { program, lab: lab.id, versions: await computeVersions(lab) },
     checks,
   );
-  writeFormats(line, RENDERERS, contract);
+  writeFormats(commandLine, RENDERERS, contract);
   const { kept, broken, trouble } = contract.totals;
   return EXIT_CODES[suiteOutcome({ passed: kept, failed: broken, trouble })];
 }

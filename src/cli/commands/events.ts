@@ -24,7 +24,7 @@ const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportS
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = await readScenarioCommandLine(call, [
+  const commandLine = await readScenarioCommandLine(call, [
     ...PROGRAM_OPTIONS,
     "from",
     "until",
@@ -32,11 +32,12 @@ export async function run(call: Invocation): Promise<number> {
     "format",
     "output",
   ]);
-  await checkOutputs(call, line, RENDERERS);
-  const scenario = await resolveScenarioFlags(line, await loadLabOption(line));
-  const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
-  if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);
-  writeAll(line, () => streamEventLog(scenario, range));
+  await checkOutputs(call, commandLine, RENDERERS);
+  const scenario = await resolveScenarioFlags(commandLine, await loadLabOption(commandLine));
+  const range = eventRangeOf(scenario, commandLine.text("from"), commandLine.text("until"), "--");
+  if (commandLine.text("program") !== undefined)
+    return compareProgramEvents(commandLine, scenario, range);
+  writeAll(commandLine, () => streamEventLog(scenario, range));
   return EXIT.match;
 }
 

@@ -19,22 +19,22 @@ export async function run(call: Invocation): Promise<number> {
   const optionNames = ["after", "format", "output"] as const;
   const syntax = { format: "hash" };
   if (folder === null) {
-    const line = await readScenarioCommandLine(call, optionNames, syntax);
-    await checkOutputs(call, line, FORMATS);
-    const lab = await loadLabOption(line);
-    const { after, ...scenario } = await resolveScenarioFlags(line, lab);
-    return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
+    const commandLine = await readScenarioCommandLine(call, optionNames, syntax);
+    await checkOutputs(call, commandLine, FORMATS);
+    const lab = await loadLabOption(commandLine);
+    const { after, ...scenario } = await resolveScenarioFlags(commandLine, lab);
+    return print(commandLine, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { selectedCase, readLabContext, selectedStep } = await import(
     "../lab_folder/lab_context.ts"
   );
   const context = await readLabContext(folder, call, optionNames, syntax);
-  await checkOutputs(call, context.line, FORMATS);
+  await checkOutputs(call, context.commandLine, FORMATS);
   return print(
-    context.line,
+    context.commandLine,
     context.expectedDumps,
     selectedCase(context),
-    selectedStep(context.line),
+    selectedStep(context.commandLine),
   );
 }
 

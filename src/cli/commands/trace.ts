@@ -15,17 +15,17 @@ import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 const RENDERERS: Renderers<[Scenario, CommandLine]> = {
-  text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
-  ndjson: (scenario, line) =>
-    linesOf(scenario, line)
+  text: (scenario, commandLine) => traceAsText(scenario.lab, linesOf(scenario, commandLine)),
+  ndjson: (scenario, commandLine) =>
+    linesOf(scenario, commandLine)
       .map((traceLine) => `${traceLineAsJson(scenario.lab, traceLine)}\n`)
       .join(""),
-  svg: (scenario, line) => {
-    const mark = integerOption(line, "mark", null, 0, scenario.steps - 1);
+  svg: (scenario, commandLine) => {
+    const mark = integerOption(commandLine, "mark", null, 0, scenario.steps - 1);
     const { from, until } = eventRangeOf(
       scenario,
-      line.text("from"),
-      line.text("until"),
+      commandLine.text("from"),
+      commandLine.text("until"),
       "--",
       (bounds) => defaultWindow(scenario, bounds, mark),
     );
@@ -35,9 +35,14 @@ const RENDERERS: Renderers<[Scenario, CommandLine]> = {
 
 export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
-  const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
-  await checkOutputs(call, line, RENDERERS);
-  writeFormats(line, RENDERERS, await resolveScenarioFlags(line, await loadLabOption(line)), line);
+  const commandLine = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
+  await checkOutputs(call, commandLine, RENDERERS);
+  writeFormats(
+    commandLine,
+    RENDERERS,
+    await resolveScenarioFlags(commandLine, await loadLabOption(commandLine)),
+    commandLine,
+  );
   return EXIT.match;
 }
 

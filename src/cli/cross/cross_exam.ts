@@ -29,21 +29,21 @@ export async function runCrossExam<TCase extends NamedCase>(
   planner: ExamPlanner<TCase>,
   interruption: Interruption,
 ): Promise<number> {
-  const { line, suite, large } = lab;
-  const examiner = new CrossExaminer(await lab.crossLab(), line, planner, interruption);
+  const { commandLine, suite, large } = lab;
+  const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
-  const known = readKnownFailing(line.text("known-failing"), all, names);
+  const known = readKnownFailing(commandLine.text("known-failing"), all, names);
   const rowOf = (result: Case): ResultRow => names.map(() => result);
   const check = (result: Case) =>
     known ? mergeOutcomes(known.check(rowOf(result)), names) : result;
 
   const shouldStopAfter = ([result]: ResultRow) =>
-    line.has("fail-fast") && isBad(check(result as Case).outcome);
+    commandLine.has("fail-fast") && isBad(check(result as Case).outcome);
   const logFailure = createFirstFailureLogger("exam");
   const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
-  const schedule = { jobs: parseJobs(line), interruption, shouldStopAfter, onRow };
-  clearOutputs(line);
+  const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
+  clearOutputs(commandLine);
   const plan = new Map(await examiner.open(schedule));
   const hasLargeRun = large && plan.delete(large);
   const results = await examiner.examineAll(plan, schedule);
@@ -66,7 +66,12 @@ export async function runCrossExam<TCase extends NamedCase>(
     stale_entries: [...(checked?.stale ?? [])],
   };
   const concluded = await explainCross(examiner, results, interruption);
-  const code = writeCrossExam(line, examiner, { ...suiteResults, ...concluded }, interruption);
+  const code = writeCrossExam(
+    commandLine,
+    examiner,
+    { ...suiteResults, ...concluded },
+    interruption,
+  );
   if (checked) known?.printCorrection(checked, others);
   return code;
 }

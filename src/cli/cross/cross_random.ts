@@ -77,7 +77,7 @@ export async function crossRandomFlags(
   const { context, jobs } = plan;
   const examiner = new CrossExaminer<DrawnCase>(
     folderCrossLab(context),
-    context.line,
+    context.commandLine,
     ownLabPlanner<DrawnCase>([], context.programSettings),
     interruption,
   );
@@ -87,7 +87,7 @@ export async function crossRandomFlags(
   });
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
-  clearOutputs(context.line);
+  clearOutputs(context.commandLine);
   await forEachBatch(plan, async (batch) => {
     const batchResults = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
       jobs,
@@ -105,11 +105,11 @@ export async function crossRandomFlags(
   );
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
   const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
-  const suite = `random --seed ${context.line.text("seed") ?? "1"}`;
+  const suite = `random --seed ${context.commandLine.text("seed") ?? "1"}`;
   const findings = await explainCross(examiner, results, interruption);
   const notes = [...findings.notes, ...(refused.length === 0 ? [] : [note])];
   return writeCrossExam(
-    context.line,
+    context.commandLine,
     examiner,
     { ...findings, suite, cases, not_run: 0, notes, isRandom: true },
     interruption,

@@ -120,15 +120,15 @@ function warnOfUnusable(error: unknown): null {
 }
 
 function diffCommandOf(
-  { line, lab, folder }: RecordedLabContext,
+  { commandLine, lab, folder }: RecordedLabContext,
   sides: readonly ProgramOutput[],
 ): string {
   const options = [
     ...(lab.layout === null && Object.keys(lab.options).length === 0
       ? []
       : [["lab", folder] as const]),
-    ...dumpOptionsIn(line),
+    ...dumpOptionsIn(commandLine),
   ];
   const flags = options.map(([name, value]) => `--${name} ${shellWord(value)}`);
-  return [line.assay, "diff", ...sides.map(dumpFileOf), ...flags].join(" ");
+  return [commandLine.assay, "diff", ...sides.map(dumpFileOf), ...flags].join(" ");
 }

@@ -61,12 +61,12 @@ export async function prepareRecordedExam(
   const context = await readLabContext(folder, call, [...optionNames, ...DUMP_OPTIONS], {
     repeated: ["program"],
   });
-  const { line, lab, expectedDumps, programSettings } = context;
-  await checkOutputs(call, line);
-  const suite = line.text("suite") ?? "published";
+  const { commandLine, lab, expectedDumps, programSettings } = context;
+  await checkOutputs(call, commandLine);
+  const suite = commandLine.text("suite") ?? "published";
   const createProgram = (command: string) => new UserProgram(command, programSettings);
   return {
-    line,
+    commandLine,
     id: lab.id,
     suite,
     cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
@@ -89,7 +89,7 @@ export async function prepareRecordedExam(
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const isFetched = isServedLab(folder) && expectedDumps.reference === null;
-      const expectedOf = cacheRecent(parseJobs(line), (recordedCase) =>
+      const expectedOf = cacheRecent(parseJobs(commandLine), (recordedCase) =>
         isFetched
           ? servedExpectation(expectedDumps, lab, recordedCase)
           : readExpectation(expectedDumps, recordedCase),

@@ -53,7 +53,7 @@ export async function prepareSimulatedExam(
   if (auto && commandLine.has("list"))
     notice("assay exam: auto adds cases for optional flags; to list them, name those in --require");
   return {
-    line: commandLine,
+    commandLine,
     id: lab.id,
     suite,
     cases,

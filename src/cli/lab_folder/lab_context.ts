@@ -29,7 +29,7 @@ import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folde
 
 /** A parsed command line, with the recorded lab that it names. */
 export interface RecordedLabContext {
-  readonly line: CommandLine;
+  readonly commandLine: CommandLine;
   readonly folder: string;
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
   readonly isAdHocCase: boolean;
@@ -86,7 +86,7 @@ export async function createLabContext(
   if (without.length < flagSettings.without.length)
     warn("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
   const programSettings = { ...flagSettings, without };
-  return { line: commandLine, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
+  return { commandLine, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
@@ -161,11 +161,11 @@ export function folderInfoOf({
   isAdHocCase,
   lab,
   expectedDumps,
-  line,
+  commandLine,
 }: RecordedLabContext): NonNullable<Exam["folder"]> {
-  const ignored = line.texts("ignore");
-  const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
-  const suite = line.text("suite") ?? "published";
+  const ignored = commandLine.texts("ignore");
+  const options = dumpOptionsIn(commandLine).filter(([name]) => name !== "ignore");
+  const suite = commandLine.text("suite") ?? "published";
   return {
     path: folder,
     flags: isAdHocCase ? (lab.cases[0]?.flags ?? "") : null,
@@ -206,8 +206,8 @@ async function selectedSuite(
 }
 
 /** The case that a command line names. */
-export function selectedCase({ line, lab }: RecordedLabContext): RecordedCase {
-  const name = line.text("scenario");
+export function selectedCase({ commandLine, lab }: RecordedLabContext): RecordedCase {
+  const name = commandLine.text("scenario");
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];
   if (others.length === 0) return only;

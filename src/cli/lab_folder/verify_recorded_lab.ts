@@ -15,11 +15,11 @@ import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const optionNames = ["after", "sha256", ...DUMP_OPTIONS, ...REPORT_OPTIONS] as const;
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
-  const { line, lab, expectedDumps } = context;
-  await checkOutputs(call, line);
+  const { commandLine, lab, expectedDumps } = context;
+  await checkOutputs(call, commandLine);
   const testCase = selectedCase(context);
-  const after = selectedStep(line);
-  const actual = readDumpOrHash(line, LIMITS.file_bytes);
+  const after = selectedStep(commandLine);
+  const actual = readDumpOrHash(commandLine, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new UserProgram("PROGRAM", context.programSettings);
   const reproduce = recordedLabCommands(context, program, testCase, after);
@@ -28,14 +28,21 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const input = sha256 === null ? actual : { sha256 };
   const ignored = [
     ...lab.ignored,
-    ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),
+    ...ignoredBy({
+      ignore: commandLine.texts("ignore"),
+      tolerance: commandLine.texts("tolerance"),
+    }),
   ];
-  const [file] = line.positionals;
+  const [file] = commandLine.positionals;
   const source = { ...(file && { name: file }), isSubmitted: true };
   const report =
     "sha256" in input
       ? checkRecordedHash({ ...lab, ignored }, testCase, expected, input.sha256, reproduce)
       : await checkRecordedDump(context, program, testCase, expected, input.dump, source);
   const name = `${lab.id}/${testCase.name}`;
-  return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
+  return writeReport(commandLine, report, {
+    name,
+    command: reproduce.program,
+    files: commandLine.positionals,
+  });
 }

@@ -45,7 +45,7 @@ export async function addCases(
   const golden = new GoldenFolder(context.folder, lab);
   try {
     const args = ["--lab", context.folder, "--program", reference.command];
-    const call = { assay: context.line.assay, args };
+    const call = { assay: context.commandLine.assay, args };
     const recorder = { call, context, golden, program: reference, mayChange: () => false };
     const { recordings } = await runCases(recorder, lab.cases.slice(addition.oldCases.length), 1);
     // This throws after a signal, which may have cut a run short.
