@@ -54,7 +54,7 @@ export interface ExpectedDump {
 
 /** Computes the expected dump of a scenario. Throws a {@link Problem} if the request is invalid. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
-  const { sha256, dump, provenance } = await assay.expected(await scenarioOf(request));
+  const { sha256, dump, provenance } = await assay.expected(await resolveRequest(request));
   return { sha256, dump: dump.slice(), provenance };
 }
 
@@ -66,7 +66,7 @@ export async function verify(
   request: ScenarioRequest,
   submission: Uint8Array | string,
 ): Promise<Report & { answer: string }> {
-  const scenario = await scenarioOf(request);
+  const scenario = await resolveRequest(request);
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
     throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
@@ -103,7 +103,7 @@ export function asText(report: Report, options: { readonly details?: boolean } =
   return renderText(upgradeCommands(report), undefined, options.details);
 }
 
-async function scenarioOf(request: ScenarioRequest): Promise<Scenario> {
+async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {
   const { scenario, after } = request;
   // Loaded on first use: `require` refuses a module that awaits at its top level.
   const lab = await findLabIn(REGISTRY, String(request.lab)).load();

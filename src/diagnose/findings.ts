@@ -120,7 +120,7 @@ export interface CauseCounts {
   readonly classes: number;
 }
 
-/** The most useful next observation. */
+/** The most useful thing to run next. */
 export type NextRun =
   /** All states of this scenario. */
   | { readonly kind: "listing" }

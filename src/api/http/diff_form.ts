@@ -8,7 +8,8 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../engine/files/compare_options.ts";
-import { exampleDiffRequest, MULTIPART_TYPE } from "./diff_url.ts";
+import { exampleDiffRequest } from "./diff_url.ts";
+import { MULTIPART_TYPE } from "./media_type.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";

@@ -1,8 +1,5 @@
 import { quotedWord } from "../../base/text/shell_word.ts";
 
-/** The media type for sending two dumps. */
-export const MULTIPART_TYPE = "multipart/form-data";
-
 /** The endpoint's address, quoted for a shell. */
 export function diffUrl(origin: string): string {
   return quotedWord(`${origin}/v1/diff?format=text`);

@@ -13,7 +13,7 @@ export type Representations<Name extends string> = readonly [
   ...Representation<Name>[],
 ];
 
-/** The offers that several resources share. */
+/** The representations that several resources share. */
 export const JSON_OR_TEXT = [
   { name: "json", mediaType: "application/json" },
   { name: "text", mediaType: "text/plain" },

@@ -177,7 +177,7 @@ export class CauseSearch {
 
   /**
    * Runs a program that passes all suites on other scenarios. Returns whether it fails some; these are then among the
-   * observations.
+   * run outputs.
    */
   private async tryExtraScenarios(): Promise<boolean> {
     // A program with a run failure hasn't passed all suites.

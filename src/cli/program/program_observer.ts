@@ -29,11 +29,11 @@ export interface FailedRun {
 }
 
 interface StoredRunOutput extends RunOutput {
-  /** The digests. Only added to the observation when the oracle asks for them, as most are correct and never needed. */
+  /** The digests. Only added to the run output when the oracle asks for them, as most are correct and never needed. */
   readonly printed: readonly string[] | null;
 }
 
-/** Runs a program once on each scenario, and stores the observations. */
+/** Runs a program once on each scenario, and stores the run outputs. */
 export class ProgramObserver {
   readonly trouble: FailedRun[];
   /** The flags of every scenario that was run. */
@@ -64,18 +64,18 @@ export class ProgramObserver {
     return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
-  /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
+  /** Makes a new observer of the same program, with run outputs of its own. Both share their lists of runs and crashes. */
   fork(): ProgramObserver {
     return new ProgramObserver(this.timed, this.capabilities, this.isOver, this);
   }
 
-  /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
+  /** The run output of a scenario, including any digests that the oracle hasn't asked for. */
   fullRunOutput({ flags }: Scenario): RunOutput | null {
     const { printed = null, ...runOutput } = this.outputsByFlags.get(flags) ?? {};
     return "scenario" in runOutput ? { ...runOutput, digests: printed } : null;
   }
 
-  /** Runs the program on the scenarios that have no observation yet. Interrupted runs are discarded. */
+  /** Runs the program on the scenarios that have no run output yet. Interrupted runs are discarded. */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
     const fresh = scenarios.filter((scenario) => !this.outputsByFlags.has(scenario.flags));
     await inParallel(fresh, jobs, async (scenario) => {
@@ -85,7 +85,7 @@ export class ProgramObserver {
     });
   }
 
-  /** Adds the digests of these scenarios to the observations. Returns whether any were added. */
+  /** Adds the digests of these scenarios to the run outputs. Returns whether any were added. */
   includeDigests(scenarios: readonly Scenario[]): boolean {
     let hasShown = false;
     for (const { flags } of scenarios) {

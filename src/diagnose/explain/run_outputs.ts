@@ -19,10 +19,10 @@ export interface RunOutput {
   readonly events_sha256?: string | null;
 }
 
-/** An observation compared with the correct run. */
+/** A run output compared with the correct run. */
 export interface CheckedRunOutput {
   readonly runOutput: RunOutput;
-  /** The observation as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
+  /** The run output as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
   readonly caseEvidence: CaseEvidence;
   readonly isWrong: boolean;
   /** The first step with a wrong digest; null if the digests are correct or unknown. */
@@ -52,7 +52,7 @@ interface ExpectedHashes {
   readonly work: number;
 }
 
-/** Compares observations with the expected hashes: from the suite if possible, or else from a simulation. */
+/** Compares run outputs with the expected hashes: from the suite if possible, or else from a simulation. */
 export class RunOutputChecker {
   private readonly runContext: RunContext | undefined;
   private work: number;

@@ -471,7 +471,7 @@ class Reproducer {
   }
 
   /**
-   * Makes a comparison that will probably succeed, with high patience. A mutation that gives a wrong run was reached and had enough
+   * Makes a comparison that will probably succeed, with a larger budget. A mutation that gives a wrong run was reached and had enough
    * fuel, so it first runs without a measurement. If that fails, only the second run counts and is charged.
    */
   private async matchesLikely(

@@ -72,7 +72,7 @@ export async function decideCross<P extends PeerOutputs>(
   // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
   const own_failures = answered
     .filter(({ verdict }) => verdict.outcome === "failed")
-    .map(({ name, verdict }) => ({ name, kind: ownFailureOf(verdict) }));
+    .map(({ name, verdict }) => ({ name, kind: classifyIndividualFailure(verdict) }));
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
@@ -93,7 +93,7 @@ export async function decideCross<P extends PeerOutputs>(
 }
 
 /** Without an expected output, a program that answers can fail alone in only these two ways. */
-function ownFailureOf({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
+function classifyIndividualFailure({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
   return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
 }
 

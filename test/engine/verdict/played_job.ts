@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import type { Answer } from "./drawn_program.ts";
 
-/** What the job posts about a start. */
+/** What the job posts about an execution. */
 export function postedExecution({ code = 0, stdout = "", stderr = "", standsFor }: Answer) {
   const bytes = Buffer.from(stdout);
   const head = Buffer.from(bytes.toString("latin1", 0, 80).split("\0")[0], "latin1");
