@@ -84,7 +84,8 @@ const CHANGES: readonly Change[] = [
       cpp: longerTimer("src/zab/node.cpp"),
     },
     crossOutput: /rust and go agree; cpp differs/,
-    labOutput: /^ *hint /m,
+    // Reports label the row `runbook`, and exported tests label it `hint`.
+    labOutput: /^ *(runbook|hint) /m,
   },
 ];
 
