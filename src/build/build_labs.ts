@@ -48,9 +48,8 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
   // Another oracle may be reading the current files.
   const fresh = join(page, `labs.${process.pid}`);
   const served: ServedLab[] = [];
-  const warnings: string[] = [];
   try {
-    const ids = findLabIds(labs);
+    const { ids, warnings } = findLabs(labs);
     let assets = ids.length === 0 ? 0 : countFiles(page) - countFiles(built) + 1;
     for (const id of ids) {
       const folder = join(labs, id);
@@ -71,16 +70,21 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
   }
 }
 
-/** Throws an Error for a lab at another depth, which would silently be left out. */
-function findLabIds(labs: string): string[] {
+/**
+ * Finds the labs directly under `labs`. A lab in a deeper folder may be archived on purpose, so it
+ * only gets a warning. Throws an Error if `labs` is itself a lab, or if all its labs are misplaced.
+ */
+function findLabs(labs: string): { ids: string[]; warnings: string[] } {
+  const markers = globSync(`**/${LAB_MARKERS}`, { cwd: labs }).toSorted();
   const ids = [...new Set(globSync(`*/${LAB_MARKERS}`, { cwd: labs }).toSorted().map(dirname))];
-  const misplaced = globSync(`**/${LAB_MARKERS}`, { cwd: labs })
-    .toSorted()
-    .find((path) => !ids.some((id) => path.startsWith(id + sep)));
-  if (misplaced === undefined) return ids;
-  throw new Error(
-    `${join(labs, misplaced)}: this lab is misplaced; move its files to ${join(labs, "NAME")}, where NAME is the lab's name`,
-  );
+  const warnings: string[] = [];
+  for (const path of markers) {
+    if (ids.some((id) => path.startsWith(id + sep))) continue;
+    const message = `${join(labs, path)}: this lab is misplaced; to deploy it, move its files to ${join(labs, "NAME")}, where NAME is the lab's name`;
+    if (ids.length === 0 || dirname(path) === ".") throw new Error(message);
+    warnings.push(message);
+  }
+  return { ids, warnings };
 }
 
 function findWarnings(folder: string, lab: RecordedLab): string[] {

@@ -50,6 +50,14 @@ test.each([".", "team/orchard"])("a lab at labs/%s is rejected", async (path) =>
   );
 });
 
+test("an archived lab doesn't stop the others from being deployed", async () => {
+  const labs = temporaryFolder();
+  for (const path of ["orchard", "archive/old"]) writeOrchard(join(labs, path));
+  const { ids, warnings } = await buildLabs(labs, temporaryFolder());
+  expect(ids).toEqual(["orchard"]);
+  expect(warnings).toContainEqual(expect.stringContaining(join(labs, "archive/old")));
+});
+
 test("the build lists its labs, and warns about unrecorded cases and a nested copy", async () => {
   const labs = temporaryFolder();
   const recorded = orchardFiles().set("cases.tsv", "--days 90\tspring\n");
