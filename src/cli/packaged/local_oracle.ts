@@ -30,7 +30,7 @@ export async function startOracle(settings: OracleSettings = {}): Promise<Minifl
     if (error.code !== "ERR_MODULE_NOT_FOUND" || !error.message.includes("miniflare")) throw error;
     const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
     throw new UsageError(
-      `the Workers runtime is not installed; expected the package ${runtime} beside assay: npm install ${runtime}`,
+      `the Workers runtime is not installed; run npm install ${runtime}, with any --global and --prefix options that you used to install Assay`,
     );
   });
   const root = join(import.meta.dirname, "..");

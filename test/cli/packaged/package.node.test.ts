@@ -164,7 +164,7 @@ describe("the installed command line", () => {
     expect(without).toMatchObject({ code: 2, stdout: "" });
     const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
     expect(without.stderr).toBe(
-      `starting ...\nassay serve: the Workers runtime is not installed; expected the package ${runtime} beside assay: npm install ${runtime}\n`,
+      `starting ...\nassay serve: the Workers runtime is not installed; run npm install ${runtime}, with any --global and --prefix options that you used to install Assay\n`,
     );
 
     const beside = temporaryFolder();
