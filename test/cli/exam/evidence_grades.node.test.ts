@@ -112,7 +112,7 @@ testRows(0, ["a late Vote restarts the timer", "a leader commits too much, even 
 );
 
 test("a program that prints nothing for --events has no events", { tags: "deep" }, async () => {
-  const program = asKind(zab, await programIn("a leader commits too much, even alone"), "hash");
+  const program = asKind(zab, await programIn("a leader commits too much, even alone"), "dump");
   const silent = script(
     temporaryFolder(),
     "p.sh",
