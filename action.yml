@@ -1,49 +1,49 @@
 name: Assay
-description: Runs your program on every case of a lab and names the first field that differs from the expected dump.
+description: Runs your program on every case of a lab and reports the first field that differs from the expected dump.
 
 inputs:
   lab:
-    description: "zab, raft, paxos or kv; or a folder of your repository with recorded dumps, such as ./skirmish."
+    description: "A built-in lab (zab, raft, paxos or kv), or a custom lab's folder, such as ./skirmish."
     required: true
   program:
-    description: "The command that runs your program, as a shell takes it."
+    description: "The shell command that runs your program."
     default: ""
   programs:
-    description: "Several commands, one a line, to compare programs in one exam. Use it instead of program."
+    description: "Several commands, one per line, to compare programs in one exam. Use it instead of program."
     default: ""
   names:
-    description: "Names for several programs: rust,go. Empty for names taken from their commands."
+    description: "Names for the programs, such as rust,go. By default, they are based on the commands."
     default: ""
   cross:
-    description: "true compares the programs with each other, and takes none as correct."
+    description: "Set to true to compare the programs with each other, without treating any as correct."
     default: "false"
   suite:
-    description: "auto (the strongest; for programs written from the course, only with cross), thorough, basic (only published flags), catalogue, published (in a folder: all cases), or a file with the program's flags, one scenario a line."
+    description: "The suite to run: auto (the strongest; if you followed the course, use it only with cross), thorough, basic (needs only the published flags), catalogue, or published (every case, in a custom lab). Can also be a file with one scenario's flags per line."
     default: published
   scenario:
-    description: "Only the scenarios whose name matches this glob, or one case of any built-in suite, such as R042. Empty for all."
+    description: "Run only the scenarios whose names match this glob, or one case from any built-in suite, such as R042."
     default: ""
   require:
-    description: "Outputs and optional flags that the program must have, such as dump,digests,outage. Empty for none."
+    description: "Outputs and optional flags that the program must support, such as dump,digests,outage."
     default: ""
   without:
-    description: "Optional flags that the program never gets, because they mean something else to it, such as dump,outage. Empty for none."
+    description: "Optional flags never to pass to the program, such as dump,outage. Use this if they mean something else to it."
     default: ""
   known-failing:
-    description: "A file of known failures, one GLOB [FIELD] a line. Empty for none."
+    description: "A file of known failures, one GLOB [FIELD] per line."
     default: ""
   # A release sets its own version and hash as defaults. Other commits have none.
   package:
-    description: "Where npm gets Assay: an exact version with its owner's scope (@OWNER/assay@1.2.3), or the URL or path of a tarball. Empty for this action's own checkout, which it builds first."
+    description: "The path or URL of an Assay tarball, or an exact scoped version that you have published (@OWNER/assay@1.2.3). By default, the action builds Assay from its own checkout."
     default: ""
   integrity:
-    description: "The hash that the package's tarball must have, as npm prints it: sha512-… Empty for any."
+    description: "The tarball's expected hash, in npm's format (sha512-…). By default, it isn't checked."
     default: ""
   endpoint:
-    description: "Ask the oracle at this URL. Empty for the built-in engine, which needs no network."
+    description: "The URL of an oracle to use. By default, the action uses the built-in engine, which needs no network."
     default: ""
   timeout:
-    description: "Seconds that one run of the program may take."
+    description: "The time limit for each run of the program, in seconds."
     default: "60"
   working-directory:
     description: "The folder in which the program runs. Paths are relative to it."
