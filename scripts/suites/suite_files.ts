@@ -8,9 +8,9 @@ import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { AutoSuiteData } from "../../src/labs/parts/auto_data.ts";
 import {
+  distinctSuiteScenarios,
   type Kills,
   type MutationScore,
-  ownScenarios,
   type Suite,
   type SuiteScenario,
   suiteById,
@@ -134,7 +134,7 @@ export function queryOf(values: Readonly<Record<string, string | number>>): stri
 
 /** The lab's current suites, as a search would return them. */
 export function currentSuites(lab: Lab): FoundSuites {
-  const own = ownScenarios(lab.suites);
+  const own = distinctSuiteScenarios(lab.suites);
   const currentSuite = (id: "catalogue" | "thorough"): FoundSuite => {
     const suite = suiteById(lab.suites, id);
     if (suite === null) return UNGENERATED_SUITE;

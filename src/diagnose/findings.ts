@@ -75,7 +75,7 @@ export type FindingEvidence =
   | { readonly kind: "runbook"; readonly row: Pick<RunbookRow, "id" | "where" | "culprit"> };
 
 /**
- * How certain a finding is (docs/diagnosis.md, "How sure an answer is").
+ * How certain a finding is (docs/diagnosis.md, "Confidence levels").
  * - `proven`: all states in all suites are known, nothing else explains them, and the finding predicted fresh scenarios correctly.
  * - `reproduces`: it explains all evidence.
  * - `consistent`: it explains a part.

@@ -6,7 +6,7 @@ import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
 import { sliceKills } from "../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
-import { catchUpFlagsOf, ownFlagsOf } from "../labs/scenario_flags.ts";
+import { assayFlagsOf, catchUpFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
 import { type Capabilities, lacks } from "./verdict/capabilities.ts";
@@ -78,7 +78,7 @@ export function describeChoice(
     part,
     cases: length,
   }));
-  const missing = cases.flatMap(({ scenario }) => ownFlagsOf(scenario).filter(isMissing));
+  const missing = cases.flatMap(({ scenario }) => assayFlagsOf(scenario).filter(isMissing));
   const [mostNeeded] = [...Map.groupBy(missing, (name) => name).values()].sort(
     (a, b) => b.length - a.length,
   );

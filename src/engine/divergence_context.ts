@@ -11,7 +11,7 @@ import { actionsBefore, type Deadline, deadlineAfter } from "../diagnose/events/
 import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { ownFlagsOf } from "../labs/scenario_flags.ts";
+import { assayFlagsOf } from "../labs/scenario_flags.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
 import { summariseStep } from "../labs/trace/step_summary.ts";
 import type { StateContext } from "../report/exam/divergence_messages.ts";
@@ -77,7 +77,7 @@ export function findStateContext(
   const hasEvents = capabilities["events"] === "offered";
   // Assay's own flags act through messages. In a lab without those, no event shows how they were read.
   const hasHiddenFlags =
-    scenario.lab.scope.message_types.length === 0 && ownFlagsOf(scenario).length > 0;
+    scenario.lab.scope.message_types.length === 0 && assayFlagsOf(scenario).length > 0;
   const visibility = { hasEvents, areInputsSeen: hasEvents && !hasHiddenFlags };
   if (after === null)
     return { causes: [], timer: null, procedures: [], before: null, ...visibility };

@@ -18,8 +18,8 @@ export function bareFlagsOf({ lab, query }: Scenario): string {
 }
 
 /** The flags of a scenario that are Assay's own, and not the original lab's, without dashes. */
-export function ownFlagsOf({ lab, query }: Scenario): string[] {
-  return ownFlagsIn(
+export function assayFlagsOf({ lab, query }: Scenario): string[] {
+  return assayFlagsIn(
     lab,
     query.map(([name]) => name),
   );
@@ -27,11 +27,11 @@ export function ownFlagsOf({ lab, query }: Scenario): string[] {
 
 /** The first flag of a scenario that --without names. */
 export function leftOutFlagOf(scenario: Scenario, without: readonly string[]): string | undefined {
-  return ownFlagsOf(scenario).find((flag) => without.includes(flag));
+  return assayFlagsOf(scenario).find((flag) => without.includes(flag));
 }
 
-/** Like {@link ownFlagsOf}, for names of parameters. */
-export function ownFlagsIn(lab: Lab, names: readonly string[]): string[] {
+/** Like {@link assayFlagsOf}, for names of parameters. */
+export function assayFlagsIn(lab: Lab, names: readonly string[]): string[] {
   return names.flatMap((name) => {
     const parameter = lab.parameters[name];
     return parameter?.extension ? parameter.flag.slice(2) : [];
@@ -44,6 +44,6 @@ export function catchUpFlagsOf(
 ): { readonly replica: string; readonly stop: string } | null {
   if (lab.catch_up === undefined) return null;
   const { replica, stop } = lab.catch_up.parameters;
-  const [replicaFlag = "", stopFlag = ""] = ownFlagsIn(lab, [replica, stop]);
+  const [replicaFlag = "", stopFlag = ""] = assayFlagsIn(lab, [replica, stop]);
   return { replica: replicaFlag, stop: stopFlag };
 }

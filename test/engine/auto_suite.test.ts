@@ -7,11 +7,11 @@ import { NO_SETTINGS } from "../../src/engine/verdict/capabilities.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
-import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
+import { assayFlagsOf } from "../../src/labs/scenario_flags.ts";
 
 describe.each(LABS)("the suite auto of $id", async (lab) => {
   const auto = await loadAutoSuite(lab);
-  const own = [...new Set(auto.cases.flatMap(({ scenario }) => ownFlagsOf(scenario)))];
+  const own = [...new Set(auto.cases.flatMap(({ scenario }) => assayFlagsOf(scenario)))];
   const offering = (...names: string[]) =>
     Object.fromEntries(
       ["hash", "dump", "digests", ...own].map((name) => [
@@ -44,13 +44,13 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     const max = lab.published_max?.nodes ?? Number.POSITIVE_INFINITY;
     expect(
       plain.filter(
-        ({ scenario }) => ownFlagsOf(scenario).length > 0 || scenario.parameters.nodes > max,
+        ({ scenario }) => assayFlagsOf(scenario).length > 0 || scenario.parameters.nodes > max,
       ),
     ).toEqual([]);
     const shortened = plain.flatMap(
       ({ scenario }) => scenario.shortened(Math.max(0, scenario.steps - 3)) ?? [],
     );
-    expect(shortened.filter((one) => ownFlagsOf(one).length === 0).length).toBeGreaterThan(120);
+    expect(shortened.filter((one) => assayFlagsOf(one).length === 0).length).toBeGreaterThan(120);
   });
 
   test("rules out the known bugs that basic does", () => {

@@ -4,7 +4,7 @@ import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
-import { ownFlagsOf } from "../../src/labs/scenario_flags.ts";
+import { assayFlagsOf } from "../../src/labs/scenario_flags.ts";
 
 describe.each(LABS)("a random run of $id", (lab) => {
   const draws = new Draws({ hi: 0, lo: 5 });
@@ -53,5 +53,5 @@ test.each([
     findLab("zab"),
     `--seed 1 --nodes 3 --rounds 100 --proposals ${proposals}`,
   );
-  expect(ownFlagsOf(scenario.shortened(41))).toEqual(flags);
+  expect(assayFlagsOf(scenario.shortened(41))).toEqual(flags);
 });

@@ -8,7 +8,7 @@ import type { ReferenceDump } from "../../labs/any_lab.ts";
 /** A field with a hash, in a place that may also hold a dump. Only the lab can tell which of the two it is. */
 export interface HashField {
   isIn(bytes: Uint8Array): boolean;
-  /** Whether bytes that have the field are a dump all the same. The dumps of a user's own lab may look like anything. */
+  /** Whether bytes that have the field are a dump all the same. The dumps of a custom lab may look like anything. */
   isDump(bytes: Uint8Array, expected: ReferenceDump): Promise<boolean>;
   /** The hash in lower case. Throws `invalid-body`. */
   read(bytes: Uint8Array): string;

@@ -11,7 +11,7 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
     ({ filename, bytes }) => filename !== "" || bytes.length > 0,
   );
   const [first] = parts;
-  // In a user's own lab, a file that has only a hash may be the dump.
+  // In a custom lab, a file that has only a hash may be the dump.
   if (parts.length === 1 && first?.name === "sha256" && first.filename !== null) {
     return { dump: first.bytes, sha256: null, hashField: HASH_FILE };
   }

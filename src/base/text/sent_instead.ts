@@ -17,7 +17,7 @@ export function hashInFile(file: Uint8Array): string | null {
   return file.length > MAX_BYTES ? null : hashInText(beginningOf(file));
 }
 
-/** Like {@link hashInFile}, for a user's own lab. If its program prints checksums, a hash may be the dump itself. */
+/** Like {@link hashInFile}, for a custom lab. If its program prints checksums, a hash may be the dump itself. */
 export function hashInsteadOf(
   expected: { readonly dump: Uint8Array; readonly isHash?: true },
   file: Uint8Array,

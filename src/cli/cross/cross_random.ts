@@ -4,7 +4,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
-import { ownLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
+import { customLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
 import { notesOnUndrawnFlags } from "../exam/random_planner.ts";
 import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
@@ -78,7 +78,7 @@ export async function crossRandomFlags(
   const examiner = new CrossExaminer<DrawnCase>(
     folderCrossLab(context),
     context.commandLine,
-    ownLabPlanner<DrawnCase>([], context.programSettings),
+    customLabPlanner<DrawnCase>([], context.programSettings),
     interruption,
   );
   const caseOf = (drawn: DrawnFlags) => ({

@@ -50,7 +50,7 @@ import {
   type ExaminedLab,
   type ExamReportFields,
 } from "./examine.ts";
-import { ownLabPlanner } from "./planned_runs.ts";
+import { customLabPlanner } from "./planned_runs.ts";
 
 /** Parses the command line of an exam in a recorded lab. `optionNames` are the options that the command accepts. */
 export async function prepareRecordedExam(
@@ -71,7 +71,7 @@ export async function prepareRecordedExam(
     suite,
     cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
     leftOut: lab.leftOut,
-    createPlanner: async (selected) => ownLabPlanner(selected, programSettings),
+    createPlanner: async (selected) => customLabPlanner(selected, programSettings),
     commandOf: (program, { recordedCase }) => createProgram(program).dumpCommand(recordedCase),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async createExaminers(programs) {

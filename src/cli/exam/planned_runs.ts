@@ -28,7 +28,7 @@ import type { NamedCase } from "./cases.ts";
 export interface Planner<TCase> {
   readonly settings: FlagSettings;
   readonly probes: SuitePlan<TCase>;
-  /** Whether a few timeouts end the exam. In a user's own lab, single inputs may well hang a parser. */
+  /** Whether a few timeouts end the exam. In a custom lab, single inputs may well hang a parser. */
   readonly limitsTimeouts: boolean;
   plan(capabilities: Capabilities): SuitePlan<TCase>;
 }
@@ -49,8 +49,8 @@ export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): 
   };
 }
 
-/** In a user's own lab, every program gets every case. */
-export function ownLabPlanner<TCase>(
+/** In a custom lab, every program gets every case. */
+export function customLabPlanner<TCase>(
   cases: readonly TCase[],
   settings = NO_SETTINGS,
 ): ExamPlanner<TCase> {

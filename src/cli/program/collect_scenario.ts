@@ -23,7 +23,7 @@ export interface Collected {
   readonly outputs: CaseOutputs;
   readonly dump: Uint8Array | null;
   readonly digests: DigestList | null;
-  /** An empty answer to --digests in a user's own lab. It only counts if the case is known to have steps. */
+  /** An empty answer to --digests in a custom lab. It only counts if the case is known to have steps. */
   readonly emptyDigests?: Output | undefined;
 }
 

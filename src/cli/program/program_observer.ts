@@ -14,7 +14,7 @@ import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { leftOutFlagOf, ownFlagsOf } from "../../labs/scenario_flags.ts";
+import { assayFlagsOf, leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../in_parallel.ts";
 import { collectScenario, lacksFlag } from "./collect_scenario.ts";
@@ -113,9 +113,9 @@ export class ProgramObserver {
     this.capabilities = updateCapabilities(this.capabilities, outputs);
     const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, capabilities: this.capabilities });
     // Assay's own flags are optional, so the report names them instead.
-    const lacksOwnFlag =
-      outputs.refusesFlags && ownFlagsOf(scenario).some((flag) => lacks(this.capabilities, flag));
-    if (verdict.trouble && !lacksOwnFlag)
+    const lacksAssayFlag =
+      outputs.refusesFlags && assayFlagsOf(scenario).some((flag) => lacks(this.capabilities, flag));
+    if (verdict.trouble && !lacksAssayFlag)
       this.addFailure(scenario, commandForVerdict(flags, verdict), verdict.trouble);
     // A diagnosis needs a digest for each step.
     const printed = digests?.words.length === steps ? digests.words : null;

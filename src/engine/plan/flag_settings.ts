@@ -9,17 +9,17 @@ import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 
 type Option = "require" | "without";
 
-/** A user's own lab. */
-interface OwnLab {
+/** A custom lab. */
+interface CustomLab {
   readonly cases: readonly OutputTraits[];
 }
 
 /** Throws a Problem for a name that no exam of the lab checks or can do without. */
 export function readFlagSettings(
   valuesOf: (option: Option) => readonly string[] | undefined,
-  lab: Lab | OwnLab,
+  lab: Lab | CustomLab,
 ): FlagSettings {
-  const known = "parameters" in lab ? namesInBuiltInLab(lab) : namesInOwnLab(lab);
+  const known = "parameters" in lab ? namesInBuiltInLab(lab) : namesInCustomLab(lab);
   const read = (option: Option, verb: string): string[] => {
     const names = (valuesOf(option) ?? []).map((name) => name.trim().replace(/^--/, ""));
     const unknown = names.find((name) => !known[option].includes(name))?.slice(0, 80);
@@ -44,7 +44,7 @@ function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[
   };
 }
 
-function namesInOwnLab({ cases }: OwnLab): Record<Option, readonly string[]> {
+function namesInCustomLab({ cases }: CustomLab): Record<Option, readonly string[]> {
   const takesHashes = cases.every((testCase) => testCase.printsHash || testCase.mayPrintHash);
   return {
     require: OUTPUT_NAMES,

@@ -1,9 +1,9 @@
 import type { Lab } from "../../labs/lab.ts";
 import {
+  assayFlagsIn,
+  assayFlagsOf,
   catchUpFlagsOf,
   leftOutFlagOf,
-  ownFlagsIn,
-  ownFlagsOf,
 } from "../../labs/scenario_flags.ts";
 import { type Capabilities, type FlagSettings, lacks } from "../verdict/capabilities.ts";
 import type { PlannedCase } from "../verdict/case_executions.ts";
@@ -61,7 +61,7 @@ export function planSuite<TCase extends LabCase>(
   const isUsable = (flag: string) => required.includes(flag) || capabilities[flag] === "offered";
   const isUnmet = (flag: string) => required.includes(flag) && lacks(capabilities, flag);
   for (const testCase of checks) {
-    const flags = ownFlagsOf(testCase.scenario);
+    const flags = assayFlagsOf(testCase.scenario);
     // An ignored required flag may show only in a probe that has other flags too, so keep that one.
     if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
   }
@@ -86,8 +86,8 @@ export function takesParameters(
   capabilities: Capabilities,
 ): boolean {
   const isMissing = (flag: string) => lacks(capabilities, flag);
-  if (ownFlagsIn(lab, [...parameters.keys()]).some(isMissing)) return false;
-  if (hasOwnFlag(lab, capabilities)) return true;
+  if (assayFlagsIn(lab, [...parameters.keys()]).some(isMissing)) return false;
+  if (hasAssayFlag(lab, capabilities)) return true;
   return Object.entries(lab.published_max ?? {}).every(
     ([name, max]) => Number(parameters.get(name)) <= max,
   );
@@ -109,7 +109,7 @@ function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): 
   const has = (name: string): boolean => capabilities[name] === "offered";
   // A program that produced no final state would only repeat its errors in the extra cases.
   if (!has("hash") && !has("dump")) return part === "published";
-  if (part === "thorough" && !hasOwnFlag(scenario.lab, capabilities)) return false;
+  if (part === "thorough" && !hasAssayFlag(scenario.lab, capabilities)) return false;
   if (part === "recovery" && has("digests")) return false;
   // All replicas are equal after a heal, so the replica flag may look ignored even if it works.
   // Running the case is safe, because a program that does ignore the flag still passes.
@@ -117,12 +117,12 @@ function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): 
     part === "heal" &&
     name === catchUpFlagsOf(scenario.lab)?.replica &&
     capabilities[name] === "ignored";
-  return ownFlagsOf(scenario).every((name) => has(name) || mayHave(name));
+  return assayFlagsOf(scenario).every((name) => has(name) || mayHave(name));
 }
 
 /** A program with none of Assay's own flags may also refuse values beyond the published ranges. */
-function hasOwnFlag(lab: Lab, capabilities: Capabilities): boolean {
-  return ownFlagsIn(lab, Object.keys(lab.parameters)).some(
+function hasAssayFlag(lab: Lab, capabilities: Capabilities): boolean {
+  return assayFlagsIn(lab, Object.keys(lab.parameters)).some(
     (flag) => capabilities[flag] === "offered",
   );
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
-import { ownFlagsOf } from "../../labs/scenario_flags.ts";
+import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 import { loadAutoSuite } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
 import { type Capabilities, lacks } from "../verdict/capabilities.ts";
@@ -43,12 +43,12 @@ export function scenarioSize({ steps, parameters }: Scenario): number {
 }
 
 function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
-  const assayFlags = ownFlagsOf(scenario);
+  const assayFlags = assayFlagsOf(scenario);
   const isUsable = (flag: string) => assayFlags.includes(flag) || capabilities[flag] === "offered";
   // One length may keep the commands' ticks by chance.
   return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
     const shorter = scenario.shortened(Math.max(0, steps));
-    return shorter !== null && ownFlagsOf(shorter).every(isUsable);
+    return shorter !== null && assayFlagsOf(shorter).every(isUsable);
   });
 }
 
@@ -106,7 +106,7 @@ async function candidatesFor(
   const pinned = failing.flatMap((original) => {
     const scenario = original.pinned();
     const isUsable =
-      scenario !== null && !ownFlagsOf(scenario).some((flag) => lacks(capabilities, flag));
+      scenario !== null && !assayFlagsOf(scenario).some((flag) => lacks(capabilities, flag));
     return isUsable ? { scenario, original } : [];
   });
   const similar = failing
@@ -116,7 +116,7 @@ async function candidatesFor(
   const short = (auto?.cases ?? [])
     .filter(({ part }) => part === "short" || part === "recovery")
     .filter(({ scenario }) =>
-      ownFlagsOf(scenario).every((flag) => capabilities[flag] === "offered"),
+      assayFlagsOf(scenario).every((flag) => capabilities[flag] === "offered"),
     )
     .map(({ scenario, listed }) => ({ scenario, expected: listed.sha256 }));
   return [...pinned, ...similar, ...short].sort(
@@ -131,5 +131,5 @@ export function endedInStep(
   capabilities: Capabilities,
 ): Scenario | null {
   const run = step === null ? null : scenario.shortened(step + 1);
-  return run && ownFlagsOf(run).every((flag) => capabilities[flag] === "offered") ? run : null;
+  return run && assayFlagsOf(run).every((flag) => capabilities[flag] === "offered") ? run : null;
 }

@@ -56,7 +56,7 @@ import { requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 type StateName = "hash" | "dump";
 type SuiteCase = RecordedCase & NumberedCase;
 
-/** The exam of a posted suite in a user's own lab; null if it needs another request. `known` has the expected dumps by name. */
+/** The exam of a posted suite in a custom lab; null if it needs another request. `known` has the expected dumps by name. */
 export async function verifyRecordedSuite(
   lab: RecordedLab,
   suite: string,

@@ -27,7 +27,7 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
   readonly dumpsIfWrong?: boolean;
   /** Whether the case is to show if the program has the scenario's optional flags. It may also ignore them. */
   readonly isProbe?: boolean;
-  /** Missing in a user's own lab. */
+  /** Missing in a custom lab. */
   readonly scenario?: Scenario;
   /** Whether the command or the flags have `{dump}`. The program may then send all output there, as `sim > {dump}` does. */
   readonly writesFile?: boolean;
@@ -37,7 +37,7 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
   readonly isLarge?: boolean | undefined;
 }
 
-/** A case of a user's own lab. A program gets no flags for an input file, so it has no digests there. */
+/** A case of a custom lab. A program gets no flags for an input file, so it has no digests there. */
 export function planRecordedCase(
   testCase: RecordedCase,
   wantsDigests: boolean,
@@ -156,7 +156,7 @@ export function isDoubtful(
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
   const hash = executions.hash?.output;
-  // In a user's own lab, a dump may be text, from a program that ignores --dump.
+  // In a custom lab, a dump may be text, from a program that ignores --dump.
   if (testCase.scenario === undefined && hash?.kind !== "given") return false;
   return !isBinary(execution) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
 }
@@ -175,7 +175,7 @@ function answersAsToUnknownFlag(
       isSameOutput(result.execution, executions.hash?.execution) &&
       isSameOutput(unknown, probed.hash?.execution)
     );
-  // In a user's own lab, a program that ignores a flag may print something new in each run, such as the time.
+  // In a custom lab, a program that ignores a flag may print something new in each run, such as the time.
   const acceptsUnknown = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
   return acceptsUnknown && result.output?.kind === "failed" && result.output.isUnrelated === true;
 }

@@ -63,7 +63,7 @@ export interface FailedOutput {
   readonly failure: RunFailure;
   /** Whether the program answered as one that doesn't have the output. That only excuses it if it does so in every case. */
   readonly isDeclined: boolean;
-  /** In a user's own lab: whether it printed something that isn't even an attempt at digests. */
+  /** In a custom lab: whether it printed something that isn't even an attempt at digests. */
   readonly isUnrelated?: boolean;
   /** Whether it declined --digests by printing its final state again, so that there is no output to complain about. */
   readonly isIgnored?: boolean;
@@ -85,7 +85,7 @@ export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output 
   readonly required: "hash" | "dump" | "either";
   /** Missing if the case is a line of flags. */
   readonly input?: "valid" | "invalid" | undefined;
-  /** Whether a user's own lab added --dump to the flags, which `lab.yaml` can turn off. */
+  /** Whether a custom lab added --dump to the flags, which `lab.yaml` can turn off. */
   readonly assumesDumpFlag?: boolean | undefined;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];

@@ -133,7 +133,7 @@ export interface ReadDigests {
 }
 
 /**
- * Reads digests in a user's own lab, where a digest is any word and steps may begin anywhere. `dump` is the case's dump, which a
+ * Reads digests in a custom lab, where a digest is any word and steps may begin anywhere. `dump` is the case's dump, which a
  * program may print again if it ignores --digests. `steps` is the number of steps, if known.
  */
 export async function readDigestList(
@@ -178,7 +178,7 @@ export function unreadableDigests(parseError: string, stderr: string): FailedOut
   return failedOutput(badOutput(`--digests can't be read: ${parseError}`, stderr));
 }
 
-/** Compares digests in a user's own lab, where no contract says how to compute them. */
+/** Compares digests in a custom lab, where no contract says how to compute them. */
 export async function checkDigestList(expected: DigestList, actual: DigestList): Promise<Output> {
   const check = await compareDigests(expected, actual);
   if (areDigestsComparable(expected, actual, check)) return checkedDigests(check);

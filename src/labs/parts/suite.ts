@@ -130,7 +130,7 @@ export function withBasicLast(suites: readonly ListedSuite[]): ListedSuite[] {
 }
 
 /** The scenarios of each suite that aren't in an earlier one, for lists that name each scenario once. */
-export function ownScenarios(
+export function distinctSuiteScenarios(
   suites: readonly Suite[],
 ): ReadonlyMap<Suite, readonly SuiteScenario[]> {
   const seen = new Set<SuiteScenario>();

@@ -43,7 +43,7 @@ export interface Answer {
   /** The causes and divergence that are shown only with --details. */
   readonly details: ReportSummary;
   /** Whether causes are reported per case, because none was found for the exam as a whole. */
-  readonly hasOwnCause: boolean;
+  readonly hasCaseCause: boolean;
   readonly broken: InvariantFinding | null;
   /** null unless this is a cross exam. */
   readonly cross: CrossAnswer | null;

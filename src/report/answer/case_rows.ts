@@ -38,9 +38,9 @@ function passedCase(name: string, command: string): Case {
 }
 
 /** Lists the lead's causes, plus the failed case's if the log prints its report in full. */
-function listLoggedCauses({ exam, lead, failure, hasOwnCause }: Findings): Cause[] {
+function listLoggedCauses({ exam, lead, failure, hasCaseCause }: Findings): Cause[] {
   const isPrintedInFull =
-    isSingleReport(exam) || (failure?.report?.files !== undefined && hasOwnCause);
+    isSingleReport(exam) || (failure?.report?.files !== undefined && hasCaseCause);
   return [...lead.causes, ...(failure && isPrintedInFull ? reportSummaryOf(failure).causes : [])];
 }
 
@@ -49,14 +49,14 @@ function buildRow(
   loggedCauses: readonly Cause[],
   answer: Findings,
 ): CaseRow {
-  const { exam, layout, hasOwnCause, leadKind } = answer;
+  const { exam, layout, hasCaseCause, leadKind } = answer;
   const fullSummary = reportSummaryOf(testCase);
   // All causes from a file comparison have the id "files", so tell those apart by title.
   const isLogged = ({ id, title }: Cause) =>
     loggedCauses.some((other) => other.id === id && (id !== "files" || other.title === title));
   const summary = { ...fullSummary, causes: fullSummary.causes.filter(isLogged) };
   const isRuledOut =
-    hasPart(layout, "observation") && !hasOwnCause && !hasOneCause(exam.conclusion);
+    hasPart(layout, "observation") && !hasCaseCause && !hasOneCause(exam.conclusion);
   const reproducing = summary.causes.filter(
     (cause) => isReproducing(cause) && cause.findings.length > 0,
   );

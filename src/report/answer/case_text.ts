@@ -12,9 +12,9 @@ import type { Answer, CaseRow } from "./answer.ts";
 /** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */
 export function renderTitledCase(
   testCase: SummarizedCase,
-  { name, exam, hasOwnCause }: Answer,
+  { name, exam, hasCaseCause }: Answer,
   renderOptions: RenderOptions,
-  lines = caseLines(testCase, { hidesCause: !hasOwnCause, ...renderOptions }),
+  lines = caseLines(testCase, { hidesCause: !hasCaseCause, ...renderOptions }),
 ): string[] {
   const { paint = UNPAINTED } = renderOptions;
   const repeatCount = exam.cases.filter((other) => isRepeatOf(other, testCase)).length - 1;

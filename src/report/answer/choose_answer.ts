@@ -38,10 +38,10 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
   const caseCauses = topFailure ? reportSummaryOf(topFailure).causes : [];
   const findings = collectFindings(exam, topFailure);
-  const { summary, doubtful, hasOwnCause } = findings;
+  const { summary, doubtful, hasCaseCause } = findings;
   const brokenDump = findBrokenDump(exam, publishedFailure);
   const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
-  const causes = hasOwnCause ? caseCauses : summary.causes;
+  const causes = hasCaseCause ? caseCauses : summary.causes;
   const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
   const cases = exam.cases.map((testCase) => withCaseSummary(testCase, exam, judgedSummary));
   const findFailedCase = (caseName?: string) =>
@@ -49,7 +49,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
 
   const [eligible, detailsOnly] = addCaseCause(
     judgedSummary,
-    hasOwnCause ? findFailedCase(topFailure?.name) : undefined,
+    hasCaseCause ? findFailedCase(topFailure?.name) : undefined,
   );
   const broken = brokenDump ?? findDecidingHarm(courseFacts, causes);
   const facts = { ...findings, summary: eligible, broken, publishedCase: publishedFailure?.name };
@@ -91,7 +91,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     pattern,
     lead,
     details,
-    hasOwnCause,
+    hasCaseCause,
     broken,
     cross: null,
     next: suggestAfterExam(exam, next, judgedSummary, failure),

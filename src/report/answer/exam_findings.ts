@@ -16,7 +16,7 @@ import { findPatterns } from "./pattern.ts";
 
 /** The evidence about a program's bug, gathered from all of an exam's cases. */
 export interface ExamFindings extends LeadFacts {
-  readonly hasOwnCause: boolean;
+  readonly hasCaseCause: boolean;
   /** Findings with weak evidence, which are shown only with --details. */
   readonly doubtful: ReportSummary;
 }
@@ -34,7 +34,7 @@ export function collectFindings(exam: Exam, failure: Case | undefined): ExamFind
     doubtful,
     patterns: findPatterns(exam),
     hasOneCause: hasOneCause(conclusion),
-    hasOwnCause: !mayFitByChance && summary.causes.length === 0,
+    hasCaseCause: !mayFitByChance && summary.causes.length === 0,
     isBelowProtocol: conclusion?.first_fault?.is_foundation,
   };
 }

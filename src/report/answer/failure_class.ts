@@ -1,7 +1,7 @@
 import type { Cause } from "../cause.ts";
 import { describeCourseDifference } from "../course/course_messages.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
-import { OWN_FAILURES } from "../exam/cross_messages.ts";
+import { INDIVIDUAL_FAILURES } from "../exam/cross_messages.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { formatName, isDigestsFailure } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
@@ -44,7 +44,7 @@ export function classifyFailure(
     const [programFailure] =
       testCase.cross.differences.length === 0 ? (testCase.cross.own_failures ?? []) : [];
     if (programFailure !== undefined) {
-      const short = `A program ${OWN_FAILURES[programFailure.kind]}`;
+      const short = `A program ${INDIVIDUAL_FAILURES[programFailure.kind]}`;
       return {
         id: `${lab}/${programFailure.kind}`,
         short,

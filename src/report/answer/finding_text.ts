@@ -58,10 +58,10 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
  * Reports ignored flags or nondeterminism. Nondeterminism is labelled as the cause, unless a dump
  * reveals its source.
  */
-function observationBlocks({ exam, lead, failure, hasOwnCause }: Answer): Block[] {
+function observationBlocks({ exam, lead, failure, hasCaseCause }: Answer): Block[] {
   if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
   const { message, command } = exam.differing_runs;
-  const { causes } = hasOwnCause && failure ? reportSummaryOf(failure) : lead;
+  const { causes } = hasCaseCause && failure ? reportSummaryOf(failure) : lead;
   return [
     causes.length > 0
       ? block("wrong", message)

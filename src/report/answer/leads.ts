@@ -34,7 +34,7 @@ export interface LeadFacts {
   /** Whether one cause reproduces all output. */
   readonly hasOneCause?: boolean;
   /** Whether the causes come from the dump of the case that the log shows. */
-  readonly hasOwnCause?: boolean;
+  readonly hasCaseCause?: boolean;
   /**
    * Whether the first divergence is in the random numbers, in the delivery order, or before the run
    * begins.
@@ -242,7 +242,7 @@ function layOutPattern(facts: LeadFacts, isCauseRelevant: boolean): LeadLayout {
 }
 
 function layOutLikelyCause(facts: LeadFacts): LeadLayout {
-  const { summary, publishedCase, hasOwnCause } = facts;
+  const { summary, publishedCase, hasCaseCause } = facts;
   const state = findWrongState(facts);
   // A cause that reproduces all output explains the wrong state too, so don't show a second run.
   const isOtherRun =
@@ -252,7 +252,7 @@ function layOutLikelyCause(facts: LeadFacts): LeadLayout {
   // A partial cause that doesn't reproduce the published hashes is supported only by shorter runs,
   // so print it after the failed case.
   const finding = summary.causes[0]?.findings[0];
-  return finding?.gives === "part" && !finding.gives_published && !hasOwnCause
+  return finding?.gives === "part" && !finding.gives_published && !hasCaseCause
     ? { first: [], later: ["also", "causes", ...rest] }
     : { first: ["causes"], later: ["also", ...rest] };
 }

@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { ownFlagsOf } from "../../labs/scenario_flags.ts";
+import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 
 /** A program from the course lacks Assay's own flags, so a report names those of a scenario that it suggests. */
 
@@ -13,7 +13,7 @@ export interface NeededFlags {
 export function findNeededFlags(lab: Lab, id: string | undefined): NeededFlags {
   const listed =
     id === undefined ? id : offeredScenarios(lab).find((scenario) => scenario.id === id);
-  const names = listed ? ownFlagsOf(instantiateScenario(lab, listed)) : [];
+  const names = listed ? assayFlagsOf(instantiateScenario(lab, listed)) : [];
   return names.length === 0 ? {} : { needs_flags: names.map((name) => `--${name}`) };
 }
 

@@ -55,7 +55,7 @@ export function describeCompared(exam: Exam): string | null {
   );
   if (rejections > 0) checked.push(plural(rejections, "rejection"));
   if (large_run === "compared") checked.push("the final state of the large run");
-  // In a user's own lab with dumps, programs aren't asked for a hash.
+  // In a custom lab with dumps, programs aren't asked for a hash.
   const unchecked: string[] = outputs.filter(
     (name) => (name !== "hash" || exam.score !== null) && cases > 0 && compared[name] === 0,
   );

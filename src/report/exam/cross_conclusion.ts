@@ -6,7 +6,7 @@ import {
   describeBaseline,
   describeChange,
   describeGroups,
-  OWN_FAILURES,
+  INDIVIDUAL_FAILURES,
 } from "./cross_messages.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
@@ -39,7 +39,7 @@ export function describeDisagreement(exam: Exam): string[] {
     const programFailures = failed.flatMap(({ cross }) =>
       (cross?.own_failures ?? []).filter((failure) => failure.name === name),
     );
-    const byWords = Map.groupBy(programFailures, ({ kind }) => OWN_FAILURES[kind]);
+    const byWords = Map.groupBy(programFailures, ({ kind }) => INDIVIDUAL_FAILURES[kind]);
     return [["differs", differing] as const, ...byWords]
       .filter(([, { length }]) => length > 0)
       .map(([words, { length }]) => `${name} ${words} in ${plural(length, "case")}`);
@@ -100,7 +100,7 @@ function hashesOf({ outputs = [] }: Cross): string[] {
   return outputs.map(({ sha256 }) => sha256);
 }
 
-/** The cases that get a row. In a user's own lab, the hashes are the result. In a built-in one, only those that replace published ones are. */
+/** The cases that get a row. In a custom lab, the hashes are the result. In a built-in one, only those that replace published ones are. */
 export function notableCases<TCase extends Case>(
   exam: Exam,
   cases: readonly TCase[],

@@ -19,7 +19,7 @@ const BASELINES = {
   recorded: { source: "the recorded dump", hash: "the recorded dump" },
 };
 
-export const OWN_FAILURES = {
+export const INDIVIDUAL_FAILURES = {
   "other-hash": "prints a hash that isn't that of its dump",
   "ignored-flag": "ignores a required flag",
 };
@@ -52,7 +52,9 @@ export function describeGroups(
   );
   if (must_reject && largest.length > 0)
     return [`${joinList(largest)} rejected the input`, ...failed].join("; ");
-  const programFailures = own_failures.map(({ name, kind }) => `${name} ${OWN_FAILURES[kind]}`);
+  const programFailures = own_failures.map(
+    ({ name, kind }) => `${name} ${INDIVIDUAL_FAILURES[kind]}`,
+  );
   return [...describeLargest(groups), ...differing, ...programFailures, ...failed].join("; ");
 }
 

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { offeredScenarios, scenarioById } from "../../labs/define.ts";
-import { ownFlagsOf } from "../../labs/scenario_flags.ts";
+import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
@@ -43,7 +43,7 @@ export async function recogniseDumpSet(input: {
     dumps.length === 2 && dumps.some((dump, i) => dump.possible.includes(ids[1 - i] ?? ""));
   if (isPair || ids.length < 2 || new Set(ids).size < ids.length) return null;
   const flagsOf = ({ scenario }: SetDump) =>
-    scenario === null ? [] : ownFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
+    scenario === null ? [] : assayFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
   const written = dumps.filter((_, i) => input.files[i]?.bytes.length !== 0);
   // A program that writes nothing at all has another problem.
   if (written.length === 0) return dumps;

@@ -3,9 +3,9 @@ import type { Lab } from "../../labs/lab.ts";
 import { loadUnlistedScenarios } from "../../labs/named_scenarios.ts";
 import { differenceOf } from "../../labs/parts/course.ts";
 import {
+  distinctSuiteScenarios,
   failingScenariosOf,
   isKnownTo,
-  ownScenarios,
   type Suite,
   type SuiteScenario,
 } from "../../labs/parts/suite.ts";
@@ -29,7 +29,7 @@ export async function labSummary(lab: Lab) {
       expected: type.expected,
       values: type.values,
     })),
-    scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, suiteScenarios]) =>
+    scenarios: [...distinctSuiteScenarios(lab.suites)].flatMap(([suite, suiteScenarios]) =>
       scenariosOf(lab, suite, suiteScenarios),
     ),
     /** Links and pasted commands may name these too, but no menu offers them. */

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { examineAll, planProgram } from "../../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
-import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
+import { customLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
@@ -29,7 +29,7 @@ async function byExam(answers) {
   const timed = { program, timeoutMilliseconds: 600_000, without: [] };
   const digestChecker = new DigestChecker(timed, stateOracleOf(undefined));
   const { run } = examinerOf({ ...timed, checker: new LocalChecker(), digestChecker });
-  const planned = await planProgram({ run }, ownLabPlanner(cases), { jobs: 2 });
+  const planned = await planProgram({ run }, customLabPlanner(cases), { jobs: 2 });
   const { rows, tallies } = await examineAll([planned], cases, { jobs: 2 });
   return { verdicts: rows.flat(), tally: tallies[0] };
 }

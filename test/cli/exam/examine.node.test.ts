@@ -8,7 +8,7 @@ import {
   examinerOf,
   formatScenarioCommand,
 } from "../../../src/cli/exam/examine_scenario.ts";
-import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
+import { customLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { shrink } from "../../../src/cli/exam/shrink.ts";
 import { inParallel } from "../../../src/cli/in_parallel.ts";
 import { OracleError } from "../../../src/cli/usage.ts";
@@ -316,7 +316,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
   const command = program(temporaryFolder(), "wrong", scenarios, flip(13));
   const exam = { program: command, checker, timeoutMilliseconds: 30_000, without: [] };
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
-  const planned = await planProgram(examinerOf(exam), ownLabPlanner(named), { jobs: 4 });
+  const planned = await planProgram(examinerOf(exam), customLabPlanner(named), { jobs: 4 });
   const { rows } = await examineAll([planned], named, { jobs: 4 });
   const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);
   const said = "not diagnosed: only the first 25 failures are diagnosed";

@@ -3,7 +3,7 @@ import { sha256Hex } from "../../../src/base/sha256.ts";
 import { largeCaseOf, type SuiteCase } from "../../../src/cli/exam/cases.ts";
 import { examineLargeRun, planProgram } from "../../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
-import { ownLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
+import { customLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
 import { simulate } from "../../../src/labs/expected.ts";
@@ -32,7 +32,7 @@ async function outcomeOf(program: string, effort = BRIEF, before = "passed") {
     without: [],
     effort,
   });
-  const planned = await planProgram(examiner, ownLabPlanner([large]), { jobs: 1 });
+  const planned = await planProgram(examiner, customLabPlanner([large]), { jobs: 1 });
   const suite = { rows: [[{ outcome: before }]], tallies: [EMPTY_TALLY] };
   const { rows, tallies } = await examineLargeRun([planned], [large], suite, large);
   return rows[1][0]?.outcome ?? tallies[0].compared.large_run;
