@@ -42,9 +42,10 @@ interface Change {
   /** The source edits, keyed by port name. */
   readonly edits: Readonly<Record<string, Edit>>;
   readonly layout?: Edit;
-  /** The expected output for the forgotten port, from `--cross` and from every check against the team's own lab. */
+  /** The expected output for the forgotten port, from `--cross`, the custom lab's reports and its exported tests. */
   readonly crossOutput: RegExp;
   readonly labOutput: RegExp;
+  readonly testOutput: RegExp;
 }
 
 const insertion = (file: string, from: string, added: string): Edit => ({
@@ -75,6 +76,7 @@ const CHANGES: readonly Change[] = [
     layout: insertion("myzab/layout.ksy", NEXT_LINE, ADDED_LINE),
     crossOutput: /rust and go agree; cpp differs at 0x19: 4 bytes are missing/,
     labOutput: /nodes\[0?\]\.weight/,
+    testOutput: /nodes\[0?\]\.weight/,
   },
   {
     name: "a timer",
@@ -84,8 +86,8 @@ const CHANGES: readonly Change[] = [
       cpp: longerTimer("src/zab/node.cpp"),
     },
     crossOutput: /rust and go agree; cpp differs/,
-    // Reports label the row `runbook`, and exported tests label it `hint`.
-    labOutput: /^ *(runbook|hint) /m,
+    labOutput: /^ *runbook /m,
+    testOutput: /^ *hint /m,
   },
 ];
 
@@ -196,10 +198,11 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
   await shell(printed("assay record"), 0, /^updated/m);
 
   await withOracle(folder, async (origin) => {
-    const routes = [...tests, ...oracleRoutes(origin, folder)];
+    const routes = oracleRoutes(origin, folder);
+    for (const [command, failure] of tests) await shell(command, failure, change.testOutput);
     for (const [command, failure] of routes) await shell(command, failure, change.labOutput);
     await update(forgotten);
-    for (const [command] of routes) await shell(command);
+    for (const [command] of [...tests, ...routes]) await shell(command);
   });
   await shell(printed("assay exam --cross"), 0, /cases: rust, go and cpp agree$/m);
 }
