@@ -1,5 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { COMPARE_OPTIONS, type CompareOption } from "../../engine/files/compare_options.ts";
+import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
 import type { CommandHelp, OptionHelp } from "./command_help.ts";
 import { COMPARISON_HELP, EXAMPLE_LAB, REPORT_HELP, SHARED } from "./shared_options.ts";
 
@@ -152,7 +154,7 @@ const EXPECTED: CommandHelp = {
 function describeCompareOption({ name, kind, forms }: CompareOption): OptionHelp[] {
   return forms.map(([value, meaning], i) => [
     `--${name} ${value.includes(" ") ? `'${value}'` : value}`.trimEnd(),
-    `${meaning.charAt(0).toUpperCase()}${meaning.slice(1)}.${kind === "list" && i === 0 ? " Repeatable." : ""}`,
+    `${capitalise(meaning)}.${kind === "list" && i === 0 ? " Repeatable." : ""}`,
   ]);
 }
 
@@ -181,7 +183,7 @@ const SERVE: CommandHelp = {
   ],
   options: {
     Options: [
-      ["--port N", "The port to listen on (default: 8787). Use 0 to pick a free port."],
+      ["--port N", `The port to listen on (default: ${DEFAULT_PORT}). Use 0 to pick a free port.`],
       [
         "--lab FOLDER",
         "Also serve this custom lab, and reload it when its files change. Repeatable.",

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { ENCODINGS } from "../../base/pasted/encodings.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import { TOLERANCE_FORMS } from "../../trees/tolerance.ts";
 import { FORMAT_NAMES } from "../formats/index.ts";
 
@@ -211,7 +212,7 @@ export function givenValues(options: CompareOptions): (readonly [CompareOption, 
 export function describeOption({ forms }: CompareOption): string {
   return forms
     .map(([value, meaning]) => (forms.length > 1 ? `\`${value}\`: ${meaning}` : meaning))
-    .map((text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`)
+    .map((text) => `${capitalise(text)}.`)
     .join(" ");
 }
 

@@ -1,5 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { SendInterval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
@@ -93,7 +94,7 @@ export function eventDivergence(
     const reported = describeFoundation(lab, foundation);
     return {
       kind: `foundation ${foundation.kind}`,
-      sentence: `${reported.charAt(0).toUpperCase()}${reported.slice(1)}.`,
+      sentence: `${capitalise(reported)}.`,
       confirmed: null,
       ...shown,
       inputs: null,
