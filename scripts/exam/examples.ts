@@ -51,7 +51,7 @@ function examplesOf(block: string): Example[] {
     });
 }
 
-/** Runs a command and returns its output, with the documented URL in place of the real one. */
+/** Runs a command against `origin`. In its output, replaces that URL with the one in the manual. */
 function runExample(command: string, origin: string, shell: Shell): Promise<string> {
   const localCommand = command.replaceAll(DOCUMENTED_ORIGIN, origin);
   const options = {

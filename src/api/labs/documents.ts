@@ -118,7 +118,7 @@ export const labSchema = z
       .array(z.strictObject({ name: z.string(), value: z.string() }))
       .optional()
       .describe("The comparison options in lab.yaml, if any. Files are identified by path"),
-    scope: scopeSchema.describe("What a trace shows for each node after each step"),
+    scope: scopeSchema.describe("The node state that a trace shows after each step"),
     runbook: z.array(
       z.strictObject({
         id: z.string(),

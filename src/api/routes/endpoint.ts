@@ -25,8 +25,8 @@ export interface ResponseDoc {
 }
 
 /**
- * What an endpoint's URL identifies: `nothing`, a `lab`, a `run` (selected by `scenario` or the
- * lab's parameters), or a `state` within a run (which also accepts `after`).
+ * An endpoint's URL may identify a lab, a run, or a state within a run. Clients select a run with
+ * `scenario` or the lab's parameters, and add `after` to select a state.
  */
 export type EndpointSubject = "nothing" | "lab" | "run" | "state";
 

@@ -10,8 +10,8 @@ const EXAM: CommandHelp = {
   summary: "Run your program on a suite of scenarios and check every result",
   usage: ["--program CMD --lab LAB [options]"],
   paragraphs: [
-    "Runs your program on every scenario in a suite and checks each output it supports: the printed hash, `--dump` and `--digests`. Only the hash is required. If your program supports `--dump`, the report also identifies the first wrong field.",
-    "In a custom lab, Assay compares dumps, and also the digest of each step if the reference program printed digests. If `lab.yaml` lists input files, your program receives each one on stdin, or as a path in place of `{input}`.",
+    "Runs your program on a suite of scenarios and checks the outputs it supports: the printed hash, `--dump` and `--digests`. Built-in labs require only the hash, and the `auto` suite's short runs compare nothing else. If your program supports `--dump`, the report also identifies the first wrong field.",
+    "In a custom lab, Assay compares dumps. If the reference program printed digests, Assay compares those too, unless the lab allows some differences. If `lab.yaml` lists input files, Assay sends each one to your program's stdin. To get its path instead, put `{input}` in the command.",
     "Press Ctrl-C to stop early and see the results so far. Assay also writes its reports on SIGTERM.",
   ],
   options: {

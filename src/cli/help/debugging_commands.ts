@@ -61,7 +61,7 @@ const CONTRACT: CommandHelp = {
   paragraphs: [
     "Checks that your program follows the contract in `conformance/README.md`: it accepts the right flags, its outputs are well formed, and they agree with each other. This doesn't check that the outputs are correct, and your program doesn't have to support the optional flags.",
     "By default, Assay tests the flags on the lab's first scenario, and the hash, dump and digests on its largest suite. Specify a scenario to test only that one.",
-    "Exits with 0 if the program follows the contract, 1 if it doesn't, and 2 if there is no verdict.",
+    "Exits with 0 if every check passes, 1 if any fails, and 2 if there is no verdict.",
   ],
   options: {
     Options: [
@@ -82,10 +82,10 @@ const EXPLAIN: CommandHelp = {
   summary: "Find out which rule your program breaks, and why",
   usage: ["--program CMD --lab LAB [options]"],
   paragraphs: [
-    "Finds the rule that your program breaks, and summarises what goes wrong, the likely cause, the fix, and the smallest scenario that shows the problem. The rules come from Assay's specification, so a program that follows the course may differ from them and still be correct.",
+    "Looks for the rule that your program breaks, and summarises what goes wrong, the likely cause, the fix, and the smallest scenario that shows the problem. The rules come from Assay's specification, so a program that follows the course may differ from them and still be correct.",
     "Assay runs your program on the `thorough` suite, then searches for known bugs and small rule changes that reproduce its output. If several fit, it runs your program on scenarios that tell them apart. Optional outputs improve the diagnosis: `--digests` covers every state, and `--events` reveals the first wrong message.",
     "Press Ctrl-C to see the results so far, and press it again to quit immediately.",
-    "Exits with 0 if nothing is wrong, 1 if something is (whether or not Assay can explain it), and 2 if there is no verdict, for example after a crash.",
+    "Exits with 0 if Assay finds no problem, 1 if it finds one (even without a cause), and 2 if there is no verdict, for example after a crash.",
   ],
   options: {
     Options: [

@@ -60,7 +60,7 @@ const BUGS: CommandHelp = {
   ],
   options: {
     Options: [
-      ["--lab LAB", `List only the bugs for ${labNames()} (default: all labs).`],
+      ["--lab LAB", `List the bugs for one lab: ${labNames()} (default: all labs).`],
       SHARED.format,
       SHARED.output,
     ],

@@ -53,7 +53,7 @@ export interface PostedResults {
   readonly replacesInArguments?: boolean;
 }
 
-/** What a job must do before its next request. */
+/** The job must carry out these instructions before its next request. */
 export interface Instructions {
   readonly runs: Map<string, ExecutionRequest>;
   readonly sends: Set<string>;

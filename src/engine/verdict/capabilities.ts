@@ -47,7 +47,7 @@ export function assumedCapabilities({ required }: FlagSettings): Capabilities {
   return Object.fromEntries(["hash", ...required].map((name) => [name, "offered"]));
 }
 
-/** What is known about a program's capabilities before its first execution. */
+/** Before the first execution, only the flags that the user excluded count as missing. */
 export function initialCapabilities({ without }: Pick<FlagSettings, "without">): Capabilities {
   return Object.fromEntries(without.map((name) => [name, "missing"]));
 }

@@ -159,7 +159,7 @@ function noteOnSameOutput({ states, onlyState, compared: { cases } }: SuiteTally
 function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string | null {
   if (firstRejection === null || acceptsInput !== null) return null;
   const summary = errorSummary(firstRejection.stderr);
-  const first = summary === "" ? "has no error output" : `says: ${summary}`;
+  const first = summary === "" ? "has no message on stderr" : `says: ${summary}`;
   return `no valid input shows that the program accepts anything. Its first rejection ${first}`;
 }
 
