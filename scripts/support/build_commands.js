@@ -2,13 +2,14 @@
  * Builds the command line into build/commands: generates the simulations with mutations, then bundles. If the full set of packages
  * isn't installed, it first installs the few that it needs. Plain JavaScript, because it must run on an older Node.
  */
-import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync, utimesSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import "../../src/cli/old_node.js";
 import { COMMAND_CHUNKS } from "./command_chunks.js";
 import { installSubset } from "./locked_packages.js";
+import { publishBundle } from "./publish_bundle.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
@@ -32,21 +33,28 @@ if (!isFullInstall) {
   const title = "what the command line needs";
   installSubset({ root: ROOT, folder: PACKAGES, names: REQUIRED_PACKAGES, title });
 }
-const require = createRequire(join(isFullInstall ? ROOT : PACKAGES, "package.json"));
+const modules = join(isFullInstall ? ROOT : PACKAGES, "node_modules");
+const require = createRequire(join(modules, "../package.json"));
 const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const { build } = await load("rolldown");
 const { dynamicImportVarsPlugin, importGlobPlugin } = await load("rolldown/experimental");
 
-await bundle("src/build/build_mutants.ts", PACKAGES, ["rolldown/utils"]);
-const { buildMutants } = await import(pathToFileURL(join(PACKAGES, "build_mutants.js")).href);
-await buildMutants();
+// Each process writes to folders of its own, because several may be building at once.
+const generator = `${PACKAGES}.${process.pid}`;
+try {
+  await bundle("src/build/build_mutants.ts", generator, ["rolldown/utils"]);
+  symlinkSync(modules, join(generator, "node_modules"));
+  const { buildMutants } = await import(pathToFileURL(join(generator, "build_mutants.js")).href);
+  await buildMutants();
+} finally {
+  rmSync(generator, { recursive: true, force: true });
+}
 
 const fresh = `${COMMANDS}.${process.pid}`;
 await bundle("src/cli/start.js", fresh, ORACLE_PACKAGES, { codeSplitting: COMMAND_CHUNKS });
 // bin/assay treats the bundle as stale if a source is newer. Backdate it, so that edits during this build count too.
 utimesSync(join(fresh, "start.js"), startTime, startTime);
-rmSync(COMMANDS, { recursive: true, force: true });
-renameSync(fresh, COMMANDS);
+publishBundle(fresh, COMMANDS, "start.js");
 
 // Users' scripts call Node at this path. A full installation replaces the link with the pinned Node.
 if (!isFullInstall) {
@@ -61,7 +69,7 @@ async function bundle(input, dir, external, output = {}) {
     input: join(ROOT, input),
     platform: "node",
     external,
-    resolve: { modules: [join(isFullInstall ? ROOT : PACKAGES, "node_modules")] },
+    resolve: { modules: [modules] },
     plugins: [dynamicImportVarsPlugin(), importGlobPlugin()],
     // All files are in one folder, two below the root, so that paths from import.meta.dirname are right.
     output: { dir, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js", ...output },

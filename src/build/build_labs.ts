@@ -3,7 +3,6 @@ import {
   globSync,
   mkdirSync,
   readdirSync,
-  renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
@@ -28,6 +27,7 @@ import {
 } from "../recorded/recorded_lab.ts";
 import { describeUnrecordedCases } from "../recorded/unrecorded_cases.ts";
 import { folderFiles } from "./folder_files.ts";
+import { publishFolder } from "./publish_folder.js";
 
 type Check = (lab: RecordedLab) => Promise<unknown>;
 
@@ -45,8 +45,8 @@ const LAB_MARKERS = "{cases.tsv,lab.yaml}";
  */
 export async function buildLabs(labs: string, page: string, check?: Check): Promise<BuiltLabs> {
   const built = join(page, "labs");
-  // Another oracle may be reading the current files.
-  const fresh = join(page, `labs.${process.pid}`);
+  // Another oracle may be reading `page`, so build outside it.
+  const fresh = `${page}.labs.${process.pid}`;
   const served: ServedLab[] = [];
   try {
     const { ids, warnings } = findLabs(labs);
@@ -60,10 +60,11 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
       warnings.push(...findWarnings(folder, lab).map((warning) => `${folder}: ${warning}`));
       warnings.push(...checkAssetCount(folder, labFileCount, assets));
     }
-    rmSync(built, { recursive: true, force: true });
-    if (served.length === 0) return { ids, warnings };
-    writeFileSync(join(fresh, basename(LAB_INDEX)), indexText(served));
-    renameSync(fresh, built);
+    if (served.length === 0) rmSync(built, { recursive: true, force: true });
+    else {
+      writeFileSync(join(fresh, basename(LAB_INDEX)), indexText(served));
+      publishFolder(fresh, built, basename(LAB_INDEX));
+    }
     return { ids, warnings };
   } finally {
     rmSync(fresh, { recursive: true, force: true });

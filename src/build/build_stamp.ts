@@ -7,9 +7,9 @@ import {
   readdirSync,
   readFileSync,
   statSync,
-  writeFileSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { writeWhole } from "./write_whole.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
@@ -52,6 +52,6 @@ export class BuildStamp {
 
   /** Call this when the product is complete. */
   write(): void {
-    writeFileSync(this.file, this.hash);
+    writeWhole(this.file, this.hash);
   }
 }

@@ -1,9 +1,9 @@
-import { renameSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
 import { QUIET, stampOf } from "./build_page.ts";
 import { licensePlugins } from "./licenses.ts";
 import { PROTO_PARSER_ONLY } from "./proto_parser_only.ts";
+import { publishFolder } from "./publish_folder.js";
 import { VERSION_ONLY } from "./version_only.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
@@ -68,7 +68,7 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
   const stamp = stampOf(built, main);
   if (stamp.isCurrent) return built;
   const { build } = await import("vite");
-  // Another oracle may be starting, so the finished folder is moved into place in one step.
+  // Another oracle may be starting, so build in a separate folder.
   const fresh = `${folder}.${process.pid}`;
   await build({
     root: ROOT,
@@ -112,8 +112,7 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       },
     },
   });
-  rmSync(folder, { recursive: true, force: true });
-  renameSync(fresh, folder);
+  publishFolder(fresh, folder, basename(built));
   stamp.write();
   return built;
 }
