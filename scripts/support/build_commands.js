@@ -8,13 +8,13 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import "../../src/cli/old_node.js";
 import { COMMAND_CHUNKS } from "./command_chunks.js";
-import { installSubset } from "./locked_packages.js";
+import { findMissingPackages, installSubset } from "./locked_packages.js";
 import { publishBundle } from "./publish_bundle.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
-const isFullInstall = existsSync(join(ROOT, "node_modules/.installed"));
+const isFullInstall = findMissingPackages(ROOT).length === 0;
 /** The bundler, the Markdown parser for the specification, and the command line's dependencies. */
 const REQUIRED_PACKAGES = [
   "js-yaml",
@@ -57,7 +57,7 @@ utimesSync(join(fresh, "start.js"), startTime, startTime);
 publishBundle(fresh, COMMANDS, "start.js");
 
 // Users' scripts call Node at this path. A full installation replaces the link with the pinned Node.
-if (!isFullInstall) {
+if (!existsSync(join(ROOT, "node_modules/node/bin/node"))) {
   const node = join(ROOT, "node_modules/.bin/node");
   rmSync(node, { force: true });
   mkdirSync(dirname(node), { recursive: true });

@@ -4,25 +4,50 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** @typedef {{ integrity?: string, optional?: boolean, os?: string[], cpu?: string[], libc?: string[] }} LockedPackage */
+/** @typedef {{ integrity?: string, optional?: boolean, os?: string[], cpu?: string[], libc?: string[], bin?: Record<string, string> }} LockedPackage */
 
 /** @param {string} file */
 const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
 
 /**
- * The paths of the packages that a folder's lock file lists, but that aren't installed there. Compares integrity hashes, because
- * timestamps are wrong after the clock was set back.
+ * The paths of the packages that a folder's lock file lists, but that are missing or incomplete
+ * there. Compares integrity hashes, because timestamps are wrong after the clock was set back.
  * @param {string} folder
  */
 export function findMissingPackages(folder) {
   const record = join(folder, "node_modules/.package-lock.json");
   const installed = existsSync(record) ? readJson(record).packages : {};
+  const missing = listNeededPackages(folder).filter(
+    ({ path, integrity, files }) =>
+      installed[path]?.integrity !== integrity ||
+      !files.every((file) => existsSync(join(folder, file))),
+  );
+  return missing.map(({ path }) => path);
+}
+
+/**
+ * The files that {@link findMissingPackages} looks for, relative to the folder.
+ * @param {string} folder
+ */
+export function listNeededFiles(folder) {
+  return listNeededPackages(folder).flatMap(({ files }) => files);
+}
+
+/**
+ * The locked packages that this machine needs. Their `files` include executables, because an
+ * install script may have to download them, and `ignore-scripts` skips that.
+ * @param {string} folder
+ */
+function listNeededPackages(folder) {
+  /** @type {Record<string, LockedPackage>} */
   const locked = readJson(join(folder, "package-lock.json")).packages;
   const libc = detectLibc();
-  return Object.keys(locked).filter((path) => {
-    if (path === "" || !isNeeded(locked[path], libc)) return false;
-    return installed[path]?.integrity !== locked[path].integrity || !existsSync(join(folder, path));
-  });
+  return Object.entries(locked)
+    .filter(([path, lockedPackage]) => path !== "" && isNeeded(lockedPackage, libc))
+    .map(([path, { integrity, bin = {} }]) => {
+      const files = ["package.json", ...Object.values(bin)].map((file) => join(path, file));
+      return { path, integrity, files };
+    });
 }
 
 /**

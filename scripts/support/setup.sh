@@ -3,10 +3,9 @@
 # and installs its own Node (the npm package `node`). What only the command line needs comes from
 # scripts/support/setup_commands.sh.
 . scripts/support/installing.sh
+. scripts/support/installation_record.sh
 
-check_packages() { node_modules/.bin/node scripts/support/installed.js; }
-
-installed() { check_packages 2>/dev/null; }
+installed() { is_recorded . || record_installation 2>/dev/null; }
 
 install_all() {
   # Under `npm run`, PATH leads to the Node of the installation that is about to be deleted.
@@ -21,14 +20,10 @@ install_all() {
   echo "installing all pinned packages, with the Workers runtime and the tests' tools (npm ci) ..."
   # The flags override the user's settings, and those inherited from an npm that runs this script, such as --dry-run.
   "$npm" ci --include=dev --include=optional --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error &&
-    check_packages
+    record_installation
 }
 
 once installed install_all || return 2
-# Unless it needs native code, bin/assay only compares this file, because checking every package would double its startup time.
-if ! cmp -s package-lock.json node_modules/.installed; then
-  { rm -f node_modules/.installed && cp package-lock.json node_modules/.installed; } 2>/dev/null || true
-fi
 
 export PATH="$PWD/node_modules/.bin:$PATH"
 export WRANGLER_SEND_METRICS=false

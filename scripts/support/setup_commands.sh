@@ -19,8 +19,7 @@ build() {
 }
 
 if [ -x "$own" ]; then
-  # The build needs native packages, so repair an installation that lacks one.
-  . scripts/support/setup.sh && once is_built build
+  once is_built build
 elif ! require_npm; then
   return 2
 elif is_node_recent; then

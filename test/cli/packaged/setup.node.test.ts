@@ -16,15 +16,22 @@ const NPM = `#!/bin/bash
 echo "$*" >> runs
 rm -rf node_modules
 sleep 0.3
-mkdir -p node_modules/.bin node_modules/a node_modules/@b/c
+mkdir -p node_modules/.bin node_modules/a node_modules/@b/c node_modules/node/bin
 [ -e no-native ] || mkdir node_modules/@b/native
+for package in node_modules/a node_modules/@b/* node_modules/node; do : > $package/package.json; done
+: > node_modules/a/cli.js
 sed 's|,"node_modules/windows".*|}}|' package-lock.json > node_modules/.package-lock.json
-ln -s "${process.execPath}" node_modules/.bin/node
+ln -s "${process.execPath}" node_modules/node/bin/node
+ln -s ../node/bin/node node_modules/.bin/node
 `;
 
 const lockOf = (version: string): string => {
   const at = (integrity: string) => ({ integrity });
-  const there = { "node_modules/a": at(version), "node_modules/@b/c": at("1") };
+  const there = {
+    "node_modules/a": { ...at(version), bin: { a: "cli.js" } },
+    "node_modules/@b/c": at("1"),
+    "node_modules/node": { ...at("1"), bin: { node: "bin/node" } },
+  };
   const native = { ...at("1"), optional: true, os: [process.platform], cpu: [process.arch] };
   const elsewhere = {
     "node_modules/windows": { ...native, os: ["win32"] },
@@ -50,7 +57,7 @@ function checkout(): string {
 const runsIn = (folder: string): number =>
   readFileSync(join(folder, "runs"), "utf8").split("\n").length - 1;
 
-const WHOLE = [0, ["@b", "a", ""]];
+const WHOLE = [0, ["@b", "a", "node", ""]];
 
 async function setup(folder: string): Promise<unknown> {
   const script = `PATH=${folder}/bin:$PATH; . scripts/support/setup.sh; ls node_modules`;
@@ -63,13 +70,40 @@ test("of three first runs only one installs, and a broken installation is repair
   const three = [setup(folder), setup(folder), setup(folder)];
   expect(await Promise.all(three)).toEqual([WHOLE, WHOLE, WHOLE]);
   expect(runsIn(folder)).toBe(1);
-  for (const broken of ["node_modules/@b/c", "node_modules/@b/native", "node_modules/.bin/node"]) {
-    rmSync(join(folder, broken), { recursive: true });
+  const parts = ["@b/c/package.json", "@b/native", "a/cli.js", ".bin/node", ".package-lock.json"];
+  for (const broken of parts) {
+    expect(await isRecorded(folder)).toBe(true);
+    rmSync(join(folder, "node_modules", broken), { recursive: true });
+    expect(await isRecorded(folder), broken).toBe(false);
     expect(await setup(folder)).toEqual(WHOLE);
   }
-  expect(runsIn(folder)).toBe(4);
+  expect(runsIn(folder)).toBe(1 + parts.length);
   expect(existsSync(join(folder, "build/node"))).toBe(false);
 });
+
+test("a link to the machine's Node doesn't count as the pinned Node", async () => {
+  const folder = checkout();
+  await setup(folder);
+  for (const link of [".bin/node", "node/bin/node"]) rmSync(join(folder, "node_modules", link));
+  symlinkSync(process.execPath, join(folder, "node_modules/.bin/node"));
+  expect(await setup(folder)).toEqual(WHOLE);
+  expect(runsIn(folder)).toBe(2);
+});
+
+test("a complete installation with an outdated record isn't installed again", async () => {
+  const folder = checkout();
+  await setup(folder);
+  write(folder, "node_modules/.installed", lockOf("1"));
+  expect(await isRecorded(folder)).toBe(false);
+  await setup(folder);
+  expect([runsIn(folder), await isRecorded(folder)]).toEqual([1, true]);
+});
+
+/** The check that bin/assay runs on every start. */
+async function isRecorded(folder: string): Promise<boolean> {
+  const script = ". scripts/support/installation_record.sh; is_recorded .";
+  return (await runInCheckout(folder, script)).code === 0;
+}
 
 function runInCheckout(folder: string, script: string) {
   return run("bash", ["-ec", `PATH=${folder}/bin:$PATH; ${script}`], { cwd: folder });
