@@ -23,7 +23,8 @@ apt_install() {
   if [ "$(id -u)" = 0 ]; then
     line=$(apt_command '' "$@")
   elif [[ ! ${CI:-} =~ ^(0|false)?$ ]] && has sudo; then
-    line=$(apt_command 'sudo -n ' "$@")
+    # sudo clears the environment.
+    line=$(apt_command 'sudo -n env DEBIAN_FRONTEND=noninteractive ' "$@")
   fi
   if [ -n "$line" ] && has apt-get; then
     echo "installing: $line"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # If the installed Go is too old for the Go port, fetches the official toolchain into Go's module cache, and prints its GOROOT.
-# Prints nothing if the installed Go is new enough, or if GOTOOLCHAIN forbids a download. Run it from the repository's root.
+# Prints nothing if the installed Go is new enough, or if its settings forbid a download. Run it from the repository's root.
 set -euo pipefail
 
 port=$PWD/conformance/ports/go
@@ -28,11 +28,14 @@ if [[ ${setting:-auto} != *auto ]]; then
   echo "Go 1.$minor is too old, and GOTOOLCHAIN=$setting forbids downloading a newer one" >&2
   exit
 fi
+# Like Go itself, never run a toolchain that the checksum database hasn't verified.
+if [ "$(go env GOSUMDB)" = off ]; then
+  echo "Go 1.$minor is too old, and with GOSUMDB=off a newer one can't be verified, so none was downloaded" >&2
+  exit
+fi
 
 module=golang.org/toolchain@v0.0.1-$TOOLCHAIN.$(go env GOHOSTOS)-$(go env GOHOSTARCH)
 echo "Go 1.$minor is too old, so using $TOOLCHAIN: go mod download $module" >&2
-# Like Go itself, never run a toolchain that the checksum database hasn't verified.
-if [ "$(go env GOSUMDB)" = off ]; then export GOSUMDB=sum.golang.org; fi
 GONOSUMDB=none GOFLAGS=-mod=mod go mod download "$module" >&2
 root=$(go env GOMODCACHE)/$module
 # A module's zip file has no permissions.

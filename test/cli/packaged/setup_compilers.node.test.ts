@@ -17,10 +17,10 @@ const fakeGo = (version: string) => `case $* in
   "env GOHOSTARCH") echo arm ;;
   "env GOMODCACHE") echo "$HOME" ;;
   "env GOENV") echo "$HOME/go.env" ;;
-  "env GOSUMDB") echo off ;;
+  "env GOSUMDB") echo "\${GOSUMDB:-sum.golang.org}" ;;
   "env GOROOT") if [ -f go.mod ]; then echo "$HOME/switched"; else echo /installed; fi ;;
   "mod download "*)
-    echo "$3 in $PWD, checked by $GOSUMDB" >>"$HOME/calls"
+    echo "$3 in $PWD" >>"$HOME/calls"
     [ -z "$OFFLINE" ] || exit 1
     mkdir -p "$HOME/$3/bin" "$HOME/$3/pkg/tool/plan9_arm"
     : >"$HOME/$3/bin/go" >"$HOME/$3/pkg/tool/plan9_arm/compile" ;;
@@ -53,7 +53,7 @@ const INSTALL = "apt-get install -y -qq --no-install-recommends cargo golang-go 
 
 test.each([
   ["root", { id: "echo 0" }, [], ""],
-  ["a user in CI", {}, ["CI=true"], "sudo -n "],
+  ["a user in CI", {}, ["CI=true"], "sudo -n env DEBIAN_FRONTEND=noninteractive "],
 ])("%s gets the missing compilers from one apt call", async (_, fakes, settings, prefix) => {
   const calls = [`${prefix}apt-get update -qq`, prefix + INSTALL];
   expect(await setUp({ ...APT, ...SUDO, "g++": "", ...fakes }, settings)).toMatchObject({
@@ -82,12 +82,13 @@ test("without apt, the advice lists the packages", async () => {
   expect(advice).toBe("Install your system's equivalents of these Debian packages: golang-go");
 });
 
-const DOWNLOAD = [`${TOOLCHAIN} in /, checked by sum.golang.org`];
+const DOWNLOAD = [`${TOOLCHAIN} in /`];
 
 test.each([
   ["1.19.8", [], "", DOWNLOAD, `~/${TOOLCHAIN}/bin`],
   ["1.19.8", ["OFFLINE=1"], "", DOWNLOAD, "~/fakes"],
   ["1.19.8", ["GOTOOLCHAIN=local"], "", [], "~/fakes"],
+  ["1.19.8", ["GOSUMDB=off"], "", [], "~/fakes"],
   ["1.19.8", [], "GOTOOLCHAIN=local", [], "~/fakes"],
   ["1.22.2", [], "", [], "~/switched/bin"],
   ["1.24.0", [], "", [], "~/fakes"],
