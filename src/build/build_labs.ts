@@ -1,6 +1,7 @@
 import {
   existsSync,
   globSync,
+  lstatSync,
   mkdirSync,
   readdirSync,
   rmSync,
@@ -72,20 +73,33 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
 }
 
 /**
- * Finds the labs directly under `labs`. A lab in a deeper folder may be archived on purpose, so it
- * only gets a warning. Throws an Error if `labs` is itself a lab, or if all its labs are misplaced.
+ * Finds the labs directly under `labs`, and warns once about each lab that is left out. That is
+ * never an error, because the lab may be archived, or only served locally with `--lab`.
  */
 function findLabs(labs: string): { ids: string[]; warnings: string[] } {
-  const markers = globSync(`**/${LAB_MARKERS}`, { cwd: labs }).toSorted();
-  const ids = [...new Set(globSync(`*/${LAB_MARKERS}`, { cwd: labs }).toSorted().map(dirname))];
-  const warnings: string[] = [];
-  for (const path of markers) {
-    if (ids.some((id) => path.startsWith(id + sep))) continue;
-    const message = `${join(labs, path)}: this lab is misplaced; to deploy it, move its files to ${join(labs, "NAME")}, where NAME is the lab's name`;
-    if (ids.length === 0 || dirname(path) === ".") throw new Error(message);
-    warnings.push(message);
-  }
+  const folders = [...new Set(globSync(`**/${LAB_MARKERS}`, { cwd: labs }).map(dirname))].sort();
+  const ids = folders.filter((folder) => folder !== "." && !folder.includes(sep));
+  const misplaced = folders.filter((folder) => !ids.includes(folder.split(sep)[0] as string));
+  const warnings = [
+    ...misplaced.map(
+      (folder) =>
+        `${join(labs, folder)}: this lab is misplaced; to deploy it, move its files to ${join(labs, "NAME")}, where NAME is the lab's name`,
+    ),
+    ...findLinkedLabs(labs).map(
+      (link) =>
+        `${link}: symlinks aren't followed; to deploy this lab, replace the link with a copy`,
+    ),
+  ];
   return { ids, warnings };
+}
+
+/** The symlinks directly under `labs` that point to a lab. */
+function findLinkedLabs(labs: string): string[] {
+  return globSync("*", { cwd: labs })
+    .map((name) => join(labs, name))
+    .filter((path) => lstatSync(path).isSymbolicLink())
+    .filter((link) => globSync(LAB_MARKERS, { cwd: link }).length > 0)
+    .sort();
 }
 
 function findWarnings(folder: string, lab: RecordedLab): string[] {

@@ -16,12 +16,15 @@ export type { MiniflareOracle } from "./miniflare_oracle.ts";
 
 export const PROJECT_ROOT = join(import.meta.dirname, "../../..");
 
+type Warn = (warning: string) => void;
+
 /** Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module. */
-export async function bundle(main: string): Promise<string> {
+export async function bundle(main: string, warn?: Warn): Promise<string> {
   try {
     buildApart(main);
     await buildPage();
-    await buildLabs(join(PROJECT_ROOT, "labs"), WEB_UI_FOLDER);
+    const { warnings } = await buildLabs(join(PROJECT_ROOT, "labs"), WEB_UI_FOLDER);
+    for (const warning of warnings) warn?.(warning);
     return await buildWorker(main);
   } catch (error) {
     const { code = "" } = error as NodeJS.ErrnoException;
@@ -50,15 +53,18 @@ export function compatibility(): Compatibility {
 export async function startOracle({
   main = "src/api/worker.ts",
   hasPage = true,
+  warn,
   ...settings
 }: OracleSettings & {
   main?: string;
   /** Whether to serve the web UI, which costs a few more isolates. */
   hasPage?: boolean;
+  /** Receives the warnings about the clone's labs/ folder. */
+  warn?: Warn;
 } = {}): Promise<MiniflareOracle> {
   return startWorker({
     ...settings,
-    scriptPath: await bundle(main),
+    scriptPath: await bundle(main, warn),
     compatibility: compatibility(),
     page: hasPage ? WEB_UI_FOLDER : null,
   });

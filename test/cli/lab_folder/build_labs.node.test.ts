@@ -3,6 +3,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
 } from "node:fs";
@@ -42,12 +43,27 @@ test("only files that the oracle reads are deployed, including shared layouts", 
   expect(readdirSync(page)).toEqual([]);
 });
 
-test.each([".", "team/orchard"])("a lab at labs/%s is rejected", async (path) => {
+test.each([".", "team/orchard"])("a lab at labs/%s gets one warning", async (path) => {
   const labs = temporaryFolder();
-  writeOrchard(join(labs, path));
-  await expect(buildLabs(labs, temporaryFolder())).rejects.toThrow(
-    `${join(labs, path, "cases.tsv")}: this lab is misplaced`,
-  );
+  writeOrchard(join(labs, path), orchardFiles().set("lab.yaml", "assay: 1\n"));
+  expect(await buildLabs(labs, temporaryFolder())).toEqual({
+    ids: [],
+    warnings: [expect.stringContaining(`${join(labs, path)}: this lab is misplaced`)],
+  });
+});
+
+test("a symlinked lab gets a warning and isn't deployed; other symlinks get none", async () => {
+  const [labs, page, lab] = [temporaryFolder(), temporaryFolder(), temporaryFolder()];
+  writeOrchard(lab);
+  symlinkSync(lab, join(labs, "orchard"));
+  symlinkSync(temporaryFolder(), join(labs, "layouts"));
+  symlinkSync(join(lab, "cases.tsv"), join(labs, "notes"));
+  symlinkSync("missing", join(labs, "dangling"));
+  expect(await buildLabs(labs, page)).toEqual({
+    ids: [],
+    warnings: [expect.stringContaining(`${join(labs, "orchard")}: symlinks aren't followed`)],
+  });
+  expect(readdirSync(page)).toEqual([]);
 });
 
 test("an archived lab doesn't stop the others from being deployed", async () => {
