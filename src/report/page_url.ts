@@ -33,6 +33,11 @@ export const PAGE_PARAMETERS = [
   "play",
   "open",
   "follow",
+  // The API's output options, which a link may have copied from a query. They are ignored too.
+  "format",
+  "fail",
+  "details",
+  "diagnosis",
 ] as const;
 
 /** Identifies a scenario in a URL: by its id in a suite, by the lab's parameters, or by both, as in a query of the API. */

@@ -9,7 +9,7 @@ import { expected } from "../../src/library.ts";
 import { parseFragment, type Subject } from "../../src/report/page_url.ts";
 import { hashOfFlags, hashOfRun } from "../../src/web/engine/run_hash.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
-import { expandRun } from "../../src/web/model/named_scenario.ts";
+import { expandLinkedRun } from "../../src/web/model/named_scenario.ts";
 import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** A spelling of a scenario means the same run in every front end, or is rejected by all of them. */
@@ -107,7 +107,7 @@ const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>
   },
   async "a link to the web UI"(lab, query) {
     const subject = parseFragment(`#verify?lab=${lab}&${query}`).subject as Subject;
-    const { errors, ...run } = expandRun(await labSummary(findLab(lab)), subject);
+    const { errors, ...run } = expandLinkedRun(await labSummary(findLab(lab)), subject);
     if (errors.length > 0) throw new Error(errors.join());
     return (await hashOfRun({ subject: { ...subject, ...run } })).sha256;
   },
@@ -130,6 +130,30 @@ describe.each(Object.entries(FRONT_ENDS))("%s", (_, findHash) => {
 
   test.each(INVALID)("rejects %s %s", async (lab, query, message) => {
     await expect(findHash(lab, query)).rejects.toThrow(message);
+  });
+});
+
+describe("a link that repeats a part of a query", () => {
+  const findHash = FRONT_ENDS["a link to the web UI"];
+
+  test.each([
+    ["zab", `scenario=D&${ZAB_D}`, ZAB_D],
+    ["zab", `${ZAB_D}&format=text&fail=1&details=1&diagnosis=0`, ZAB_D],
+    ["kv", "scenario=kv/B&seed=7&cut=3,4&replica=3&format=text", `${KV_B}&replica=3`],
+  ])("is accepted: %s %s", async (lab, query, meaning) => {
+    expect(await findHash(lab, query)).toBe(await simulateHash(lab, meaning));
+  });
+
+  test.each([
+    ["scenario=D&seed=1&nodes=3", /^nodes can't be combined/],
+    ["scenario=D&sede=1", /"sede" is not a parameter/],
+  ])("is rejected if it conflicts or is misspelt: %s", async (query, message) => {
+    await expect(findHash("zab", query)).rejects.toThrow(message);
+  });
+
+  test("is still rejected by the API", async () => {
+    const response = await fetch(`${oracle.url}/v1/labs/zab/expected?scenario=D&${ZAB_D}`);
+    expect(await response.json()).toMatchObject({ code: "invalid-parameters" });
   });
 });
 

@@ -27,6 +27,11 @@ test.each([
   expect(page.url()).toContain("replica=3&stop=heal");
 });
 
+test("a link may repeat its scenario's parameters, and have the API's output options", async () => {
+  const page = await openDump("lab=kv&scenario=B&seed=7&ops=2000&format=text&fail=1", LEADER);
+  expect(await verdicts(page).first().innerText()).toMatch(/\bMATCH/);
+});
+
 test.each([
   ["seed=1", "seed can't be combined"],
   ["replcia=3", '"replcia" is not a parameter'],

@@ -15,9 +15,26 @@ export function scenarioNamed(
 /** The part of a {@link LabSummary} that defines names. */
 export interface SummaryNames extends LabNames {
   readonly unlisted: LabNames["scenarios"];
+  readonly parameters: readonly (LabNames["parameters"][number] & {
+    readonly default?: string | null;
+  })[];
 }
 
 type Run = Pick<Subject, "scenario" | "parameters">;
+
+/**
+ * Like {@link expandRun}, for a link. A hand-written link may repeat its scenario's parameters, so
+ * those that agree with the scenario are dropped. Any others are still errors.
+ */
+export function expandLinkedRun(lab: SummaryNames, { scenario, parameters }: Run) {
+  const named = [...lab.scenarios, ...lab.unlisted].find(({ id }) => id === scenario);
+  const isRepeated = (name: string, text: string): boolean => {
+    const parameter = lab.parameters.find((candidate) => candidate.name === name);
+    return named !== undefined && text === (named.parameters[name] ?? parameter?.default);
+  };
+  const others = Object.entries(parameters).filter(([name, text]) => !isRepeated(name, text));
+  return expandRun(lab, { scenario, parameters: Object.fromEntries(others) });
+}
 
 /** The views show either a scenario's name or parameters, so this turns a run that has both into parameters. An invalid run is returned as it is. */
 export function expandRun(
