@@ -38,9 +38,13 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 24
+          # Another workflow could have poisoned a cache.
+          package-manager-cache: false
           registry-url: https://registry.npmjs.org
       - run: npm ci
       # The tag must match the package's version. Provenance requires the URL of this repository.

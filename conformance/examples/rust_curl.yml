@@ -15,6 +15,8 @@ jobs:
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       # The runner has rustup. If your repository has a rust-toolchain.toml, it chooses the version.
       - run: cargo build --release
       - run: bash ci/post_dumps.sh

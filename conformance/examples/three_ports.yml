@@ -20,6 +20,8 @@ jobs:
         ./cpp/build/release/zabctl
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       # The runner has rustup, a C++ compiler and CMake.
       - uses: actions/setup-go@v6
         with:

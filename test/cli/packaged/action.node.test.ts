@@ -4,6 +4,7 @@ import {
   copyFileSync,
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -135,6 +136,22 @@ test("the workflow for changes may only read, and runs no expression", () => {
   for (const { run: line = "" } of jobs.flatMap(({ steps }) => steps)) {
     expect(line).not.toContain("${{");
   }
+});
+
+test("no workflow or template keeps the checkout's token, and publishing uses no cache", () => {
+  const paths = globSync("{.github/workflows,conformance/examples}/*.yml", { cwd: ROOT });
+  const workflows = paths.map((path) => load(readFileSync(join(ROOT, path), "utf8")));
+  const jobs = workflows.flatMap((workflow) => Object.values(workflow.jobs ?? {}));
+  const settingsOf = (steps, action) =>
+    steps.filter(({ uses }) => uses?.startsWith(`actions/${action}@`)).map((step) => step.with);
+  const checkouts = jobs.flatMap(({ steps = [] }) => settingsOf(steps, "checkout"));
+  expect(new Set(checkouts.map((settings) => settings?.["persist-credentials"]))).toEqual(
+    new Set([false]),
+  );
+  const { publish } = workflows.find(({ name }) => name === "Release").jobs;
+  expect(settingsOf(publish.steps, "setup-node")).toMatchObject([
+    { "package-manager-cache": false },
+  ]);
 });
 
 test("the workflows run every stage of .ci/run, and a release waits for them and the nightly checks", () => {
@@ -442,8 +459,17 @@ describe.concurrent("scripts/action.sh", () => {
     await expectEnded(await waitForPid(join(acted.root, "work/pid")));
   });
 
-  test("exits with 2 if the folder does not exist", async () => {
-    const { code, stdout } = await act({ program: RIGHT, "working-directory": MISSING_PATH });
-    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+  test.each([
+    ["a missing folder", { "working-directory": MISSING_PATH }, undefined],
+    ["a missing package", { package: "./missing.tgz" }, undefined],
+    ["an invalid input", { cross: "yes" }, undefined],
+    ["a failed installation", {}, "#!/bin/sh\nexit 1\n"],
+  ])("sets its outputs and writes one annotation after %s", async (_, inputs, launcher) => {
+    const { code, outputs, commands } = await act({ program: RIGHT, ...inputs }, launcher);
+    expect({ code, outputs, commands }).toEqual({
+      code: 2,
+      outputs: { outcome: "trouble", "exit-code": "2" },
+      commands: [expect.stringMatching(/^::error title=Assay::/)],
+    });
   });
 });
