@@ -51,6 +51,7 @@ await buildPage();
 rmSync(DIST, { recursive: true, force: true });
 await buildCommands();
 cpSync(WEB_UI_FOLDER, join(DIST, PAGE), { recursive: true });
+addOptionalAssetFiles();
 await buildWorker();
 shareTables();
 writeDeclarations();
@@ -87,6 +88,14 @@ async function buildCommands(): Promise<void> {
     },
   });
   chmodSync(join(DIST, "assay.js"), 0o755);
+}
+
+/**
+ * Miniflare tolerates the absence of these files only if the ENOENT is an `instanceof Error`. In
+ * Jest's sandbox it isn't, so the package has empty ones.
+ */
+function addOptionalAssetFiles(): void {
+  for (const name of [".assetsignore", "_redirects"]) writeFileSync(join(DIST, PAGE, name), "");
 }
 
 async function buildWorker(): Promise<void> {

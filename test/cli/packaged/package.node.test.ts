@@ -55,6 +55,8 @@ describe("the tarball", () => {
       "dist/library.d.ts",
       "dist/worker/worker.js",
       "dist/web/index.html",
+      "dist/web/.assetsignore",
+      "dist/web/_redirects",
       "dist/web/causes/zab/A.txt",
     ]) {
       expect(existsSync(join(root, file)), file).toBe(true);
