@@ -1,6 +1,10 @@
 import { cloudflareTest } from "@cloudflare/vitest-plugin";
 import { defineConfig } from "vitest/config";
+import { clearRunnerVariables } from "./test/support/runner_variables.ts";
 import { SlowestFirst } from "./test/support/slowest_first.ts";
+
+// Here, so that every project and its global setup inherit the result.
+clearRunnerVariables();
 
 /** Generates the instrumented simulations; building the page does it too. */
 const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
