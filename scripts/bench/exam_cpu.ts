@@ -8,6 +8,7 @@ import { PORTS, programOf } from "../exam/ports.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
 import { readPlantedBugs } from "../planted/planted_patches.ts";
 import { fullOrShort } from "./bench_size.ts";
+import { buildForBench } from "./built_ports.ts";
 import { cpuSeconds, measureExam } from "./measured_exam.ts";
 
 const CASES = fullOrShort(1_000, 10);
@@ -67,10 +68,7 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
   if (plant === undefined || port === undefined) throw new Error(`there is no planted bug ${bug}`);
   const lab = findLab(plant.lab);
   const correct = programOf(port, lab.program);
-  if (!existsSync(correct)) {
-    console.log(`${port.name}: not built, left out`);
-    return;
-  }
+  if (!(await buildForBench(port))) return;
   const wrong = (await buildPlanted(plant, lab)).program;
   const optionsFor = (suite: string) => ["--lab", lab.id, "--suite", suite, "--program"];
   const options = optionsFor(SUITE);

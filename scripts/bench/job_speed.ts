@@ -1,5 +1,4 @@
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { selectCases } from "../../src/cli/exam/cases.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -11,6 +10,7 @@ import { buildPlanted } from "../planted/planted_builds.ts";
 import { COSTLIEST_BUG, readPlantedBugs } from "../planted/planted_patches.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { fullOrShort } from "./bench_size.ts";
+import { buildForBench } from "./built_ports.ts";
 import { benchLargeJobs } from "./large_jobs.ts";
 import { median } from "./median.ts";
 import { startMeteringProxy } from "./metering_proxy.ts";
@@ -45,8 +45,9 @@ interface Round {
 /** Measures the curl job in the default deployment. `bug` is the planted bug of the failing job, and so chooses the lab and the port. */
 export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> {
   const [plant, unindexed] = [findPlanted(bug), findPlanted(UNINDEXED_BUG)];
-  if (!CAN_MEASURE_CPU || ![plant, unindexed].every(({ correct }) => existsSync(correct))) {
-    console.log("the curl job: left out, because it needs /proc and the built ports");
+  const isBuilt = (await buildForBench(plant.port)) && (await buildForBench(unindexed.port));
+  if (!CAN_MEASURE_CPU || !isBuilt) {
+    console.log("the curl job: left out, because it needs /proc and the ports' compilers");
     return;
   }
   const passing = { name: "no bug", lab: plant.lab, program: plant.correct, passes: true };
@@ -70,7 +71,7 @@ function findPlanted(bug: string) {
   const port = PORTS.find(({ name }) => name === plant?.port);
   if (plant === undefined || port === undefined) throw new Error(`there is no planted bug ${bug}`);
   const lab = findLab(plant.lab);
-  return { plant, lab, correct: programOf(port, lab.program) };
+  return { plant, port, lab, correct: programOf(port, lab.program) };
 }
 
 async function failingJob({ plant, lab }: ReturnType<typeof findPlanted>) {

@@ -1,7 +1,7 @@
 /**
  * `npm run bench` measures the simulation, the encoder and a diagnosis in workerd, with a plain fetch handler and the ports for
- * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. Ports that
- * integration.sh hasn't built are left out.
+ * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. It builds the ports
+ * first, and leaves out any whose compiler is missing.
  *   -- --short: every part with little work, to see that it runs.
  *   -- startup: the CPU time of the Worker's start. Fails if it is over the budget.
  *   -- speed: only the simulation, the encoder, small requests and the diagnosis.
@@ -19,14 +19,14 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { PORTS, programOf } from "../exam/ports.ts";
+import { PORTS, type Port, programOf } from "../exam/ports.ts";
 import { fullOrShort, sample } from "./bench_size.ts";
+import { buildForBench } from "./built_ports.ts";
 import { benchCauses } from "./cause_cpu.ts";
 import { benchEndpoints } from "./cpu_per_endpoint.ts";
 import { benchDiff } from "./diff_cpu.ts";
@@ -78,8 +78,10 @@ function printRow(what: string, { median, minimum }: Timing, rate: string): void
 }
 
 async function benchSpeed(): Promise<void> {
+  const ports: Port[] = [];
+  for (const port of PORTS) if (await buildForBench(port)) ports.push(port);
   console.log(`${"".padEnd(44)}${"median".padStart(10)}${"minimum".padStart(10)}`);
-  await withOracle(benchSimulation);
+  await withOracle((client) => benchSimulation(client, ports));
   // In a new isolate: otherwise small requests would wait for the garbage of large dumps.
   await withOracle(benchRequests);
   await withOracle(benchDiagnosis);
@@ -126,7 +128,7 @@ class Client {
 }
 
 /** Measures a large run of each lab that has one, and the same run with the ports. */
-async function benchSimulation(client: Client): Promise<void> {
+async function benchSimulation(client: Client, builtPorts: readonly Port[]): Promise<void> {
   const fits = ({ parameters }: Lab): boolean =>
     [...new URLSearchParams(LARGE_QUERY).keys()].every((name) => name in parameters);
   for (const lab of LABS.filter(fits)) {
@@ -134,14 +136,13 @@ async function benchSimulation(client: Client): Promise<void> {
     const messages = Number(await simulate());
     const bytes = Number(await client.get("/encode"));
     const { command } = lab.scenario(new Map(new URLSearchParams(LARGE_QUERY)));
-    const ports = PORTS.flatMap((port) => {
+    const ports = builtPorts.map((port) => {
       const path = programOf(port, lab.program);
-      if (!existsSync(path)) return [];
       const run = async (): Promise<void> => {
         const { status } = spawnSync(path, command.split(" ").slice(1));
         if (status !== 0) throw new Error(`${path} ended with ${status}`);
       };
-      return [{ name: port.name, run }];
+      return { name: port.name, run };
     });
     // A run caches its latest dump, so each round simulates again before it encodes.
     const [simulation, encoding, filling, ...portTimings] = (await measureInTurn(RUNS, [
@@ -170,8 +171,6 @@ async function benchSimulation(client: Client): Promise<void> {
         `ours takes ${ratio} times as long`,
       );
     }
-    const absent = PORTS.filter(({ name }) => !ports.some((port) => port.name === name));
-    for (const { name } of absent) console.log(`${name}: not built, left out`);
   }
 
   const large = await client.dumpOf(LARGE_QUERY);
