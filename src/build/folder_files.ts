@@ -26,7 +26,10 @@ interface ReadOptions {
 }
 
 /** The files of a lab on disk. A file that is there but can't be read gives a LabFileError. */
-export function folderFiles(folder: string, options: ReadOptions = {}): Required<LabFiles> {
+export function folderFiles(
+  folder: string,
+  options: ReadOptions = {},
+): Required<Pick<LabFiles, "read" | "list">> {
   return {
     read: async (path) => readFile(folder, path, options),
     list: (patterns) => listFiles(folder, patterns, options),

@@ -28,7 +28,7 @@ const SWEEP_THRESHOLD = 100;
 
 /**
  * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
- * POST requests need the dump too.
+ * POST requests need the dump too. The request reserves memory for the dump until it ends.
  */
 export async function getExpectedDump(
   c: AppContext,
@@ -37,13 +37,18 @@ export async function getExpectedDump(
 ): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
+  // Look the dump up again after waiting: holding it meanwhile would keep it in memory uncounted.
+  await runContext.reserve(findDump(key)?.dump.buffer.byteLength ?? scenario.weight);
   const shared = findDump(key);
   if (shared !== undefined) {
+    runContext.setReservation(shared.dump.buffer.byteLength);
     cacheDump(key, shared);
     return { expected: shared, origin: "cached" };
   }
 
+  await runContext.reserve(scenario.weight);
   const dump = await runInSlices(simulateInSlices(scenario), runContext);
+  runContext.setReservation(dump.buffer.byteLength);
   const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares this dump, so free it after the response.

@@ -2,12 +2,13 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
-import { type Claim, type MemoryPool, Scheduler, Task } from "./scheduler.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
+import { ClientAllowance, TRANSFER_MS } from "./client_allowance.ts";
+import { BODY_POOL, claimForBody, claimForWork, HEAVY_LOCK, WORK_POOLS } from "./memory_pools.ts";
+import { type Claim, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
-/** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst/main.ts`). */
-const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 /** A request that may need more memory than this is heavy. */
 const LIGHT_BYTES = 256 * 1024;
 /** A request becomes heavy after this many time slices, since its partial results take memory. */
@@ -17,21 +18,14 @@ const LIGHT_STEPS = 20_000;
 /** A request that parses more characters than this, such as hundreds of outages, is heavy. */
 const LIGHT_TEXT = 16_384;
 
-/** Memory for buffered request bodies. Large bodies have a separate pool, because smaller requests usually finish quickly. */
-const BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
-const LARGE_BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
-const LARGE_BODY = 1024 * 1024;
-/** Bodies up to this size bypass the pools. */
-const SMALL_BODY = 64 * 1024;
-
-/** How long a client may take to send a body or receive a response while other requests wait for that memory. */
-const TRANSFER_MS = 10_000;
-
 /**
  * Connects one request to the scheduler. If the client disconnects, the work is aborted with the signal's reason.
  *
  * workerd only reports a disconnect if the connection was reset. After a normal close, the request runs to its end.
  * LIMITS.waiting_seconds bounds the cost of many such clients.
+ *
+ * To prevent deadlocks, a request takes memory in a fixed order: a body pool, a work pool, then
+ * HEAVY_LOCK. It gives up the lock before it waits for a work pool.
  */
 export class RequestRunContext implements RunContext {
   readonly isServed = true;
@@ -44,6 +38,8 @@ export class RequestRunContext implements RunContext {
   private readonly task = new Task();
   private readonly cleanups: (() => void)[] = [];
   private isHeavy = false;
+  /** The memory that the request needs for its work, in bytes. See {@link reserve}. */
+  private neededBytes = 0;
   private isSending = false;
 
   constructor(signal: AbortSignal, diagnosis_work?: number, readIndex?: RunContext["readIndex"]) {
@@ -61,11 +57,46 @@ export class RequestRunContext implements RunContext {
   /** Declares the request's maximum memory in bytes and its minimum number of simulated steps. */
   declareCost(bytes: number, steps = 0): void {
     this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;
+    this.neededBytes = Math.max(this.neededBytes, bytes);
   }
 
-  /** Acquires HEAVY_LOCK if the request is heavy. */
+  /** Reserves the declared memory, and acquires HEAVY_LOCK if the request is heavy. */
   async begin(): Promise<void> {
+    if (this.findMissingClaim() !== null) await this.reserve(this.neededBytes);
     if (this.isHeavy && !this.task.held.has(HEAVY_LOCK.pool)) await this.turn(HEAVY_LOCK);
+  }
+
+  /**
+   * Waits until the request has `bytes` in a work pool, instead of what it had declared or reserved
+   * before. The reservation lasts until the request ends. Waiting gives up HEAVY_LOCK.
+   */
+  async reserve(bytes: number): Promise<void> {
+    this.neededBytes = bytes;
+    const claim = this.findMissingClaim();
+    if (claim === null) return this.setReservation(bytes);
+    // Requests that wait while holding part of a pool could block each other.
+    for (const pool of [HEAVY_LOCK.pool, ...WORK_POOLS]) scheduler.release(this.task, pool);
+    await this.turn(claim);
+  }
+
+  /** Corrects the reservation once the real size is known. Never waits: the memory is in use. */
+  setReservation(bytes: number): void {
+    this.neededBytes = bytes;
+    const claim = claimForWork(bytes);
+    const current = WORK_POOLS.find((candidate) => this.task.held.has(candidate));
+    // If the pool for the new size is full, stay in the current one.
+    const pool = claim && (scheduler.fits(claim) ? claim.pool : (current ?? claim.pool));
+    if (pool !== null) scheduler.hold(this.task, { pool, amount: bytes });
+    if (current !== undefined && current !== pool) scheduler.release(this.task, current);
+  }
+
+  /** Reserves `bytes` for a file, then calls `read`. Keeps HEAVY_LOCK if the request is heavy. */
+  async loadFile<T>(bytes: number, read: () => Promise<T>): Promise<T> {
+    await this.reserve(bytes);
+    await this.begin();
+    // Reading a large file takes no turns, which must not be mistaken for a killed request.
+    this.task.keepAlive(TRANSFER_MS);
+    return read();
   }
 
   /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
@@ -80,9 +111,10 @@ export class RequestRunContext implements RunContext {
     if (length > LIGHT_TEXT) await this.queue();
   }
 
-  pause(): Promise<void> {
+  async pause(): Promise<void> {
     this.sliceCount++;
-    return this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? HEAVY_LOCK : null);
+    if (this.findMissingClaim() !== null) await this.reserve(this.neededBytes);
+    await this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? HEAVY_LOCK : null);
   }
 
   /** Yields without acquiring HEAVY_LOCK. For work with constant memory, such as hashing a streamed body. */
@@ -90,28 +122,57 @@ export class RequestRunContext implements RunContext {
     return this.turn(null);
   }
 
-  /** Reserves `bytes` in a body pool, waiting if needed, then calls `read`. The reservation lasts until the request ends. */
-  async withBodyMemory<T>(bytes: number, read: () => Promise<T>): Promise<T> {
-    if (bytes <= SMALL_BODY) return read();
-    await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODY_POOL : BODY_POOL, amount: bytes });
+  /** Waits until the request has `bytes` in a body pool. The reservation lasts until the request ends. */
+  async reserveBody(bytes: number): Promise<void> {
+    const claim = claimForBody(bytes);
+    if (claim !== null) await this.turn(claim);
+  }
+
+  /**
+   * Streams an upload to `sink`. Throws `too-many-requests` if the client is too slow while other
+   * requests wait for this one's memory.
+   */
+  async receive(feed: Feed, sink: Parameters<Feed>[0] | null): Promise<void> {
     const { promise: tooSlow, reject } = Promise.withResolvers<never>();
-    this.task.keepAlive(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
+    const evict = () => reject(busy("your request arrived too slowly"));
+    const allowance = new ClientAllowance();
+    this.watchClient(allowance, evict);
+    const reading = feed(async (chunk) => {
+      if (sink === null) return tooSlow;
+      allowance.count(chunk.length);
+      await sink(chunk);
+      if (sink !== null) this.watchClient(allowance, evict);
+    });
     try {
-      return await Promise.race([read(), tooSlow]);
+      await Promise.race([reading, tooSlow]);
     } finally {
+      // After an eviction the read is still pending, and must not keep the sink's dump in memory.
+      sink = null;
       this.task.keepAlive();
     }
   }
 
   /**
-   * Holds the request's memory while its response is streamed. Call the returned function when everything has been sent. Calls
-   * `abort` if the client is too slow while other requests wait.
+   * Holds `bytes` of memory while the response is streamed. Calls `abort` if the client is too slow
+   * while other requests wait. Call the returned function for each chunk, and `end(true)` after the
+   * last.
    */
-  beginStreaming(abort: () => void): () => void {
+  beginStreaming(bytes: number, abort: () => void): (chunkBytes: number) => void {
     this.isSending = true;
-    scheduler.hold(this.task, HEAVY_LOCK);
-    this.task.keepAlive(TRANSFER_MS, abort);
-    return () => this.end(true);
+    const claim = claimForWork(bytes);
+    if (claim === null || this.reservedBytes >= bytes || scheduler.fits(claim)) {
+      this.setReservation(bytes);
+      this.release();
+    } else {
+      // The response is already in memory, so it can't wait. The lock keeps others from adding more.
+      scheduler.hold(this.task, HEAVY_LOCK);
+    }
+    const allowance = new ClientAllowance();
+    this.watchClient(allowance, abort);
+    return (chunkBytes) => {
+      allowance.count(chunkBytes);
+      this.watchClient(allowance, abort);
+    };
   }
 
   /** Releases HEAVY_LOCK, for example while this request waits for its client. */
@@ -132,12 +193,28 @@ export class RequestRunContext implements RunContext {
     }
     this.isSending = false;
     for (const cleanup of this.cleanups.splice(0)) cleanup();
+    // Cancels the timer of a transfer.
+    this.task.keepAlive();
     scheduler.leave(this.task);
+  }
+
+  private get reservedBytes(): number {
+    return WORK_POOLS.reduce((sum, pool) => sum + (this.task.held.get(pool) ?? 0), 0);
+  }
+
+  /** The claim for the needed memory; null if the request has it, or needs too little to count. */
+  private findMissingClaim(): Claim | null {
+    return this.reservedBytes >= this.neededBytes ? null : claimForWork(this.neededBytes);
+  }
+
+  /** Starts waiting for the client. A request that holds no memory may wait for ever. */
+  private watchClient(allowance: ClientAllowance, evict: () => void): void {
+    if (this.task.held.size > 0) this.task.keepAlive(allowance.startWaiting(), evict);
   }
 
   private async turn(claim: Claim | null): Promise<void> {
     this.signal.throwIfAborted();
-    this.task.isCostly ||= claim === HEAVY_LOCK || claim?.pool === LARGE_BODY_POOL;
+    this.task.isCostly ||= claim !== null && claim.pool !== BODY_POOL;
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
     if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);

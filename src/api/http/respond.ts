@@ -86,21 +86,28 @@ export function streamBytes(
     offset += CHUNK_BYTES;
     return bytes.slice(offset - CHUNK_BYTES, offset);
   };
-  return createStream(next, bytes.length, runContext);
+  return createStream(next, bytes.length, runContext, bytes.buffer.byteLength);
 }
 
-/** Sends `size` bytes in chunks; `next` returns null after the last. The request keeps its memory while a large body is sent. */
+/**
+ * Sends `size` bytes in chunks; `next` returns null after the last. While a large body is sent, the
+ * request keeps `heldBytes` of memory.
+ */
 function createStream(
   next: () => Uint8Array | null,
   size: number,
   runContext: RequestRunContext,
+  heldBytes = size,
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const abort = (): void => {
     stream?.error(new Error("the client read the response too slowly while others waited"));
     whenSent();
   };
-  const whenSent = size > LARGE_BODY ? runContext.beginStreaming(abort) : () => {};
+  const countChunk = size > LARGE_BODY ? runContext.beginStreaming(heldBytes, abort) : null;
+  const whenSent = (): void => {
+    if (countChunk !== null) runContext.end(true);
+  };
   const chunks = new ReadableStream<Uint8Array>({
     start(controller) {
       stream = controller;
@@ -108,6 +115,7 @@ function createStream(
     pull(controller) {
       const chunk = next();
       if (chunk !== null) {
+        countChunk?.(chunk.length);
         controller.enqueue(chunk);
         return;
       }

@@ -119,6 +119,12 @@ export class Scheduler {
     this.holders.add(task);
   }
 
+  /** Whether the pool has room for the claim now. */
+  fits({ pool, amount }: Claim): boolean {
+    const used = this.holdersOf(pool).reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
+    return used === 0 || used + amount <= pool.capacity;
+  }
+
   /** Releases the task's share of one pool. */
   release(task: Task, pool: MemoryPool): void {
     task.held.delete(pool);
@@ -201,19 +207,15 @@ export class Scheduler {
   }
 
   /** Whether the claim fits. If it doesn't, overdue tasks lose their part of the pool. */
-  private tryFit({ pool, amount }: Claim): boolean {
-    const holders = this.holdersOf(pool);
-    const fits = (): boolean => {
-      const used = holders.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
-      return used === 0 || used + amount <= pool.capacity;
-    };
-    for (const holder of holders) {
-      if (!holder.isOverdue || fits()) continue;
+  private tryFit(claim: Claim): boolean {
+    const { pool } = claim;
+    for (const holder of this.holdersOf(pool)) {
+      if (!holder.isOverdue || this.fits(claim)) continue;
       holder.held.delete(pool);
       if (holder.held.size === 0) this.holders.delete(holder);
       holder.onOverdue?.();
     }
-    return fits();
+    return this.fits(claim);
   }
 
   private holdersOf(pool: MemoryPool): Task[] {

@@ -38,13 +38,14 @@ export async function readPostedSubmission(
 ): Promise<PostedSubmission> {
   if (mediaType !== JSON_TYPE && mediaType !== MULTIPART_TYPE) {
     const plan = planBody(request.headers);
+    const feed: Feed = (push) => readBody(request, plan, LIMITS.body_bytes, push);
     return {
       isRaw: true,
       // An exam posts --dump output as application/octet-stream. A program that prints its hash
       // instead of its dump must fail, so never treat that content type as a hash.
       mayBeHash: mediaType !== BYTES_TYPE,
       hashField: mediaType === FORM_TYPE ? URL_ENCODED_HASH : null,
-      feed: (push) => readBody(request, plan, LIMITS.body_bytes, push),
+      feed: (push) => runContext.receive(feed, push),
       readWhole: (max, remedy) => readWholeBody(request, max, runContext, remedy),
     };
   }

@@ -1,6 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import { InputText } from "../../base/text/input_text.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
 import { planBody, readBody } from "./body.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
@@ -20,28 +21,28 @@ export async function readWholeBody(
   const plan = planBody(request.headers);
   const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
   const isKnown = !plan.isGzip && announced <= max;
-  return runContext.withBodyMemory(isKnown ? announced : max, async () => {
-    let whole = new Uint8Array(isKnown ? announced : INITIAL_BYTES);
-    runContext.onEnd(() => releaseLarge(whole));
-    let length = 0;
-    const take = (chunk: Uint8Array): void => {
-      const needed = length + chunk.length;
-      if (needed > whole.length) {
-        const capacity = Math.min(max, Math.max(needed, 2 * whole.length));
-        whole = new Uint8Array(whole.buffer.transfer(capacity));
-      }
-      whole.set(chunk, length);
-      length = needed;
-    };
-    await readBody(request, plan, max, take).catch((error) => {
-      if (remedy === null || !(error instanceof Problem) || error.code !== "body-too-large") {
-        throw error;
-      }
-      const detail = `the body has more than ${max} bytes; ${remedy}`;
-      throw new Problem("body-too-large", [{ detail }]);
-    });
-    return whole.subarray(0, length);
+  await runContext.reserveBody(isKnown ? announced : max);
+  let whole = new Uint8Array(isKnown ? announced : INITIAL_BYTES);
+  runContext.onEnd(() => releaseLarge(whole));
+  let length = 0;
+  const take = async (chunk: Uint8Array): Promise<void> => {
+    const needed = length + chunk.length;
+    if (needed > whole.length) {
+      const capacity = Math.min(max, Math.max(needed, 2 * whole.length));
+      whole = new Uint8Array(whole.buffer.transfer(capacity));
+    }
+    whole.set(chunk, length);
+    length = needed;
+  };
+  const feed: Feed = (push) => readBody(request, plan, max, push);
+  await runContext.receive(feed, take).catch((error) => {
+    if (remedy === null || !(error instanceof Problem) || error.code !== "body-too-large") {
+      throw error;
+    }
+    const detail = `the body has more than ${max} bytes; ${remedy}`;
+    throw new Problem("body-too-large", [{ detail }]);
   });
+  return whole.subarray(0, length);
 }
 
 /** Reads a body of text. Throws like {@link readWholeBody}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */

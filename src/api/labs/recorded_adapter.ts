@@ -1,5 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { release } from "../../base/memory.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recordedVersions } from "../../engine/check_recorded.ts";
@@ -26,6 +27,7 @@ import { findOrThrow } from "../http/path_parameter.ts";
 import { resolveStepRange } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
+import { LARGE_BODY } from "../http/respond.ts";
 import { extractCustomLabHash } from "../http/submission_body.ts";
 import { readTextBody } from "../http/whole_body.ts";
 import type { ScenarioDocument } from "./documents.ts";
@@ -72,6 +74,17 @@ export async function openLabAdapter(
   return withLabFileProblems(lab.id, withSource({ ...lab, layout }, registry));
 }
 
+/** Makes the request reserve memory for each dump that it reads from the lab. */
+export function withReservedDumps(
+  lab: LabWithSource,
+  runContext: RequestRunContext,
+): LabWithSource {
+  const { files } = lab;
+  const readSized = (path: string, size: number) =>
+    runContext.loadFile(size, () => files.read(path));
+  return { ...lab, files: { ...files, readSized } };
+}
+
 /** A lab with recorded dumps, for one request. */
 export async function adaptRecordedLab(
   c: AppContext,
@@ -80,7 +93,7 @@ export async function adaptRecordedLab(
   runContext: RequestRunContext,
 ): Promise<LabAdapter> {
   const { id } = served;
-  const lab = await openLabAdapter(c, registry, served);
+  const lab = withReservedDumps(await openLabAdapter(c, registry, served), runContext);
   return {
     id,
     simulation: null,
@@ -155,7 +168,12 @@ function recordedRun(
   const { id, ignored } = lab;
   const command = formatServedCommand(testCase);
   const served = { origin: originOf(c.req.url), lab, testCase };
-  const dump = () => withLabFileProblems(id, readGoldenDump(lab, testCase));
+  const dump = async () => {
+    const expected = await withLabFileProblems(id, readGoldenDump(lab, testCase));
+    // No other request shares this dump. A smaller one may be the response's body itself.
+    if (expected.dump.length > LARGE_BODY) runContext.onEnd(() => release(expected.dump));
+    return expected;
+  };
   const expectedDigests = async (): Promise<DigestList> => {
     const digests = await withLabFileProblems(id, readGoldenDigests(lab, testCase));
     if (digests !== null) return digests;

@@ -9,7 +9,11 @@ import type { Report } from "../../report/schema.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { openLabAdapter, withLabFileProblems } from "../labs/recorded_adapter.ts";
+import {
+  openLabAdapter,
+  withLabFileProblems,
+  withReservedDumps,
+} from "../labs/recorded_adapter.ts";
 
 /**
  * Checks a dump or a hash against the served lab that it belongs to; null if there is none. A lab that can't be read is an error,
@@ -22,7 +26,11 @@ export async function verifyInServedLabs(
   submission: Uint8Array | string,
   runContext: RequestRunContext,
 ): Promise<Report | null> {
-  const labs = await Promise.all(served.map((servedLab) => openLabAdapter(c, registry, servedLab)));
+  const labs = await Promise.all(
+    served.map(async (servedLab) =>
+      withReservedDumps(await openLabAdapter(c, registry, servedLab), runContext),
+    ),
+  );
   const recognition = await recogniseServed(labs, submission, registry).catch((error) => {
     throw error instanceof LabFileError
       ? new Problem("lab-file", [{ detail: error.message }])

@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { STEADY_BYTES, TRANSFER_MS } from "../../../src/api/http/client_allowance.ts";
 import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 
+const MIB = 1024 * 1024;
 const runContexts: RequestRunContext[] = [];
 
 beforeEach(() => void vi.useFakeTimers());
@@ -36,13 +38,16 @@ function watched(promise: Promise<unknown>): { state: string } {
 const pass = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);
 /** Lets a turn be handed over. That takes two timers of 0 ms, and a fake clock gives the second one 1 ms. */
 const handOver = () => pass(1);
+/** Large work takes one turn for its memory, and another for the lock. */
+const begin = (runContext: RequestRunContext) => Promise.all([runContext.begin(), pass(5)]);
+const never = () => new Promise<void>(() => {});
 
 test("a request that has waited too long gets 429, and later ones keep their place", async () => {
   const first = heavy();
   const work = async (seconds: number) => {
     for (let i = 0; i < seconds; i++) await Promise.all([first.pause(), pass(1_000)]);
   };
-  await first.begin();
+  await begin(first);
   const early = watched(heavy().begin());
   await work(LIMITS.waiting_seconds - 5);
   expect(early.state).toBe("waits");
@@ -50,7 +55,7 @@ test("a request that has waited too long gets 429, and later ones keep their pla
   await work(10);
   expect([early.state, late.state]).toEqual(["too-many-requests", "waits"]);
   first.end();
-  await handOver();
+  await pass(5);
   expect(late.state).toBe("done");
 });
 
@@ -63,7 +68,7 @@ test("a diagnosis waits for a large memory reservation, unless its limit is low"
 });
 
 test("a light request needs a large memory reservation after ten time slices", async () => {
-  await heavy().begin();
+  await begin(heavy());
   const runContext = light();
   const work = async () => {
     while (runContext.sliceCount < 20) await runContext.pause();
@@ -75,11 +80,11 @@ test("a light request needs a large memory reservation after ten time slices", a
 
 test("a disconnected client frees its memory and queue position immediately", async () => {
   const [first, second] = [new AbortController(), new AbortController()];
-  await heavy(first.signal).begin();
+  await begin(heavy(first.signal));
   const all = [heavy(second.signal), heavy()].map((runContext) => watched(runContext.begin()));
   second.abort();
   first.abort();
-  await handOver();
+  await pass(5);
   expect(all.map(({ state }) => state)).toEqual(["AbortError", "done"]);
 });
 
@@ -87,12 +92,12 @@ test("a large response may be received slowly, unless others wait", async () => 
   const breakOff = vi.fn();
   const runContext = light();
   await runContext.waitForFirstTurn();
-  runContext.beginStreaming(breakOff);
+  runContext.beginStreaming(20 * MIB, breakOff);
   runContext.end();
   await pass(30_000);
   expect(breakOff).not.toHaveBeenCalled();
   const next = watched(heavy().begin());
-  await pass(0);
+  await pass(5);
   expect([breakOff.mock.calls.length, next.state]).toEqual([1, "done"]);
 });
 
@@ -102,9 +107,9 @@ describe("a large body", () => {
   test("is read once memory is available", async () => {
     const first = light();
     const all = [first, light(), light()].map((runContext) =>
-      watched(runContext.withBodyMemory(HALF, async () => {})),
+      watched(runContext.reserveBody(HALF)),
     );
-    const small = watched(light().withBodyMemory(1_000, async () => {}));
+    const small = watched(light().reserveBody(1_000));
     await pass(1_000);
     expect([...all, small].map(({ state }) => state)).toEqual(["done", "done", "waits", "done"]);
     first.end();
@@ -113,11 +118,114 @@ describe("a large body", () => {
   });
 
   test("may arrive slowly, unless others wait", async () => {
-    const slow = watched(light().withBodyMemory(2 * HALF, () => new Promise(() => {})));
+    const runContext = light();
+    await runContext.reserveBody(2 * HALF);
+    const slow = watched(runContext.receive(never, async () => {}));
     await pass(30_000);
     expect(slow.state).toBe("waits");
-    const other = watched(light().withBodyMemory(HALF, async () => {}));
+    const other = watched(light().reserveBody(HALF));
     await pass(0);
     expect([slow.state, other.state]).toEqual(["too-many-requests", "done"]);
   });
+});
+
+/** A request that has simulated a dump of `bytes`, and now waits for its client. */
+async function holdingDump(bytes: number): Promise<RequestRunContext> {
+  const runContext = light();
+  runContext.declareCost(3 * bytes);
+  await begin(runContext);
+  runContext.setReservation(bytes);
+  runContext.release();
+  return runContext;
+}
+
+describe("a large expected dump", () => {
+  test("makes other large work wait, but not small or medium requests", async () => {
+    const holder = await holdingDump(26 * MIB);
+    const large = [heavy().begin(), light().reserve(20 * MIB)].map(watched);
+    const others = [light().queue(), light().reserve(1_000), light().reserve(2 * MIB)].map(watched);
+    await pass(1_000);
+    expect(large.map(({ state }) => state)).toEqual(["waits", "waits"]);
+    expect(others.map(({ state }) => state)).toEqual(["done", "done", "done"]);
+    for (const runContext of [holder, ...runContexts.slice(-3)]) runContext.end();
+    await pass(10);
+    expect(large.map(({ state }) => state)).toEqual(["done", "waits"]);
+  });
+
+  test("counts with its real size once that is known", async () => {
+    await holdingDump(12 * MIB);
+    const next = watched(light().reserve(20 * MIB));
+    await pass(10);
+    expect(next.state).toBe("done");
+  });
+
+  test("can be diagnosed while a request that had the lock waits for its memory", async () => {
+    const wrong = await holdingDump(26 * MIB);
+    const other = light();
+    await Promise.all([other.queue(), pass(5)]);
+    const loaded = watched(other.loadFile(20 * MIB, async () => {}));
+    const diagnosed = watched(wrong.queue());
+    await pass(100);
+    expect([diagnosed.state, loaded.state]).toEqual(["done", "waits"]);
+    wrong.end();
+    await pass(100);
+    expect(loaded.state).toBe("done");
+  });
+
+  const STEADY_PER_SECOND = (1_000 * STEADY_BYTES) / TRANSFER_MS;
+  const CLIENTS = [
+    ["a steady", 2 * STEADY_PER_SECOND, true],
+    ["a trickling", STEADY_PER_SECOND / 4, false],
+    ["a stalled", 0, false],
+  ] as const;
+
+  test.each(CLIENTS)("is kept for %s upload of %d B/s: %s", async (_, rate, isKept) => {
+    const runContext = await holdingDump(26 * MIB);
+    const sink = vi.fn(() => runContext.giveWay());
+    const feed = async (push) => {
+      for (let second = 0; second < 50; second++) {
+        await new Promise((resolve) => setTimeout(resolve, 1_000));
+        if (rate > 0) await push(new Uint8Array(rate));
+      }
+    };
+    const upload = watched(runContext.receive(feed, sink));
+    const next = watched(heavy().begin());
+    await pass(30_000);
+    const states = isKept ? ["waits", "waits"] : ["too-many-requests", "done"];
+    expect([upload.state, next.state]).toEqual(states);
+    sink.mockClear();
+    await pass(2_000);
+    expect(sink.mock.calls.length > 0).toBe(isKept);
+  });
+
+  test.each(CLIENTS)("is kept for %s download of %d B/s: %s", async (_, rate, isKept) => {
+    const runContext = await holdingDump(26 * MIB);
+    const abort = vi.fn(() => runContext.end(true));
+    const countChunk = runContext.beginStreaming(26 * MIB, abort);
+    runContext.end();
+    const next = watched(heavy().begin());
+    const diagnosis = watched(
+      light()
+        .queue()
+        .then(() => runContexts.at(-1)?.end()),
+    );
+    await pass(10);
+    expect(diagnosis.state).toBe("done");
+    for (let second = 0; second < 30; second++) {
+      await pass(1_000);
+      if (rate > 0) countChunk(rate);
+    }
+    expect([abort.mock.calls.length, next.state]).toEqual(isKept ? [0, "waits"] : [1, "done"]);
+  });
+});
+
+test("a large response that doesn't fit into its pool keeps the lock", async () => {
+  await holdingDump(26 * MIB);
+  const runContext = light();
+  await Promise.all([runContext.queue(), pass(5)]);
+  runContext.beginStreaming(15 * MIB, () => {});
+  runContext.end();
+  const next = watched(light().queue());
+  await pass(1_000);
+  expect(next.state).toBe("waits");
 });

@@ -46,3 +46,33 @@ test("concurrent requests get the same responses as single ones, even behind a d
   lost.resetAndDestroy();
   expect(await together).toEqual(alone);
 });
+
+test("concurrent wrong dumps that don't fit into the pool together are all diagnosed", async () => {
+  // The run's log may need 35 MB, but its dump is small enough for a diagnosis, which takes the lock.
+  const large = (seed: number) => `kv/verify?seed=${seed}&ops=700000&keys=9&workload=default`;
+  const responses = [large(1), large(2), "zab/verify?scenario=A", large(3)].map((path) =>
+    fetch(`${oracle.url}/v1/labs/${path}&diagnosis=bugs`, { method: "POST", body: "wrong" }),
+  );
+  const verdicts = responses.map(async (response) => (await (await response).json()).verdict);
+  expect(await Promise.all(verdicts)).toEqual(Array(4).fill("mismatch"));
+});
+
+test("a stalled upload is evicted for another large dump, and delays no small request", {
+  tags: "deep",
+}, async () => {
+  const query = "nodes=5&rounds=400000&proposals=130000";
+  const stalled = connect(Number(new URL(oracle.url).port), "127.0.0.1");
+  await once(stalled, "connect");
+  const head = `POST /v1/labs/zab/verify?seed=1&${query} HTTP/1.1\r\nHost: 127.0.0.1`;
+  stalled.write(`${head}\r\nContent-Length: 9000000\r\n\r\n`);
+  await get("/v1/labs");
+  const order: string[] = [];
+  const refusal = once(stalled, "data");
+  await Promise.all([
+    get(`/v1/labs/zab/expected?seed=2&${query}`).then(() => order.push("large")),
+    get("/v1/labs/zab/expected?scenario=C").then(() => order.push("small")),
+  ]);
+  expect(order).toEqual(["small", "large"]);
+  expect(String(await refusal)).toMatch(/^HTTP\/1.1 429 .*\r\nRetry-After: 60\r\n/s);
+  stalled.destroy();
+});
