@@ -1,17 +1,15 @@
 import { COSTLIEST_JOB } from "./costliest_job.ts";
 import { DIFF_ROWS } from "./diff_rows.ts";
 import { LAB_ROWS } from "./lab_rows.ts";
-import { CONCURRENT_MEMORY_MB, DUMP_HEADERS, type RequestRow, times } from "./row.ts";
+import { DUMP_HEADERS, type RequestRow, times } from "./row.ts";
 import { formOf } from "./two_files.ts";
 
-/** The memory limit for concurrent requests to /v1/diff. */
-const DIFFS_MB = 100;
-
-/** Several requests at once, and the memory that they may use together. */
+/** Requests that are sent at once. */
 export interface ConcurrentLoad {
   readonly name: string;
   readonly requests: readonly RequestRow[];
-  readonly memory_mb: number;
+  /** The most live memory that they may add, if there is a goal besides the total. */
+  readonly added_mb?: number | undefined;
   /** Whether the clients disconnect, so that no response is expected. */
   readonly clientsDisconnect?: boolean;
 }
@@ -58,12 +56,10 @@ export const CONCURRENT_LOADS: readonly ConcurrentLoad[] = [
         ? seeded(costly[(37 * i) % costly.length] as RequestRow, i)
         : { ...(SMALL[i % SMALL.length] as RequestRow), isSmall: true };
     }),
-    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 diffs",
     requests: times(32, (i) => DIFF_ROWS[(7 * i) % DIFF_ROWS.length] as RequestRow),
-    memory_mb: DIFFS_MB,
   },
   {
     name: "64 mixed requests",
@@ -72,22 +68,18 @@ export const CONCURRENT_LOADS: readonly ConcurrentLoad[] = [
       const row = all[i % all.length] as RequestRow;
       return row.path.includes("seed=") ? seeded(row, i) : row;
     }),
-    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "5 failing jobs with 6 MB of event logs",
     requests: times(5, () => COSTLIEST_JOB),
-    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 gzip bombs",
     requests: times(32, () => findRow("verify of a gzip bomb")),
-    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "16 dumps of 26 MB, of 16 seeds",
     requests: times(16, (i) => seeded(findRow("zab expected, a dump of 26 MB"), i)),
-    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 clients that leave within half a second",
@@ -95,7 +87,6 @@ export const CONCURRENT_LOADS: readonly ConcurrentLoad[] = [
       ...seeded(findRow("kv expected, the dump of a million keys"), i),
       disconnect_ms: 20 * i,
     })),
-    memory_mb: CONCURRENT_MEMORY_MB,
     clientsDisconnect: true,
   },
 ];

@@ -5,7 +5,7 @@ import { randomFiles } from "./random_files.ts";
 import type { RequestRow } from "./row.ts";
 import { formOf, type TwoFiles } from "./two_files.ts";
 
-/** The memory limit for a single comparison. */
+/** The most live memory that a single comparison may add. */
 const MEMORY_MB = 70;
 
 const MAX_FILE_BYTES = LIMITS.diffed_dump_bytes;
@@ -16,7 +16,7 @@ function rowOfDiff(name: string, make: () => TwoFiles): RequestRow {
     name: `diff, ${name}`,
     path: "/v1/diff",
     body: () => formOf(make()),
-    memory_mb: MEMORY_MB,
+    added_mb: MEMORY_MB,
     isStateless: true,
   };
 }

@@ -1,73 +1,107 @@
 /**
  * `node scripts/worst/main.ts` runs the most expensive valid requests that we know against the Worker in workerd, each alone and eight
- * times at once, and also mixed requests. Meanwhile it sends small requests. It prints the cost of each row and how long the
- * small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT` only runs rows whose names contain TEXT.
+ * times at once, and also mixed requests and slow clients. Meanwhile it sends small requests. It prints the cost of each row and how
+ * long the small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT` only runs rows whose names
+ * contain TEXT. It needs Go, for the curl jobs that fill the caches.
  *
- * Memory is measured in two ways, both as the highest value above idle in MB. "held" is what counts for a Worker's limit: the
- * isolate's heap objects, including garbage, and its buffers, as the inspector reports them between two time slices. "RSS"
- * covers the whole process, with freed memory that the allocator keeps (about 25 MB) and Miniflare's isolates. Only "held" has
- * goals. CPU, latency and RSS are measured in a separate run, because inspecting costs time.
+ * Memory is in MB, and is sampled between time slices, so a short peak can be missed:
+ * - "live" is the isolate's total after a garbage collection, with full caches: its heap objects
+ *   and buffers. Only this figure has a goal.
+ * - "held" is the same total, including garbage.
+ * - "RSS" is what the requests add to a new workerd process. It includes freed memory that the
+ *   allocator keeps (about 25 MB).
+ * Rows with several kinds of request, or with slow clients, run in the Durable Object too. CPU,
+ * latency and RSS are measured in a separate run, because inspecting costs time.
  *
  * On a busy machine a small request also waits for other processes. Its goal therefore applies to the lower of two values: its
  * waiting time, and the CPU time that workerd used meanwhile.
  */
 
-import { CONCURRENT_LOADS } from "./concurrent_loads.ts";
-import { measureCost, measurePeakMemory } from "./costs.ts";
+import { CONCURRENT_LOADS, type ConcurrentLoad } from "./concurrent_loads.ts";
+import { measureCost } from "./costs.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./diff_rows.ts";
 import { LAB_ROWS } from "./lab_rows.ts";
-import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type RequestRow, times } from "./row.ts";
-import { stopCachedOracles } from "./started_oracle.ts";
+import { FilledOracle, type MemoryUse, type Placement } from "./live_memory.ts";
+import { CONCURRENCY, GOALS, times } from "./row.ts";
+import { SLOW_LOADS } from "./slow_loads.ts";
+import { stopCachedOracle } from "./started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
 
 const wanted = process.argv[2] ?? "";
+const filledOracles = new Map<Placement, FilledOracle>();
 let missed = 0;
 console.log(
-  `${"".padEnd(58)}at once  status  seconds  CPU s each  held MB  RSS MB  small request ms  busy ms`,
+  `${"".padEnd(58)}at once  status  live MB  held MB  seconds  CPU s each  RSS MB  small request ms  busy ms`,
 );
 
-async function measureAndPrint(
-  name: string,
-  requests: readonly RequestRow[],
-  memory: number,
-  clientsDisconnect = false,
-): Promise<void> {
+async function measureMemory(placement: Placement, load: ConcurrentLoad): Promise<MemoryUse> {
+  const oracle = filledOracles.get(placement) ?? (await FilledOracle.start(placement));
+  filledOracles.set(placement, oracle);
+  return oracle.measure(load.requests);
+}
+
+function isExpectedStatus(
+  status: string,
+  { clientsDisconnect, requests }: ConcurrentLoad,
+): boolean {
+  if (clientsDisconnect) return /^(left|200)(\/(left|200))*$/.test(status);
+  // Slow clients retry, so they must succeed.
+  if (requests.some((row) => row.bytes_per_second !== undefined)) return status === "200";
+  return /^[24]\d\d(\/[24]\d\d)*$/.test(status);
+}
+
+function meetsMemoryGoals({ status, before, live }: MemoryUse, load: ConcurrentLoad): boolean {
+  const addedMb = load.added_mb ?? GOALS.live_mb;
+  return live <= GOALS.live_mb && live - before <= addedMb && isExpectedStatus(status, load);
+}
+
+function formatMemory({ status, live, held }: MemoryUse, name: string, count: number): string {
+  const megabytes = [live, held].map((value) => value.toFixed(0).padStart(9)).join("");
+  return name.padEnd(58) + String(count).padStart(7) + status.padStart(8) + megabytes;
+}
+
+function printRow(text: string, isWithinGoals: boolean): void {
+  if (!isWithinGoals) missed++;
+  console.log(isWithinGoals ? text : `${text}  MISSED`);
+}
+
+async function measureInWorker(load: ConcurrentLoad): Promise<void> {
+  const { name, requests } = load;
   const { status, seconds, cpu, rss, latency } = await measureCost(requests);
-  const held = await measurePeakMemory(requests);
+  const memory = await measureMemory("Worker", load);
   // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests, and then to their median.
   const isCrowd = requests.length > CONCURRENCY && !requests.some(({ isSmall }) => isSmall);
-  const isMissed =
-    cpu > GOALS.cpu_seconds ||
-    held > memory ||
-    (!isCrowd && Math.min(latency.wait, latency.busy) > GOALS.latency_ms) ||
-    !(clientsDisconnect ? /^(left|200)(\/(left|200))*$/ : /^[24]\d\d(\/[24]\d\d)*$/).test(status);
-  if (isMissed) missed++;
+  const statuses = new Set(`${status}/${memory.status}`.split("/"));
+  const both = { ...memory, status: [...statuses].join("/") };
   const figures = [
-    name.padEnd(58),
-    String(requests.length).padStart(7),
-    status.padStart(8),
+    formatMemory(both, name, requests.length),
     seconds.toFixed(1).padStart(9),
     cpu.toFixed(2).padStart(12),
-    held.toFixed(0).padStart(9),
     rss.toFixed(0).padStart(8),
     latency.wait.toFixed(0).padStart(18),
     latency.busy.toFixed(0).padStart(9),
   ];
-  console.log(`${figures.join("")}${isMissed ? "  MISSED" : ""}`);
+  const isPrompt = isCrowd || Math.min(latency.wait, latency.busy) <= GOALS.latency_ms;
+  printRow(figures.join(""), cpu <= GOALS.cpu_seconds && isPrompt && meetsMemoryGoals(both, load));
+}
+
+async function measureInDurableObject(load: ConcurrentLoad): Promise<void> {
+  const memory = await measureMemory("Durable Object", load);
+  const text = formatMemory(memory, "  in the Durable Object", load.requests.length);
+  printRow(text, meetsMemoryGoals(memory, load));
 }
 
 for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
-  await measureAndPrint(row.name, [row], row.memory_mb ?? GOALS.memory_mb);
-  await measureAndPrint(
-    row.name,
-    times(CONCURRENCY, () => row),
-    CONCURRENT_MEMORY_MB,
-  );
+  await measureInWorker({ name: row.name, requests: [row], added_mb: row.added_mb });
+  await measureInWorker({ name: row.name, requests: times(CONCURRENCY, () => row) });
 }
-for (const { name, requests, memory_mb, clientsDisconnect } of CONCURRENT_LOADS) {
-  if (name.includes(wanted)) await measureAndPrint(name, requests, memory_mb, clientsDisconnect);
+for (const load of [...CONCURRENT_LOADS, ...SLOW_LOADS]) {
+  if (!load.name.includes(wanted)) continue;
+  await measureInWorker(load);
+  await measureInDurableObject(load);
 }
-await stopCachedOracles();
+await stopCachedOracle();
+for (const oracle of filledOracles.values()) await oracle.stop();
 console.log(missed === 0 ? "every row is within the goals" : `${missed} rows miss a goal`);
 process.exitCode = missed === 0 ? 0 : 1;

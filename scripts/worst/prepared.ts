@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import type { RequestRow } from "./row.ts";
 
 /** A request whose body is ready, so that making it isn't measured. */
@@ -16,7 +17,7 @@ export async function prepareRequests(
   rows: readonly RequestRow[],
 ): Promise<readonly PreparedRequest[]> {
   const bodies = new Map<RequestRow["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
-  return Promise.all(
+  const requests = await Promise.all(
     rows.map(async ({ path, body, laterBodies, headers }) => {
       const url = origin + path;
       if (body === undefined) return { url, method: "GET", headers: {}, body: null };
@@ -29,6 +30,9 @@ export async function prepareRequests(
       return { url, method: "POST", headers: { ...own, ...headers }, body: bytes, next };
     }),
   );
+  // Making a body can block for longer than workerd keeps an idle connection. Let fetch notice that.
+  await pause(100);
+  return requests;
 }
 
 async function encodeBody(make: NonNullable<RequestRow["body"]>) {

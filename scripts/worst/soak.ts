@@ -2,15 +2,10 @@
  * `node scripts/worst/soak.ts [COUNT]` sends 1,000 wrong submissions, or COUNT, to one isolate in workerd, one at a time. After each
  * tenth it collects the garbage and prints the isolate's total memory: heap objects and buffers, including those of the idle Worker.
  * It fails if that reaches 48 MB or, in a run of at least 1,000, if it hasn't levelled off. The curl jobs need Go.
- *
- * A full run then sends the requests with the largest runs and dumps to that isolate, each alone, and prints their peak memory,
- * including garbage and the full caches. Those figures have no goal here; main.ts checks what a request adds.
  */
 
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { watchMemory } from "./costs.ts";
 import { Inspector } from "./inspector.ts";
-import { LAB_ROWS } from "./lab_rows.ts";
 import { planSubmissions } from "./soak_submissions.ts";
 
 const FULL_COUNT = 1_000;
@@ -19,16 +14,6 @@ const MAX_MB = 48;
 /** Memory has levelled off if the peak of the last samples exceeds the earlier peak by at most MAX_GROWTH_MB. */
 const LAST_SAMPLES = 3;
 const MAX_GROWTH_MB = 2;
-const LARGEST_REQUESTS = /expected, .*(dump|under way|ticks as)|many bugs kept/;
-
-async function printPeaks(origin: string, inspector: Inspector): Promise<void> {
-  console.log(`${"".padEnd(58)}status  before MB  peak MB`);
-  for (const row of LAB_ROWS.filter(({ name }) => LARGEST_REQUESTS.test(name))) {
-    const { idle, peak, statuses } = await watchMemory(origin, inspector, [row]);
-    const figures = `${idle.toFixed(0).padStart(11)}${peak.toFixed(0).padStart(9)}`;
-    console.log(`${row.name.padEnd(58)}${statuses.join().padStart(6)}${figures}`);
-  }
-}
 
 async function measureSoak(count: number): Promise<number[]> {
   // With the static assets, so that the cause index is loaded as in a deployment.
@@ -45,7 +30,6 @@ async function measureSoak(count: number): Promise<number[]> {
       samples.push(megabytes);
       console.log(`${String(sent).padStart(11)}${megabytes.toFixed(1).padStart(10)}`);
     }
-    if (count >= FULL_COUNT) await printPeaks(oracle.url, inspector);
     inspector.close();
     return samples;
   } finally {

@@ -1,0 +1,55 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { PROBLEMS } from "../../src/base/errors.ts";
+import type { PreparedRequest } from "./prepared.ts";
+import type { RequestRow } from "./row.ts";
+
+/** After this time a row is stopped and counts as missed. */
+const TIMEOUT_MS = 300_000;
+const CHUNK_BYTES = 64 * 1024;
+/** How often a slow client sends its request if the oracle is busy. */
+const MAX_ATTEMPTS = 3;
+
+type Client = Pick<RequestRow, "disconnect_ms" | "bytes_per_second">;
+
+/** Sends a request and those that follow it. Resolves to the last status, or to what went wrong. */
+export async function send(request: PreparedRequest, client: Client, attempt = 1): Promise<string> {
+  const { url, method, headers, body, next } = request;
+  const { disconnect_ms, bytes_per_second: rate } = client;
+  const signal = AbortSignal.timeout(disconnect_ms ?? TIMEOUT_MS);
+  const upload = body === null || rate === undefined ? { body } : throttleUpload(body, rate);
+  try {
+    const response = await fetch(url, { method, headers, signal, ...upload });
+    const waitFor = rate === undefined ? null : createThrottle(rate);
+    for await (const chunk of response.body ?? []) await waitFor?.(chunk.length);
+    const isBusy = response.status === PROBLEMS["too-many-requests"].status;
+    if (isBusy && rate !== undefined && attempt < MAX_ATTEMPTS) {
+      await pause(1_000 * Number(response.headers.get("Retry-After")));
+      return await send(request, client, attempt + 1);
+    }
+    return next && response.ok ? await send(next, client) : String(response.status);
+  } catch (error) {
+    const { name, message, cause } = error as Error;
+    if (name !== "TimeoutError") return `failed: ${message}: ${cause}`;
+    return disconnect_ms === undefined ? "no answer" : "left";
+  }
+}
+
+/** Returns a function that waits for as long as that many bytes take at the rate. */
+function createThrottle(bytesPerSecond: number): (bytes: number) => Promise<void> {
+  return (bytes) => pause((1_000 * bytes) / bytesPerSecond);
+}
+
+function throttleUpload(body: ArrayBuffer, bytesPerSecond: number) {
+  const waitFor = createThrottle(bytesPerSecond);
+  let offset = 0;
+  const chunks = new ReadableStream<Uint8Array>({
+    async pull(controller) {
+      if (offset === body.byteLength) return controller.close();
+      const chunk = new Uint8Array(body, offset, Math.min(CHUNK_BYTES, body.byteLength - offset));
+      offset += chunk.length;
+      await waitFor(chunk.length);
+      controller.enqueue(chunk);
+    },
+  });
+  return { body: chunks, duplex: "half" };
+}

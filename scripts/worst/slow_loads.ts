@@ -1,0 +1,43 @@
+import { simulate } from "../../src/labs/expected.ts";
+import { findLab } from "../../src/labs/index.ts";
+import type { ConcurrentLoad } from "./concurrent_loads.ts";
+import { LARGE_LAB } from "./large_lab.ts";
+import { DUMP_HEADERS, type RequestRow, times } from "./row.ts";
+
+const MB = 1_000_000;
+
+/** Uploads a ZAB dump, which has 100 bytes per proposal. */
+function upload(seed: number, proposals: number, rate: number, isCorrect: boolean): RequestRow {
+  const query = `seed=${seed}&nodes=5&rounds=${Math.min(2_000_000, 10 * proposals)}&proposals=${proposals}`;
+  return {
+    name: "",
+    // With fail=1, a correct dump that is reported as wrong misses the goal.
+    path: `/v1/labs/zab/verify?${query}${isCorrect ? "&fail=1" : ""}`,
+    headers: DUMP_HEADERS,
+    bytes_per_second: rate,
+    body() {
+      const dump = simulate(findLab("zab").scenario(new Map(new URLSearchParams(query)))).slice();
+      return isCorrect ? dump : dump.fill(0xff, dump.length - 1);
+    },
+  };
+}
+
+/** Clients on slow connections, which keep an expected dump in memory for many seconds. */
+export const SLOW_LOADS: readonly ConcurrentLoad[] = [
+  {
+    name: "slow uploads of 26 MB at 2 MB/s, half of them wrong",
+    requests: times(6, (i) => upload(i, 260_000, 2 * MB, i % 2 === 0)),
+  },
+  {
+    name: "slow uploads of 1 MB at 0.5 MB/s",
+    requests: times(64, (i) => upload(i, 10_000, MB / 2, true)),
+  },
+  {
+    name: "slow downloads of a custom lab's 20 MB at 5 MB/s",
+    requests: times(8, () => ({
+      name: "",
+      path: `/v1/labs/${LARGE_LAB}/expected?format=dump`,
+      bytes_per_second: 5 * MB,
+    })),
+  },
+];
