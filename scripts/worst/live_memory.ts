@@ -54,14 +54,18 @@ export class FilledOracle {
     const requests = await prepareRequests(oracle.url, rows);
     const before = await inspector.retained(oracle.url);
     let [live, held] = [before, before];
-    const stopPolling = poll(async () => {
-      const sample = await inspector.held();
-      if (sample > live + 1) live = Math.max(live, await inspector.retained(oracle.url));
-      held = Math.max(held, sample, live);
+    let latest = before;
+    // Two loops, so that sampling goes on during a collection.
+    const stopSampling = poll(async () => {
+      latest = await inspector.held();
+      held = Math.max(held, latest);
+    }, 5);
+    const stopCollecting = poll(async () => {
+      if (latest > live + 1) live = Math.max(live, await inspector.retained(oracle.url));
     }, 5);
     const statuses = await Promise.all(requests.map((request, i) => send(request, rows[i] ?? {})));
-    await stopPolling();
-    return { status: [...new Set(statuses)].join("/"), before, live, held };
+    await Promise.all([stopSampling(), stopCollecting()]);
+    return { status: [...new Set(statuses)].join("/"), before, live, held: Math.max(held, live) };
   }
 
   async stop(): Promise<void> {
