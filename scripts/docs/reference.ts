@@ -28,10 +28,10 @@ type Runbook = LabDocument["runbook"];
 const documentOf = (lab: Lab): LabDocument =>
   labDocument(lab, { engine: "", specification: lab.specification, suite_sha256: "" });
 
-function runbookTable(runbook: Runbook): string {
-  const rows = runbook.map(({ where, culprit, source }) => [
+function runbookTable(runbook: Lab["runbook"]): string {
+  const rows = runbook.map(({ where, culprit, source, exception }) => [
     source === "published" ? `${where} (published)` : where,
-    culprit,
+    exception ? `${culprit} Assay's advice: ${exception.advice}` : culprit,
   ]);
   return table(["first difference", "likely cause"], rows);
 }
@@ -44,10 +44,10 @@ function sharedRows([first, ...others]: readonly Runbook[]): Runbook {
 }
 
 function labRunbook(lab: Lab, shared: ReadonlySet<string>): string {
-  const { title, runbook } = documentOf(lab);
+  const { title } = documentOf(lab);
   return [
     `## [${code(lab.id)}](../specification/${lab.id}.md), ${title}`,
-    runbookTable(runbook.filter(({ where }) => !shared.has(where))),
+    runbookTable(lab.runbook.filter(({ where }) => !shared.has(where))),
   ].join("\n\n");
 }
 

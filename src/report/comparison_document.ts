@@ -15,6 +15,7 @@ interface DivergenceFacts extends Partial<EntryAndShift> {
   readonly row: Row | null;
   readonly published_row: Row | null;
   readonly underlying_row?: Row | undefined;
+  readonly corrected_advice?: string | undefined;
   readonly other_leader?: OtherLeader | null;
 }
 
@@ -25,7 +26,15 @@ function rowDocument({ id, where, culprit, source }: Row) {
 /** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */
 export function divergenceDocument(
   { first }: Comparison,
-  { row, published_row, underlying_row, other_leader, shift, entry }: DivergenceFacts,
+  {
+    row,
+    published_row,
+    underlying_row,
+    corrected_advice,
+    other_leader,
+    shift,
+    entry,
+  }: DivergenceFacts,
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
   if (first === null) return null;
@@ -51,6 +60,7 @@ export function divergenceDocument(
     culprit: row && rowDocument(row),
     published_row: published_row && rowDocument(published_row),
     ...(underlying_row && { underlying_row: rowDocument(underlying_row) }),
+    ...(corrected_advice && { corrected_advice }),
     last_agreeing_field: first.last_agreeing_field,
     context: [...first.context],
   };

@@ -90,7 +90,7 @@ export function asVersion02(response: Members): Members {
   // 0.2.0 knows `shift` in reports on digests, so strip it only from reports on dumps.
   const laterInFirst =
     "alignment" in rest
-      ? ["published_row", "underlying_row", "other_leader", "shift"]
+      ? ["published_row", "underlying_row", "corrected_advice", "other_leader", "shift"]
       : ["last_differing_step"];
   return {
     ...rest,

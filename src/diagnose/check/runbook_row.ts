@@ -45,6 +45,8 @@ export interface RunbookRows {
   readonly published_row: RunbookRow | null;
   /** The row of a later field that differs too, and that the first wrong field follows from. */
   readonly underlying_row?: RunbookRow | undefined;
+  /** The advice that replaces that of `row`, if its exception applies. */
+  readonly corrected_advice?: string | undefined;
 }
 
 const NO_ROWS: RunbookRows = { row: null, published_row: null };
@@ -84,12 +86,13 @@ export function findRunbookRows(
   const matching = lab.runbook
     .filter((row) => row.matches(place))
     .map((row) => ({ ...row, culprit: row.culpritAt?.(place) ?? row.culprit }));
-  const { follows } = matching[0] ?? {};
+  const { follows, exception } = matching[0] ?? {};
   const isFollowing = comparison.groups.some(
     ({ node, kind }) => node === first.node && kind === follows?.kind,
   );
   return {
     ...(isFollowing && { underlying_row: lab.runbook.find(({ id }) => id === follows?.row) }),
+    ...(exception?.matches(place) && { corrected_advice: exception.advice }),
     row: matching[0] ?? null,
     published_row: matching.find(({ source }) => source === "published") ?? null,
   };

@@ -8,6 +8,27 @@ export function matchKinds(...list: readonly string[]) {
   return ({ kind }: DivergenceSite): boolean => list.includes(kind);
 }
 
+/** How much higher the submitted u32 is. Negative if it is lower, 0 for other fields. */
+export function excess({ type, expected, actual }: DivergenceSite): number {
+  if (type !== "u32le" || expected.length !== 4 || actual.length !== 4) return 0;
+  return numberOf(actual) - numberOf(expected);
+}
+
+function numberOf(bytes: Uint8Array): number {
+  return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
+}
+
+/** The advice for a number that grows with each election, such as an epoch, if it is too high. */
+export function tooManyElections(
+  subject: string,
+  isInField: (place: DivergenceSite) => boolean,
+): NonNullable<RunbookRow["exception"]> {
+  return {
+    advice: `${subject} that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats.`,
+    matches: (place) => isInField(place) && excess(place) > 0,
+  };
+}
+
 /** Only zab has published this row. */
 export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {

@@ -1,21 +1,13 @@
 import {
+  excess,
   matchKinds,
   nodeCountRow,
   nodeIdRow,
+  tooManyElections,
   trailingBytesRow,
 } from "../cluster/cluster_runbook.ts";
-import type { DivergenceSite, RunbookRow } from "../lab.ts";
+import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
-
-/** How much higher the submitted u32 is. Negative if it is lower, 0 for other fields. */
-function excess({ type, expected, actual }: DivergenceSite): number {
-  if (type !== "u32le" || expected.length !== 4 || actual.length !== 4) return 0;
-  return numberOf(actual) - numberOf(expected);
-}
-
-function numberOf(bytes: Uint8Array): number {
-  return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
-}
 
 const LEADER = 2;
 const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER;
@@ -23,6 +15,8 @@ const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] 
 const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** If a round differs by no more than this, an election probably came at another time. */
 const FEW_ROUNDS = 8;
+
+const HIGH_ROUND = tooManyElections("A round", ROUNDS);
 
 const LEARNED_FEWER =
   "If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.";
@@ -59,6 +53,7 @@ export const runbook: readonly RunbookRow[] = [
       "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
+    exception: HIGH_ROUND,
   },
   {
     id: "two-leaders",
@@ -84,6 +79,7 @@ export const runbook: readonly RunbookRow[] = [
       "The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.",
     source: "assay",
     matches: matchKinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
+    exception: HIGH_ROUND,
   },
   {
     id: "accepts-more",

@@ -49,10 +49,18 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   if (hasOnlyMoved(report))
     return visible(`${nameOf(named)} has this offset, but the fields have moved`);
   if (!mayAdvise(specific, options)) return visible(nameOf(named));
-  if (specific === named) return visible(`${nameOf(named)}: ${named.text}`);
+  if (specific === named) return visible(describeRow(named, report));
   const source =
     specific.source === "published" ? `From the row for ${specific.where}` : "Assay's advice";
   return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
+}
+
+/** A row's name and advice. If Assay corrects the advice of a published row, the line says so. */
+function describeRow(row: Row, { first_divergence: first }: HintSource): string {
+  const corrected = row.id === first?.culprit?.id ? first.corrected_advice : undefined;
+  return corrected !== undefined && row.source === "published"
+    ? `${nameOf(row)}. Assay's advice: ${corrected}`
+    : `${nameOf(row)}: ${corrected ?? row.text}`;
 }
 
 /** A custom lab's row always gives its advice, because Assay has no simulation that could rule it out. */
@@ -91,7 +99,7 @@ export function runbookBlocks(report: HintSource, options: RunbookOptions = {}):
   const line = describeRunbook(report, options);
   const isSeen = !isOnlyHint(report.first_divergence?.culprit ?? null) || hasOnlyMoved(report);
   if (isSeen || options.isBrief || hasCustomLayout(report)) return [block("runbook", line)];
-  const all = rowsOf(report).map((row) => `${nameOf(row)}: ${row.text}`);
+  const all = rowsOf(report).map((row) => describeRow(row, report));
   return [
     { ...block("runbook", line), isSummary: true },
     { ...block("runbook", ...all), isDetail: true },

@@ -142,15 +142,47 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
     );
     for (const report of [verified, compared]) {
       expect(idsOf(report)).toEqual(ids);
-      const { culprit, published_row } = report.first_divergence;
+      const { culprit, published_row, corrected_advice } = report.first_divergence;
       const named = published_row ?? culprit;
+      const details = renderText(report, undefined, true);
       for (const row of [culprit, named])
-        expect(renderText(report, undefined, true)).toContain(`"${row.where}": ${row.text}\n`);
+        expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
       // The short report names one row, and has the advice of the most specific one.
       const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
-      expect([where, advice]).toEqual([named.where, culprit.text]);
+      expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
     }
   });
+});
+
+test.each([
+  ["zab", "nodes[].current_epoch", 1, true],
+  ["zab", "nodes[].accepted_epoch", 3, true],
+  ["zab", "nodes[].current_epoch", -1, false],
+  ["paxos", "nodes[].promised.round", 50, true],
+  ["paxos", "nodes[].my_ballot.round", 50, true],
+  // A proposer is a node id, so it doesn't grow with elections.
+  ["paxos", "nodes[].promised.proposer", 1, false],
+  // These two rows already point to the timers.
+  ["paxos", "nodes[].promised.round", 1, false],
+  ["raft", "nodes[].current_term", 3, false],
+])(
+  "in %s, %s changed by %i gets the advice for extra elections: %s",
+  async (id, kind, by, isHigh) => {
+    const report = await reportOnChange(id, kind, by);
+    const { culprit, corrected_advice } = report.first_divergence;
+    expect(corrected_advice !== undefined).toBe(isHigh);
+    expect(describeRunbook(report).includes(culprit.text)).toBe(!isHigh);
+  },
+);
+
+test("a published row keeps its JSON, and the text marks the corrected advice as Assay's", async () => {
+  const high = await reportOnChange("zab", "nodes[].current_epoch", 1);
+  const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
+  expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
+  expect(describeRunbook(high)).toBe(
+    `Row "a node's current_epoch or accepted_epoch". Assay's advice: An epoch that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats.`,
+  );
+  expect(asVersion02(high).first_divergence).not.toHaveProperty("corrected_advice");
 });
 
 test.each([
