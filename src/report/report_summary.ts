@@ -2,12 +2,13 @@ import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "./cause.ts";
-import { withCourseVerdict } from "./course/course_verdict.ts";
+import { OTHER_RUNS, withCourseVerdict } from "./course/course_verdict.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
+import { withCurlAdvice } from "./dump/curl_advice.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
@@ -25,6 +26,8 @@ export interface ReportSummary {
   readonly causes: readonly Cause[];
   /** Causes that may fit by chance. Only the details name them. */
   readonly doubtful?: readonly Cause[];
+  /** Whether so many causes reproduce the output that only the details name them. */
+  readonly isAmbiguous?: boolean;
   /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
   readonly searchTarget: string | null;
   /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
@@ -132,8 +135,24 @@ export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">):
   return first !== undefined && isReproducing(first);
 }
 
-/** Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front end. */
-export function summarizeReport(report: Report): ReportSummary {
+/** Whether the short report names a cause that reproduces the program's whole output. */
+export function namesExplanation(summary: Pick<ReportSummary, "causes" | "isAmbiguous">): boolean {
+  return isExplained(summary) && !summary.isAmbiguous;
+}
+
+export interface SummaryOptions {
+  /** Whether the user sent only this dump or hash. False if Assay ran the program, as in an exam. */
+  readonly isSubmission?: boolean;
+}
+
+/**
+ * Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front
+ * end.
+ */
+export function summarizeReport(
+  report: Report,
+  { isSubmission = false }: SummaryOptions = {},
+): ReportSummary {
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const fitting = causesOfDump(report);
@@ -149,14 +168,33 @@ export function summarizeReport(report: Report): ReportSummary {
   // "Not found" would be false beside a doubtful cause, and beside the other leader.
   const searchTarget =
     report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
+  const isAlone = isSubmission && !isOfExam;
+  const isAmbiguous = isAlone && causes.length > 0 && hasTooManyCauses(report, fitting);
+  const judged = isOfExam ? causes : fromOneScenario(causes, report);
   const summary = {
     ...EMPTY_SUMMARY,
     searchTarget,
-    causes: isOfExam ? causes : fromOneScenario(causes, report),
+    causes: isAlone ? withCurlAdvice(judged) : judged,
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
+    ...(isAmbiguous && { isAmbiguous }),
     untried: describeUntried(report.diagnosis),
   };
   return withCourseVerdict(summary, { beyond_course: report.beyond_course, reports: [report] });
+}
+
+/** With this many reproducing causes in an unpublished scenario, the first one is usually wrong. */
+const MIN_AMBIGUOUS_CAUSES = 4;
+
+/**
+ * Whether naming the first cause would be a guess. Unpublished scenarios are often short, so many
+ * bugs give the same bytes. Damage in transit is exempt, because the bytes themselves show it.
+ */
+function hasTooManyCauses({ provenance }: Report, causes: readonly Cause[]): boolean {
+  const reproducing = causes.filter(isReproducing);
+  const isDamaged = reproducing.some(
+    ({ kind, id }) => kind === "transport" && !OTHER_RUNS.includes(id),
+  );
+  return provenance === "computed" && !isDamaged && reproducing.length >= MIN_AMBIGUOUS_CAUSES;
 }
 
 function isReproducingBug(cause: Cause): boolean {

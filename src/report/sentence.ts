@@ -81,20 +81,33 @@ function describeField({ field, node }: Pick<WrongField, "field" | "node">): str
   return node === null ? field : `node ${node}, ${field.replace(/^[^.]*\]\./, "")}`;
 }
 
+type ViolationSource = Pick<Report, "violations" | "beyond_course" | "guess">;
+
+/**
+ * Whether the course's rules could account for a broken invariant. They can't if the course fixes
+ * the expected dump, unless the scenario is a guess: the dump may then be from any other run.
+ */
+function mayCourseDiffer({ beyond_course, guess }: ViolationSource): boolean {
+  return beyond_course === true || guess !== undefined;
+}
+
 /** One escaped line for each violated invariant, with its location and statement. */
-export function describeViolations({ violations }: Pick<Report, "violations">): string[] {
-  return violations.map(({ invariant, statement, details, total, course_may_break }) => {
+export function describeViolations(report: ViolationSource): string[] {
+  return report.violations.map(({ invariant, statement, details, total, course_may_break }) => {
     const more = total > 1 ? `, and ${total - 1} more` : "";
-    const whose = course_may_break ? " The course's rules can break it." : "";
+    const whose =
+      course_may_break && mayCourseDiffer(report) ? " The course's rules can break it." : "";
     return visible(`${details[0] ?? ""}${more}. Rule ${invariant}: ${statement}${whose}`);
   });
 }
 
 /** The headline above the broken rules. */
-export function describeImpossibleState({ violations }: Pick<Report, "violations">): string {
+export function describeImpossibleState(report: ViolationSource): string {
+  const { violations } = report;
   const rules = violations.length;
-  const where = violations.every((violation) => violation.course_may_break)
-    ? "by Assay's specification"
-    : "in a correct run";
+  const where =
+    mayCourseDiffer(report) && violations.every((violation) => violation.course_may_break)
+      ? "by Assay's specification"
+      : "in a correct run";
   return `This state is impossible ${where}: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;
 }

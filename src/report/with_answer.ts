@@ -15,10 +15,12 @@ export function withAnswer(report: Report): Report & { answer: string } {
   };
 }
 
-/** The cause that the short report gives. */
+/** The likeliest cause. The short report names it unless it is marked as ambiguous. */
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
-  const [cause] = summarizeReport(report).causes;
+  const { causes, isAmbiguous } = summarizeReport(report, { isSubmission: true });
+  const [cause] = causes;
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;
-  return { certainty: certaintyLabel(cause), bug, title, evidence, fix };
+  const certainty = certaintyLabel(cause);
+  return { certainty, bug, title, evidence, fix, ...(isAmbiguous && { is_ambiguous: true }) };
 }

@@ -135,6 +135,18 @@ test("another leader is named, and the causes that may fit by chance are folded"
   expect(await violations(page)).toEqual([]);
 });
 
+test("an ambiguous dump has all its causes folded, and no replay of the first one", async () => {
+  const dump = dumpWith(scenarioById(zab, "B37"), { bug: "heartbeat-no-reset", variant: 0 });
+  const page = await verify("lab=zab&scenario=B37", dump);
+  const folded = await shortReport(page);
+  expect(folded).toMatch(/Runbook: .*Ambiguous: .*Next: .*--suite auto/s);
+  expect(folded).not.toContain("heartbeat-no-reset");
+  expect(await page.locator(".finding:visible, .replay").count()).toBe(0);
+  await page.getByText("4 possible causes").click();
+  await page.getByText("heartbeat-no-reset").waitFor();
+  expect(await violations(page)).toEqual([]);
+});
+
 test("a suggested scenario's command has a placeholder, and doesn't overwrite the dump", {
   tags: "deep",
 }, async () => {

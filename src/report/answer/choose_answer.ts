@@ -135,7 +135,9 @@ export function chooseAnswers({ programs }: ProgramsExam): Answer[] {
  */
 function withCaseSummary(testCase: Case, exam: Exam, lead: ReportSummary): SummarizedCase {
   const { report } = testCase;
-  if (report === null || report.verdict === "match" || isSingleReport(exam)) return testCase;
+  if (report === null || report.verdict === "match") return testCase;
+  if (isSingleReport(exam))
+    return { ...testCase, summary: summarizeCase(report, { isSubmission: true }) };
   const caseSummary = summarizeCase(report);
   const { mayFollowCourse = false } = lead;
   const causes = hasOneCause(exam.conclusion)

@@ -1,5 +1,6 @@
-import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
+import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
+import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
@@ -54,15 +55,19 @@ export function suggestAfterDump(
   if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || hasEncodingBug) return null;
   if (!isExplained(summary) && (divergence?.field_offset === 0 || cause?.id === "other-parameter"))
     return suggestCheckingRun(report);
-  // Don't suggest an exam if no diagnosis was requested. Nor would it help with a follower's
-  // catch-up, because the published scenarios dump only the leader.
-  if (diagnosis === null || divergence?.culprit?.id === CATCH_UP_ROW) return null;
+  // Don't suggest an exam if no diagnosis was requested.
+  if (diagnosis === null) return null;
+  // A bug that shows in another scenario often passes all published ones, so don't suggest those.
+  const isPublished = provenance === "published";
   const scenario = diagnosis.decided_by_published;
-  if (scenario !== undefined && isExplained(summary) && others.length > 0)
-    return { ...textStep(describeDecidingScenario(scenario, {})), scenario };
-  return reader.bisected
-    ? suggestExplain(reader.bisected, scenarioOptions(report))
-    : suggestDefaultExam(report, reader);
+  if (isPublished && scenario !== undefined && isExplained(summary) && others.length > 0) {
+    const ifMatch = `A match there rules out some causes, but this ${divergence ? "dump" : "hash"} is still wrong.`;
+    return { ...textStep(`${describeDecidingScenario(scenario, {})} ${ifMatch}`), scenario };
+  }
+  if (reader.bisected) return suggestExplain(reader.bisected, scenarioOptions(report));
+  if (isPublished) return suggestExam("Run all published scenarios:", report, reader);
+  const verb = report.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
+  return suggestExam(`${verb} the ${AUTO} suite to narrow down the cause:`, report, reader, AUTO);
 }
 
 function scenarioOptions(report: Report): [string, string][] {
@@ -77,16 +82,22 @@ function suggestCheckingRun(report: Report): SuggestedStep {
   );
 }
 
-function suggestDefaultExam({ lab, reproduce }: Report, { isWeb }: Reader): SuggestedStep {
-  const benefit =
-    "It compares all published scenarios, and uses whatever else your program offers:";
+/** Suggests the curl job if the user may have only curl, and otherwise `assay exam`. */
+function suggestExam(
+  text: string,
+  { lab, reproduce }: Report,
+  { isWeb }: Reader,
+  suite?: string,
+): SuggestedStep {
   const origin = isWeb ? undefined : reproduce.origin;
   const { assay, course_command } = reproduce.arguments ?? {};
   const note = describePlaceholder(course_command);
-  if (origin !== undefined) {
-    const command = `ORACLE=${origin} LAB=${lab} PROGRAM=${YOUR_PROGRAM} bash post_dumps.sh`;
-    return { text: `Run the curl job from ${origin}/post_dumps.sh. ${benefit}`, command, note };
+  if (origin === undefined) {
+    const examined = { assay, lab, program: YOUR_PROGRAM };
+    const command = formatAssayCommand("exam", examined, [], suite && ` --suite ${suite}`);
+    return { text, command, note };
   }
-  const command = formatAssayCommand("exam", { assay, lab, program: YOUR_PROGRAM }, []);
-  return { text: `Run an exam. ${benefit}`, command, note };
+  const settings = `ORACLE=${origin} LAB=${lab}${suite ? ` SUITE=${suite}` : ""} PROGRAM=${YOUR_PROGRAM}`;
+  const command = `curl -fsSO ${origin}/post_dumps.sh && ${settings} bash post_dumps.sh`;
+  return { text, command, note };
 }

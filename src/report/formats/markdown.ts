@@ -104,7 +104,7 @@ function row(testCase: CaseRow): string[] {
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
-  cells.push(code(testCase.cause));
+  cells.push(testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause));
   return cells;
 }
 

@@ -24,6 +24,6 @@ export function announcementOf(
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${describeVerdict(report)}`,
-    cause: isDone ? describeCause(summarizeReport(report)) : null,
+    cause: isDone ? describeCause(summarizeReport(report, { isSubmission: true })) : null,
   };
 }

@@ -1,6 +1,6 @@
 import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { causeBlocks, describeNotFound } from "../../../report/blocks.ts";
+import { causeBlocks, describeAmbiguity, describeNotFound } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
@@ -12,29 +12,33 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Why a submission is wrong: the likeliest cause, and collapsed lists of the others. */
 export function Causes({
-  answer: { causes, doubtful = [], searchTarget, untried, mayFollowCourse },
+  answer: { causes, doubtful = [], isAmbiguous, searchTarget, untried, mayFollowCourse },
   lab,
   isWorking,
 }: {
   answer: Pick<
     ReportSummary,
-    "causes" | "doubtful" | "searchTarget" | "untried" | "mayFollowCourse"
+    "causes" | "doubtful" | "isAmbiguous" | "searchTarget" | "untried" | "mayFollowCourse"
   >;
   lab: LabSummary;
   isWorking: boolean;
 }) {
-  const [first, ...others] = causes;
+  const first = isAmbiguous ? undefined : causes[0];
+  const others = causes.filter((cause) => cause !== first);
   return (
     <section class="causes" aria-label="Why">
-      {first === undefined && !isWorking && searchTarget !== null && (
+      {isAmbiguous && <h3>{capitalise(describeAmbiguity({ causes }))}.</h3>}
+      {causes.length === 0 && !isWorking && searchTarget !== null && (
         <h3>{capitalise(describeNotFound(searchTarget))}.</h3>
       )}
       {first !== undefined && <CauseCard key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (
         <details class="other-causes">
-          <summary>{plural(others.length, "other possible cause")}</summary>
+          <summary>
+            {plural(others.length, isAmbiguous ? "possible cause" : "other possible cause")}
+          </summary>
           {others.map((cause) => (
-            <CauseCard key={cause.id} label="or" {...{ cause, lab }} />
+            <CauseCard key={cause.id} label={isAmbiguous ? "could be" : "or"} {...{ cause, lab }} />
           ))}
         </details>
       )}

@@ -111,7 +111,7 @@ export function ShareDump({
       ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
     ];
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
-    const finding = answer.causes[0]?.findings[0];
+    const finding = answer.isAmbiguous ? undefined : answer.causes[0]?.findings[0];
     const rule = finding === undefined ? null : quoteOfCause(lab, finding);
     const dumps = savedDumps(files, sides, beside);
     return htmlOfReport({ ...sharedReport, scenario: named }, title, dumps, { ...answer, rule });
