@@ -8,6 +8,8 @@
  *   -- jobs published: the same, with the default suite instead of `auto`.
  *   -- course: runs the job with the default suite on a ZAB that has other rules than Assay, with only its hash and with --dump. It
  *      fails if a log has a command in which that ZAB gives the same hash without its bug.
+ *   -- dumps: posts up to three wrong dumps of each bug from the published suite, and three from
+ *      the basic suite, one at a time. Counts how often the first cause is right, for each label.
  *   -- every N: only each Nth bug.
  *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
  */
@@ -25,6 +27,7 @@ import { deployedSettings } from "../support/deployment.ts";
 import { type BuiltProgram, buildSequentially } from "./planted_builds.ts";
 import { CachedEngine } from "./planted_claims.ts";
 import { findMisleadingCommands, withOtherRules } from "./planted_course.ts";
+import { plantedDumpsText, postPlantedDumps } from "./planted_dumps.ts";
 import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
 import { plantedJobsText, runPlantedJobs, savePlantedLogs } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
@@ -42,7 +45,9 @@ function takeNumber(option: string): number {
 }
 
 const [seekCount, stride] = [takeNumber("seek"), takeNumber("every") || 1];
-const patterns = words.filter((word) => !["jobs", "pairs", "published", "course"].includes(word));
+const MODES = ["jobs", "pairs", "published", "course", "dumps"];
+const patterns = words.filter((word) => !MODES.includes(word));
+const isDumps = words.includes("dumps");
 const isCourse = words.includes("course");
 const suite = isCourse || words.includes("published") ? "published" : "auto";
 // A program whose digests or events are compared is held to Assay's rules.
@@ -88,7 +93,7 @@ await inParallel(buildOrder, availableParallelism(), async (plant) => {
   });
   if (built === null) return;
   programs.set(plant, shellWord(built.program));
-  if (isCourse || words.includes("jobs")) return;
+  if (isCourse || isDumps || words.includes("jobs")) return;
   examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
   // Save now, in case the script is stopped.
   expectedHashes.save();
@@ -99,6 +104,7 @@ const all = wanted.flatMap((plant) => examined.get(plant) ?? []);
 process.stderr.write("\r\u001b[K");
 
 if (seekCount > 0) await seek(seekCount);
+else if (isDumps) await scoreDumps();
 else {
   if (all.length > 0) console.log(plantedText(LABS, all));
   const oracle = await startOracle(deployedSettings());
@@ -109,10 +115,25 @@ else {
   console.log(plantedJobsText(outcomes));
   const misleading = isCourse ? await findMisleadingCommands(outcomes, programs) : [];
   for (const line of misleading) console.log(line);
-  const unbuilt = wanted.filter((plant) => !programs.has(plant));
-  for (const { id } of unbuilt) console.log(`not built: ${id}`);
   const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
-  process.exitCode = isWrong || misleading.length > 0 || unbuilt.length > 0 ? 1 : 0;
+  if (isWrong || misleading.length > 0) process.exitCode = 1;
+}
+for (const { id } of wanted.filter((plant) => !programs.has(plant))) {
+  console.log(`not built: ${id}`);
+  process.exitCode = 1;
+}
+
+async function scoreDumps(): Promise<void> {
+  const built = new Map<PlantedBug, BuiltProgram>();
+  for (const plant of wanted) if (programs.has(plant)) built.set(plant, await programOf(plant));
+  // The deployed rate limit would reject this many requests from one client.
+  const { bindings, platform } = deployedSettings();
+  const oracle = await startOracle({ bindings, platform: { ...platform, ratelimits: {} } });
+  const outcomes = await postPlantedDumps(oracle.url, built, expectedHashes).finally(() =>
+    oracle.stop(),
+  );
+  savePlantedLogs(outcomes, "dumps");
+  console.log(plantedDumpsText(outcomes));
 }
 
 /** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */

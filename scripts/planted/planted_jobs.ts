@@ -23,11 +23,17 @@ const RESULTS = [
 /** Some bugs make a single start take seconds. */
 const TIMEOUT_MILLISECONDS = 900_000;
 
-export interface JobOutcome {
+export interface PlantedLog {
   readonly plant: PlantedBug;
+  /** Distinguishes the logs of one bug. */
+  readonly kind: string;
+  readonly result: string;
+  readonly log: string;
+}
+
+export interface JobOutcome extends PlantedLog {
   readonly kind: ProgramKind;
   readonly result: (typeof RESULTS)[number];
-  readonly log: string;
 }
 
 export function runPlantedJobs(
@@ -59,7 +65,7 @@ export function runPlantedJobs(
  * A log names a bug if a cause, a quoted rule or what to check has one of the names in its header. Other words count as another bug.
  * Without these, the name may be where the state shows the mistake, or among the other suspects and the step's events.
  */
-function classifyLog(
+export function classifyLog(
   { rules, is }: Pick<PlantedBug, "rules" | "is">,
   log: string,
 ): JobOutcome["result"] {
@@ -75,7 +81,7 @@ function classifyLog(
 }
 
 /** Saves each log with its result in the first line, so that two versions can be compared bug by bug. */
-export function savePlantedLogs(outcomes: readonly JobOutcome[], name: string): void {
+export function savePlantedLogs(outcomes: readonly PlantedLog[], name: string): void {
   const folder = join(PROJECT_ROOT, "build/planted/logs", name);
   mkdirSync(folder, { recursive: true });
   for (const { plant, kind, result, log } of outcomes)

@@ -1,0 +1,164 @@
+import { describe, expect, test } from "vitest";
+import { scoreReport } from "../../scripts/planted/planted_dumps.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { CURL_FORM_DATA } from "../../src/diagnose/transport/corruption_bugs.ts";
+import { TRUNCATED } from "../../src/diagnose/transport/transports.ts";
+import { afterStep } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { verify } from "../../src/library.ts";
+import { chooseAnswer } from "../../src/report/answer/choose_answer.ts";
+import { examOfReport } from "../../src/report/exam/exam_of.ts";
+import { caseLines } from "../../src/report/exam/summary.ts";
+import { summarizeReport } from "../../src/report/report_summary.ts";
+import { type Report, reportSchema } from "../../src/report/schema.ts";
+import { describeImpossibleState, describeViolations } from "../../src/report/sentence.ts";
+import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { published } from "../support/scenarios.ts";
+
+/** What the report on a single dump may claim, and what it suggests next. */
+
+function buggyDump(lab: string, scenario: string, bug: string): Uint8Array {
+  return dumpWith(published(findLab(lab), scenario), { bug, variant: 0 });
+}
+
+function reportOnBug(lab: string, scenario: string, bug: string) {
+  return verify({ lab, scenario }, buggyDump(lab, scenario, bug));
+}
+
+/** The case's row in `assay verify`, and in an exam of a program that wrote the same dump. */
+function rowsOf(report: Report) {
+  const submission = examOfReport(report, "case", "program");
+  const exam = { ...submission, program: "program", suite: "basic" };
+  return { inVerify: chooseAnswer(submission).rows[0], inExam: chooseAnswer(exam).rows[0] };
+}
+
+describe("a dump that several causes reproduce", () => {
+  test.each([
+    ["zab", "B32", "commit-quorum-excludes-self", 3, false],
+    ["zab", "B37", "heartbeat-no-reset", 4, true],
+    ["kv", "B03", "no-commit-count", 4, true],
+    ["zab", "A", "no-vote-reply", 7, false],
+  ])("%s %s with %s has %i causes; ambiguous: %s", async (lab, id, bug, count, isAmbiguous) => {
+    const report = await reportOnBug(lab, id, bug);
+    const { causes } = summarizeReport(report);
+    expect(causes).toHaveLength(count);
+    expect(reportSchema.parse(report).cause).toMatchObject({ bug, certainty: "likely" });
+    expect(report.cause.is_ambiguous ?? false).toBe(isAmbiguous);
+    expect(report.answer.includes(bug)).toBe(!isAmbiguous);
+    expect(report.answer).toContain(report.first_divergence.culprit.text);
+    const details = renderText(report, undefined, true);
+    for (const { title } of causes) expect(details).toContain(title);
+  });
+
+  test("gets one line, which doesn't repeat the course's stance on the first cause", async () => {
+    const dump = buggyDump("zab", "B02", "vigna-constant");
+    const request = { lab: "zab", scenario: "B02" };
+    const { answer, diagnosis } = await verify(request, dump);
+    expect(answer).toContain(
+      "\n  cause     ambiguous: many different bugs give this dump; --details (details=1 over HTTP) lists them\n  course ",
+    );
+    expect(diagnosis.findings[0].difference).toBe("open");
+    expect(answer).not.toContain("leaves this rule open");
+    expect((await verify(request, await sha256Hex(dump))).answer).toContain("give this hash;");
+  });
+
+  test("keeps its causes in an exam and in bisect", async () => {
+    const report = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+    const { inVerify, inExam } = rowsOf(report);
+    expect(inVerify.reason).toMatch(/; cause: ambiguous$/);
+    expect(inExam.reason).toMatch(/; cause: likely heartbeat-no-reset/);
+    // Code scanning would reopen an alert whose id changed.
+    expect(inVerify.failureClass.id).toBe(inExam.failureClass.id);
+    const bisected = { lab: "zab", program: "program" };
+    expect(renderText(report, undefined, false, { bisected })).toContain("(heartbeat-no-reset)");
+  });
+
+  test.each([
+    ["trailing-newline", undefined],
+    ["wrong-step", true],
+  ])("stays named if damage in transit is among them: %s", async (bug, isAmbiguous) => {
+    const report = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+    const { findings } = report.diagnosis;
+    findings.unshift({ ...findings[0], kind: "transport", bug });
+    expect(summarizeWithNextStep(report).isAmbiguous).toBe(isAmbiguous);
+  });
+});
+
+describe("the next step", () => {
+  test("after a published scenario says what a match in the next one means", async () => {
+    const { next } = summarizeWithNextStep(await reportOnBug("zab", "A", "no-vote-reply"));
+    expect(next).toMatchObject({
+      scenario: "B",
+      text: "Run scenario B: it tells the possible causes apart. A match there rules out some causes, but this dump is still wrong.",
+    });
+  });
+
+  test.each([
+    ["zab", "B32", "commit-quorum-excludes-self", "If you follow Assay's specification, run"],
+    ["kv", "B02", "commit-late", "Run"],
+  ])("after an unpublished scenario is the auto suite: %s %s", async (lab, id, bug, verb) => {
+    const report = await reportOnBug(lab, id, bug);
+    expect(report.diagnosis.decided_by_published).toBeDefined();
+    expect(summarizeWithNextStep(report).next).toMatchObject({
+      text: `${verb} the auto suite to narrow down the cause:`,
+      command: `npx assay exam --lab ${lab} --program ./YOUR_PROGRAM --suite auto`,
+    });
+    report.reproduce.origin = "https://oracle.test";
+    expect(summarizeWithNextStep(report).next.command).toContain(` LAB=${lab} SUITE=auto `);
+  });
+});
+
+test.each([
+  ["a published final dump", {}, {}, false],
+  ["a state in the middle of that run", { after: 990 }, {}, true],
+  ["a dump whose published scenario is a guess", {}, { guess: { others: [] } }, true],
+])("the course caveat on a gap in a history suits %s", async (_, step, marks, isExcused) => {
+  const scenario = published(findLab("zab"), "A");
+  const dump = simulate("after" in step ? afterStep(scenario, String(step.after)) : scenario);
+  // Offset 49 is the counter of node 0's first transaction.
+  const report = await verify({ lab: "zab", scenario: "A", ...step }, dump.with(49, 0));
+  const violations = report.violations.filter(({ course_may_break }) => course_may_break);
+  expect(violations.map(({ invariant }) => invariant)).toContain("history-contiguous");
+  const source = { ...report, ...marks, violations };
+  expect(describeViolations(source)[0].endsWith("course's rules can break it.")).toBe(isExcused);
+  expect(describeImpossibleState(source).includes("by Assay's specification")).toBe(isExcused);
+});
+
+describe("a correct dump that is cut off", () => {
+  const dump = simulate(published(findLab("zab"), "A"));
+  const reportOnPrefix = (size: number) =>
+    verify({ lab: "zab", scenario: "A" }, dump.slice(0, size));
+
+  test("at its first NUL gets the advice for both curl -d and printf", async () => {
+    const report = await reportOnPrefix(dump.indexOf(0));
+    const { causes } = summarizeWithNextStep(report);
+    expect(causes.map(({ id }) => id)).toEqual([TRUNCATED.id, CURL_FORM_DATA.id]);
+    expect(report.cause.fix).toBe(
+      "If you sent it with curl -d, use --data-binary instead. Otherwise, write the whole dump, including its NUL bytes.",
+    );
+    expect(report.answer).toContain(report.cause.fix);
+    expect(caseLines(rowsOf(report).inExam).join("\n")).toContain(TRUNCATED.fix);
+  });
+
+  test("anywhere else keeps the advice to flush", async () => {
+    expect((await reportOnPrefix(100)).cause.fix).toBe(TRUNCATED.fix);
+  });
+});
+
+test("the planted bugs' score counts only the first cause, even if it is hidden", async () => {
+  const likely = await reportOnBug("zab", "D", "propose-no-try-commit");
+  const ambiguous = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+  const score = (report: Report, bug: string) => scoreReport({ rules: [], is: [bug] }, report);
+  expect(likely.answer).toContain("commit-quorum-excludes-self");
+  expect([
+    score(likely, "propose-no-try-commit"),
+    score(likely, "commit-quorum-excludes-self"),
+    score(ambiguous, "heartbeat-no-reset"),
+  ]).toEqual([
+    { label: "likely", isRight: true },
+    { label: "likely", isRight: false },
+    { label: "ambiguous", isRight: true },
+  ]);
+});
