@@ -141,7 +141,7 @@ export function namesExplanation(summary: Pick<ReportSummary, "causes" | "isAmbi
 }
 
 export interface SummaryOptions {
-  /** Whether the user sent only this dump or hash. False if Assay ran the program, as in an exam. */
+  /** Whether the user sent this dump or hash. False if Assay ran the program, as in an exam. */
   readonly isSubmission?: boolean;
 }
 

@@ -116,33 +116,33 @@ test("the web UI, its text and its report agree", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=raft&scenario=K02");
-  await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
+  await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.locator("a.way").waitFor();
   const parts = ".finding h3 b:visible, .next-step p:not(.hint)";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
   // Visible without expanding anything: one cause, how it leads to the wrong value, one step, and the bytes.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
-    "likely Entries of earlier terms wrongly commit by counting",
+    "likely Votes go by the log's length instead of its last term",
   ]);
-  expect(await page.locator(".other-causes .finding").count()).toBe(4);
-  expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
+  expect(await page.locator(".other-causes .finding").count()).toBe(1);
+  expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1275, in both runs/);
   expect(await page.locator(".finding").first().textContent()).toContain("leader-complete");
   await page.locator(".panes .actual .differs").first().waitFor();
   expect(await page.locator(".next-step").innerText()).toContain("./YOUR_PROGRAM");
   const shared = await sharedBy(page);
   for (const text of shared) {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
-    expect(text).toContain("differs from tick 1462 on");
+    expect(text).toContain("differs from tick 1275 on");
   }
   expect(shared[0]).not.toContain("changes");
   // The text is the short report; the saved one has the folded causes too.
   for (const title of await page.locator(".other-causes h3 b").allTextContents()) {
     expect(shared[1]).toContain(title);
   }
-  // The last of its 20 differences.
-  expect(shared[1]).toMatch(/8 more differences.*nodes\[4\]\.log\[1\]\.payload_len0missing/s);
-  expect(shared[1]).toContain("the own entry N has term == current_term");
+  // The last of its 27 differences.
+  expect(shared[1]).toMatch(/15 more differences.*nodes\[4\]\.log\[1\]\.term/s);
+  expect(shared[1]).toContain("voted_for is none or f");
   await page.locator("a.way").click();
   await page.locator("#departure").waitFor();
   await page.goBack();
@@ -156,7 +156,7 @@ test("an earlier dump doesn't change the causes of the next one", { tags: "deep"
   await page.locator(".verdict.match").waitFor();
   await dropFile(page, "wrong.bin", dumpOf("K02", "commit-any-term"));
   await page.locator(".why[aria-busy=false]").waitFor();
-  expect(await page.locator(".finding h3:visible").textContent()).toContain("Entries of earlier");
+  expect(await page.locator(".finding h3").first().textContent()).toContain("Entries of earlier");
 });
 
 test("a command in UTF-16 names the run; on a phone, the rule's link doesn't overlap the text", {

@@ -16,8 +16,6 @@ const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** If a round differs by no more than this, an election probably came at another time. */
 const FEW_ROUNDS = 8;
 
-const HIGH_ROUND = tooManyElections("A round", ROUNDS);
-
 const LEARNED_FEWER =
   "If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.";
 const LEARNED_MORE =
@@ -53,7 +51,7 @@ export const runbook: readonly RunbookRow[] = [
       "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
-    exception: HIGH_ROUND,
+    exception: tooManyElections("A round", ROUNDS),
   },
   {
     id: "two-leaders",
@@ -79,7 +77,6 @@ export const runbook: readonly RunbookRow[] = [
       "The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.",
     source: "assay",
     matches: matchKinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
-    exception: HIGH_ROUND,
   },
   {
     id: "accepts-more",

@@ -159,10 +159,10 @@ test.each([
   ["zab", "nodes[].accepted_epoch", 3, true],
   ["zab", "nodes[].current_epoch", -1, false],
   ["paxos", "nodes[].promised.round", 50, true],
-  ["paxos", "nodes[].my_ballot.round", 50, true],
   // A proposer is a node id, so it doesn't grow with elections.
   ["paxos", "nodes[].promised.proposer", 1, false],
-  // These two rows already point to the timers.
+  // These rows already point to the formula or the timers.
+  ["paxos", "nodes[].my_ballot.round", 50, false],
   ["paxos", "nodes[].promised.round", 1, false],
   ["raft", "nodes[].current_term", 3, false],
 ])(
