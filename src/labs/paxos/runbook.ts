@@ -1,21 +1,13 @@
 import {
+  excess,
   matchKinds,
   nodeCountRow,
   nodeIdRow,
+  tooManyElections,
   trailingBytesRow,
 } from "../cluster/cluster_runbook.ts";
-import type { DivergenceSite, RunbookRow } from "../lab.ts";
+import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
-
-/** How much higher the submitted u32 is. Negative if it is lower, 0 for other fields. */
-function excess({ type, expected, actual }: DivergenceSite): number {
-  if (type !== "u32le" || expected.length !== 4 || actual.length !== 4) return 0;
-  return numberOf(actual) - numberOf(expected);
-}
-
-function numberOf(bytes: Uint8Array): number {
-  return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
-}
 
 const LEADER = 2;
 const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER;
@@ -59,6 +51,7 @@ export const runbook: readonly RunbookRow[] = [
       "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
+    exception: tooManyElections("A round", ROUNDS),
   },
   {
     id: "two-leaders",
