@@ -1,5 +1,8 @@
 import { LIMITS } from "../base/limits.ts";
 
+/** Higher limits for a diagnosis than on a server, where other requests wait. */
+export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
+
 /** The bounds of a command's searches. Tests pass their own, so that no result depends on the machine's speed. */
 export interface Effort {
   /** The clock of the time budgets in a built-in lab, in milliseconds. A program's timeout doesn't use it. */
@@ -14,7 +17,7 @@ export interface Effort {
   readonly shrinkAttempts: number;
   /** The work that `explain` spends on combinations of mutations. */
   readonly combinationWork: number;
-  /** The steps that `explain` simulates to choose scenarios for a proof. With 0, it proves nothing. */
+  /** The steps to simulate when choosing scenarios for a proof. With 0, nothing is proven. */
   readonly proofWork: number;
 }
 

@@ -56,3 +56,15 @@ export function suggestInterrupt(purpose: string): string {
 export function logProgress(command: string, text: string): void {
   warn(`assay ${command}: ${text}`);
 }
+
+/** Prints a line of progress. `step` identifies the step, whose text may vary. */
+export type StepLogger = (step: string, text: string) => void;
+
+/** Returns a logger that prints each step once, even if a search repeats it. */
+export function createStepLogger(command: string): StepLogger {
+  const logged = new Set<string>();
+  return (step, text) => {
+    if (!logged.has(step)) logProgress(command, text);
+    logged.add(step);
+  };
+}

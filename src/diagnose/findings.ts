@@ -90,7 +90,10 @@ export function isReproducing({ certainty }: { readonly certainty: Certainty }):
 
 export interface Finding {
   readonly certainty: Certainty;
-  /** The known bug, or a pair that explains the evidence together. Empty for an unnamed change and for a runbook row. */
+  /**
+   * The known bug, or several that explain the evidence together. Empty if a change is unnamed, and
+   * for a runbook row.
+   */
   readonly bugs: readonly Bug[];
   /**
    * Mutations that are equivalent to the finding in all suites, the likeliest first. Lists up to LIMITS.listed_members of
@@ -98,6 +101,8 @@ export interface Finding {
    */
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
+  /** The bugs and mutations of a combination, which explain the evidence only together. */
+  readonly members?: readonly CauseDescription[];
   readonly support: FindingEvidence;
   /** Whether it rests on too little for a short report. */
   readonly isWeak?: true;
@@ -110,6 +115,8 @@ export interface Finding {
     readonly harm: Harm | null;
   };
 }
+
+export type CauseDescription = Pick<Finding, "bugs" | "changes" | "changes_total">;
 
 /** How many hypotheses explain all evidence. */
 export interface CauseCounts {

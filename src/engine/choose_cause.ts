@@ -20,7 +20,7 @@ import { findUnbegunRun } from "./shorter_runs/unbegun_run.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "./verdict/ignored_flags.ts";
 
-/** Chooses the single cause to report for a program's failures, in the CLI and in a CI job. */
+/** Chooses the single cause to report for a program's failures: in an exam, a job or `explain`. */
 
 /** The operations that a runner provides for gathering more evidence about a program. */
 export interface ProgramDriver {
@@ -39,6 +39,11 @@ export interface ProgramDriver {
    * diagnosis uses only the suite's results.
    */
   prove?(evidence: Evidence): Promise<EvidenceDiagnosis | null>;
+  /**
+   * Runs the program on more scenarios, and tries combinations of bugs. Only `assay explain` has
+   * the time for this. Returns null if it was stopped before it had a result.
+   */
+  searchLonger?(evidence: Evidence): Promise<Diagnosis | null>;
   /** Whether an earlier request found that no ignored flag and no known bug explains the hashes. */
   readonly isUnexplained?: boolean;
 }
@@ -95,13 +100,32 @@ export async function chooseCause(
   // The course publishes neither digests nor events, so comparing them implies Assay's rules.
   const mayHaveOtherRules =
     lab.course?.fixes === "published-scenarios" && !results.some(({ result }) => result.listing);
-  const { hasEvents, ...cause } = await searchCause(evidence, results, mayHaveOtherRules, driver);
-  if (!mayHaveOtherRules || hasEvents) return cause;
+  const search = await searchCause(evidence, results, mayHaveOtherRules, driver);
+  const { hasEvents, openEvidence, ...cause } = search;
+  const mayFollowCourse = mayHaveOtherRules && !hasEvents;
+  const weigh = async (diagnosis: ExamCause["diagnosis"]) => {
+    if (!mayFollowCourse || !diagnosis || driver.isOver()) return diagnosis;
+    const { weighPublishedHashes } = await import("../diagnose/program/published_cause.ts");
+    return weighPublishedHashes(diagnosis, evidence, driver.runContext);
+  };
+  let diagnosis = await weigh(cause.diagnosis);
+  const later = openEvidence && !driver.isOver() && (await driver.searchLonger?.(openEvidence));
+  // A longer search can find, confirm or refute a cause of all runs. If neither search has one, the
+  // first diagnosis stays, because it may have a cause of some runs.
+  if (later && (reproducesAll(later) || reproducesAll(diagnosis))) diagnosis = await weigh(later);
+  if (!mayFollowCourse) return { ...cause, diagnosis };
   const isPublishedExam = results.every(({ scenario }) => scenario.published !== null);
-  if (!cause.diagnosis || driver.isOver()) return { ...cause, isPublishedExam };
-  const { weighPublishedHashes } = await import("../diagnose/program/published_cause.ts");
-  const diagnosis = await weighPublishedHashes(cause.diagnosis, evidence, driver.runContext);
   return { ...cause, diagnosis, isPublishedExam };
+}
+
+function reproducesAll(diagnosis: ExamCause["diagnosis"]): boolean {
+  return diagnosis?.findings.some(isReproducing) === true;
+}
+
+interface SearchResult extends ExamCause {
+  readonly hasEvents?: boolean;
+  /** All the evidence, if a longer search could still find or refute a cause. */
+  readonly openEvidence?: Evidence;
 }
 
 /**
@@ -114,7 +138,7 @@ async function searchCause(
   results: readonly ScenarioOutcome[],
   mayHaveOtherRules: boolean,
   driver: ProgramDriver,
-): Promise<ExamCause & { readonly hasEvents?: boolean }> {
+): Promise<SearchResult> {
   const { runContext, isUnexplained = false } = driver;
   const unbegun = await findUnbegunRun(driver.program, evidence.cases);
   if (unbegun !== null) return { diagnosis: null, divergence: unbegun };
@@ -151,7 +175,7 @@ async function searchCause(
     timer_fits,
     further: [...(evidence.further ?? []), ...shorterRuns],
   };
-  const isReproduced = diagnosis?.findings.some(isReproducing) === true;
+  const isReproduced = reproducesAll(diagnosis);
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
   const mayFitTimers = timer_fits.length > 0 && !(coversAllSuites(evidence) && isReproduced);
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
@@ -162,7 +186,15 @@ async function searchCause(
     const { withFirstBug } = await import("../diagnose/program/first_bug.ts");
     diagnosis = await withFirstBug(diagnosis, allEvidence, runContext);
   }
-  return { diagnosis, divergence, hasEvents: search.hasEvents };
+  // A cause that fits all suites has already been tested on new scenarios.
+  const isTested = reproducesAll(diagnosis) && coversAllSuites(evidence);
+  const isOpen = diagnosis !== null && !isTested && !hasOtherHash && !divergence?.is_foundation;
+  return {
+    diagnosis,
+    divergence,
+    hasEvents: search.hasEvents,
+    ...(isOpen && { openEvidence: allEvidence }),
+  };
 }
 
 /**
@@ -192,7 +224,7 @@ async function findIgnored(
 }
 
 /** Collects the hashes of all cases that have a report, failures first. */
-function collectEvidence(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
+export function collectEvidence(lab: Lab, results: readonly ScenarioOutcome[]): Evidence {
   const rank = ({ result }: ScenarioOutcome): number => Number(result.outcome === "passed");
   const sorted = results.toSorted((a, b) => rank(a) - rank(b));
   // The cause index doesn't cover the extra scenarios of the `auto` suite, so the search begins

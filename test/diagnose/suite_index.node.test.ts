@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";
-import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
+import { LOCAL_BUDGET } from "../../src/cli/effort.ts";
 import { lookUpSuite } from "../../src/diagnose/cause_index/look_up_suite.ts";
 import { checkProgram, diagnoseSuite } from "../../src/diagnose/check/check_program.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";

@@ -65,7 +65,7 @@ export const explainEndpoint = defineEndpoint({
   description:
     'Start by posting `{"observations": []}`. Run the scenarios that the response asks for, then post all your observations ' +
     "so far, and repeat. The last response reports where the program first goes wrong, which rules are involved, " +
-    "and which known bugs or mutations explain all the hashes. `assay explain --endpoint URL` runs this loop for you.",
+    "and which known bugs or mutations explain all the hashes. `assay explain` runs your program and does the same search locally.",
   query: { details: DETAILS, format: formatParameter(FORMATS) },
   takes: "lab",
   requestBody: {
@@ -95,7 +95,7 @@ export const explainEndpoint = defineEndpoint({
     // Imported on demand: these modules are large, and no other endpoint needs them.
     const [{ explain }, { renderResponseText }, { renderResponseMarkdown }] = await Promise.all([
       import("../../engine/explain.ts"),
-      import("../../report/explain/explain_text.ts"),
+      import("../../report/explain/response_text.ts"),
       import("../../report/explain/explain_markdown.ts"),
     ]);
     const fresh_work = LIMITS.fresh_work;

@@ -4,22 +4,12 @@ import type { ProgramProbe } from "../../engine/program_probe.ts";
 import { isBinary } from "../../engine/verdict/answers.ts";
 import type { Capabilities, FlagSettings } from "../../engine/verdict/capabilities.ts";
 import type { WrongRun } from "../../engine/wrong_runs.ts";
-import { inParallel } from "../in_parallel.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";
 import { runProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
 import type { ExamConfig } from "./examine_scenario.ts";
 import { firstEventIn } from "./first_event.ts";
-
-interface DivergenceSearchOptions {
-  /** How many programs run at a time. */
-  readonly jobs: number;
-  readonly shouldContinue: () => boolean;
-  /** False if shorter runs would take too long, or if the program is nondeterministic, so that they show nothing. */
-  readonly shortens?: boolean;
-  readonly onNew?: (sentence: string) => void;
-}
 
 /** Finds first divergences by starting the program again. */
 export class DivergenceSearch extends DivergenceFinder {
@@ -42,19 +32,6 @@ export class DivergenceSearch extends DivergenceFinder {
   ): Promise<void> {
     this.limit.shouldContinue = shouldContinue;
     return this.searchSuite(wrong, settings);
-  }
-
-  /** Searches all these failing scenarios, the shortest first. */
-  async search(
-    wrong: readonly WrongRun[],
-    { jobs, shouldContinue, shortens = true, onNew }: DivergenceSearchOptions,
-  ): Promise<void> {
-    const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
-    await inParallel(sorted, jobs, async (wrongRun) => {
-      if (shouldContinue()) await this.add(wrongRun, onNew);
-    });
-    this.limit.shouldContinue = shouldContinue;
-    if (shortens) await this.addShorterRuns(sorted, onNew);
   }
 }
 

@@ -3,19 +3,25 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
-import { buildCauseFields, chooseCause, type ProgramDriver } from "../../engine/choose_cause.ts";
+import {
+  buildCauseFields,
+  chooseCause,
+  type ProgramDriver,
+  type ScenarioOutcome,
+} from "../../engine/choose_cause.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { isFailure } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
+import { LOCAL_BUDGET } from "../effort.ts";
 import type { Interruption } from "../interruption.ts";
-import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { findDifferingDigests, findDifferingStates } from "../program/differing_runs.ts";
 import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
+import type { StepLogger } from "../progress.ts";
 import type { SuiteCase } from "./cases.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
 import type { ExaminedCase, ExamReportFields } from "./examine.ts";
@@ -30,6 +36,9 @@ export interface ExamContext {
   readonly interruption: Interruption;
   /** Whether followers were compared at the moment of a heal. */
   readonly isHealTested?: boolean;
+  /** Starts another time limit for a proof than the exam's. The result is true until it is over. */
+  readonly startProof?: () => () => boolean;
+  readonly log?: StepLogger;
 }
 
 export type Results = readonly ExaminedCase<SuiteCase>[];
@@ -45,11 +54,7 @@ export async function findCause(
   results: Results,
 ): Promise<Pick<ExamReportFields, "conclusion" | "differing_runs" | "ignored_flags">> {
   const { lab } = context;
-  // Every hypothesis would have to simulate the large run.
-  const scenarioResults = results
-    .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
-    .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
-  const cause = await chooseCause(lab, scenarioResults, createDriver(context, results));
+  const cause = await chooseCause(lab, listOutcomes(results), createDriver(context, results));
   return buildCauseFields(
     lab,
     results.map(({ result }) => result),
@@ -58,28 +63,36 @@ export async function findCause(
   );
 }
 
-function createDriver(context: ExamContext, results: Results): ProgramDriver {
+/** The results that a cause must explain. */
+export function listOutcomes(results: Results): ScenarioOutcome[] {
+  // Every hypothesis would have to simulate the large run.
+  return results
+    .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
+    .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
+}
+
+export function createDriver(context: ExamContext, results: Results): ProgramDriver {
   const { lab, examConfig, capabilities, jobs, interruption } = context;
+  const { startProof = () => interruption.startTimeLimit(DIAGNOSIS_SECONDS) } = context;
   const { runContext } = interruption;
-  let end = Number.POSITIVE_INFINITY;
-  const resetDeadline = (seconds: number): void => {
-    end = examConfig.effort.now() + 1000 * seconds;
-  };
-  const isOver = (): boolean => interruption.isOver || examConfig.effort.now() > end;
+  // The time for a proof starts with its first run of the program.
+  let isInTime: (() => boolean) | null = null;
+  const isOver = (): boolean => interruption.isOver || isInTime?.() === false;
   let observer = new ProgramObserver(examConfig, capabilities, isOver);
-  const progress = new ProofProgress(lab);
+  const progress = new ProofProgress(lab, context.log);
   const program: RunnableProgram = {
     isOver,
     async observe(scenarios) {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
-      if (end === Number.POSITIVE_INFINITY) resetDeadline(DIAGNOSIS_SECONDS);
+      isInTime ??= startProof();
       const known = observer.runOutputs.length;
       await progress.observe(observer, scenarios, jobs);
       return observer.runOutputs.slice(known).filter(({ sha256 }) => sha256 !== null);
     },
   };
-  const options = { ...LOCAL_BUDGET, runContext, memory: new WeakMap() };
+  const fresh_work = examConfig.effort.proofWork;
+  const options = { ...LOCAL_BUDGET, fresh_work, runContext, memory: new WeakMap() };
   return {
     program: examConfig.program,
     required: examConfig.required,
@@ -90,14 +103,14 @@ function createDriver(context: ExamContext, results: Results): ProgramDriver {
     prove: (evidence) =>
       interruption.unlessInterrupted(async () => {
         observer = observer.fork();
-        end = Number.POSITIVE_INFINITY;
+        isInTime = null;
         progress.course = courseMarksOf(evidence);
         return diagnoseAndConfirm(evidence, program, options, progress);
       }),
     async findDivergences() {
-      resetDeadline(DIVERGENCE_SEARCH_SECONDS);
+      const shouldContinue = interruption.startTimeLimit(DIVERGENCE_SEARCH_SECONDS);
       const finder = new DivergenceSearch(examConfig, observer.capabilities);
-      await finder.searchExam(wrongRunsIn(results), examConfig, () => !isOver());
+      await finder.searchExam(wrongRunsIn(results), examConfig, shouldContinue);
       return finder;
     },
   };

@@ -10,17 +10,19 @@ import { summarizeDiagnosis } from "../../report/next_step.ts";
 import { renderBlocks } from "../../report/words/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
-import { logProgress, showProgress, suggestInterrupt } from "../progress.ts";
+import { logProgress, type StepLogger, showProgress, suggestInterrupt } from "../progress.ts";
 
 /** Shows an exam's cause before it is proven, and then how far the proof is. Uses standard error, so that reports stay clean. */
 export class ProofProgress implements ProofListener {
   private readonly lab: Lab;
+  private readonly log: StepLogger;
   /** How the evidence for the cause stands to the course. */
   course: CourseMarks = {};
   private isProving = false;
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, log: StepLogger = (_, text) => logProgress("exam", text)) {
     this.lab = lab;
+    this.log = log;
   }
 
   onCause(diagnosis: Diagnosis): void {
@@ -33,11 +35,11 @@ export class ProofProgress implements ProofListener {
     // Only the log knows enough for the line on the course.
     const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
     const heading = `this fits so far. More runs test it${suggestInterrupt("skip them")}`;
-    logProgress("exam", [heading, ...lines].join("\n"));
+    this.log("cause", [heading, ...lines].join("\n"));
   }
 
   onWithdrawn(): void {
-    logProgress("exam", "these runs don't confirm that cause");
+    this.log("withdrawn", "these runs don't confirm that cause");
   }
 
   /** Runs the program on scenarios, and counts them if they are part of a proof. */
@@ -48,10 +50,11 @@ export class ProofProgress implements ProofListener {
   ): Promise<void> {
     const { length } = scenarios;
     if (!this.isProving || length < 2) return observer.observe(scenarios, jobs);
-    const which = scenarios.some(({ listed }) => listed !== null)
+    const isOfSuites = scenarios.some(({ listed }) => listed !== null);
+    const which = isOfSuites
       ? `every step of ${plural(length, "scenario")}`
       : plural(length, "new scenario");
-    logProgress("exam", `tests the cause on ${which}`);
+    this.log(isOfSuites ? "states" : "proof", `testing the cause on ${which}`);
     let done = 0;
     await inParallel(scenarios, jobs, async (scenario) => {
       await observer.observe([scenario], 1);

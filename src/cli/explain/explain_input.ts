@@ -1,15 +1,23 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import type { ExamConfig } from "../exam/examine_scenario.ts";
 import type { Interruption } from "../interruption.ts";
-import type { ExplainOracle } from "../oracles/explain_oracle.ts";
+import type { BatchOracle } from "../oracles/batch_oracle.ts";
+import type { StepLogger } from "../progress.ts";
 
 export interface ExplainInput {
   readonly lab: Lab;
   /** A scenario to look at beside the suites, because the user says that the program fails it. */
   readonly userScenario: Scenario | null;
   readonly examConfig: ExamConfig;
-  readonly oracle: ExplainOracle;
+  /** The origin of --endpoint, and its oracle if that decides in batches. Both are null without it. */
+  readonly origin: string | null;
+  readonly batchOracle: BatchOracle | null;
+  /** How Assay was invoked, for printed commands. */
+  readonly invocation: Pick<Exam, "assay" | "timeout_seconds">;
   readonly jobs: number;
+  /** The value of --budget. Each search gets this time, or a part of it. */
   readonly seconds: number;
   readonly interruption: Interruption;
+  readonly log: StepLogger;
 }

@@ -1,135 +1,117 @@
 import {
+  type Capabilities,
   initialCapabilities,
   missingFlags,
   withFlagResult,
 } from "../../engine/verdict/capabilities.ts";
-import { findIgnoredFlags } from "../../engine/verdict/ignored_flags.ts";
+import { knownCapabilities } from "../../engine/verdict/decide_suite.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
-import { isCrash, summariseCrashes } from "../exam/crashes.ts";
-import { findEarlyDivergence } from "../exam/early_divergence.ts";
-import { type ExamConfig, formatScenarioCommand } from "../exam/examine_scenario.ts";
+import type { Explanation } from "../../report/explain/explain_text.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
-import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
-import { ProgramObserver } from "../program/program_observer.ts";
-import { logProgress } from "../progress.ts";
+import { findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { brokenRuleOf, findFirstWrongEvent, quotedSections } from "../quoted_rules.ts";
-import { CauseSearch } from "./cause_search.ts";
 import { contractScenario } from "./contract_scenario.ts";
-import { diagnoseDump } from "./dump_diagnosis.ts";
-import { ExplainBudget } from "./explain_budget.ts";
+import { summariseCrashes } from "./crashes.ts";
+import { diagnoseProgram } from "./diagnose_program.ts";
 import type { ExplainInput } from "./explain_input.ts";
-import { listedHashes } from "./observed_runs.ts";
-import { EMPTY_REPORT, reportNondeterminism } from "./reports_without_cause.ts";
+import { findFailures } from "./find_failures.ts";
+import { locateDivergence } from "./wrong_events.ts";
 
-/** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
-export async function explainProgram(input: ExplainInput): Promise<ExplainReport> {
-  const { lab, examConfig, interruption } = input;
-  const { program, without } = examConfig;
-  const budget = new ExplainBudget(input);
-  const newObserver = (): ProgramObserver =>
-    new ProgramObserver(examConfig, initialCapabilities(examConfig), () => budget.isOver);
-  const first = newObserver();
-  logProgress("explain", "looks for the first wrong scenario");
-  const lines = await findEarlyDivergence(input, first);
-  if (lines.length > 0)
-    logProgress("explain", ["found what goes wrong first:", ...lines].join("\n"));
-  // After a run failure, a new observer runs all scenarios again in their usual order.
-  const observer = first.trouble.length === 0 ? first : newObserver();
-  logProgress("explain", `checks the contract of ${lab.program}`);
-  const checks = await runContractChecks(examConfig, contractScenario(lab));
+const EMPTY_REPORT = {
+  spent_budget: null,
+  beyond_suites: 0,
+  unweighed: 0,
+  faults: [],
+  rules: {},
+  smallest: null,
+  first_event: null,
+  differing_runs: null,
+  crash: null,
+  has_other_events: false,
+  rule: null,
+  answer: null,
+};
+
+/** Runs `assay explain`: checks the contract, examines the program, and looks for the cause. */
+export async function explainProgram(request: ExplainInput): Promise<Explanation> {
+  const { lab, interruption, seconds, log } = request;
+  log("contract", `checking the contract of ${lab.program}`);
+  const checks = await runContractChecks(request.examConfig, contractScenario(lab));
   const hash = checks.find(({ id }) => id === "hash");
-  for (const { id, outcome } of checks) {
-    if (outcome === "absent")
-      observer.capabilities = withFlagResult(observer.capabilities, id, true);
-  }
-  const facts = {
-    schema_version: SCHEMA_VERSION,
-    program,
-    contract: summariseContract(checks),
-    lacks: missingFlags(observer.capabilities, without).lacks,
-  } as const;
   if (hash?.outcome !== "kept") {
     const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
     const trouble = isRunFailure ? [{ command: hash.command, message: hash.message ?? "" }] : [];
-    return { ...facts, is_ended: interruption.isOver, trouble, ...EMPTY_REPORT };
+    const facts = describeProgram(request, checks, initialCapabilities(request.examConfig));
+    const report = { ...facts, is_ended: interruption.isOver, trouble, ...EMPTY_REPORT };
+    return { report, exam: null, traced: null };
   }
-  const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
-  if (random !== undefined) {
-    const differing_runs = { message: random.message ?? "", command: random.command };
-    return { ...facts, ...(await reportNondeterminism(input, observer)), differing_runs };
-  }
-  const search = new CauseSearch(input, budget, observer);
-  const answer = await search.run();
-  // The search has only seen hashes and digests. A pass needs every output.
-  const isPassSoFar = answer.status === "right" && observer.trouble.length === 0;
-  const scenarios = contractScenarios(lab).concat(search.failedLargeRun ?? []);
-  const bad = isPassSoFar ? await findBadScenario(examConfig, scenarios, input) : null;
-  const differing_runs = bad?.uninitialised ?? search.differing_runs;
-  if (differing_runs !== null) {
-    return { ...facts, ...(await reportNondeterminism(input, observer)), differing_runs };
-  }
-  // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
-  const is_ended = interruption.isOver || (answer.status !== "right" && budget.isOver);
-  const { smallest } = search;
-  const faults = search.divergences;
-  const first_event = findFirstWrongEvent(faults);
-  const rules = quotedSections(faults, answer);
-  const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
-    command: `${program} ${flags}`,
-    message,
-  }));
-  if (bad?.check.outcome === "trouble")
-    trouble.push({ command: bad.check.command, message: bad.check.message ?? "" });
-  if (search.failedLargeRun && isPassSoFar && bad === null && !interruption.isOver) {
-    const message = "the large run didn't pass at first, and running it again didn't show why";
-    trouble.push({ command: formatScenarioCommand(program, search.failedLargeRun), message });
-  }
-  const contract = summariseContract(withBadScenario(checks, bad));
-  const hasOtherHash = contract.broken.some(({ id }) => id === "dump");
-  const isUnexplained = answer.explanations.length === 0 && !faults[0]?.is_foundation;
-  const dumpFindings = isUnexplained ? await diagnoseDump(input, observer, bad?.scenario) : {};
-  return {
-    ...facts,
-    contract,
-    ...missingFlags(observer.capabilities, without),
-    ...(await findIgnoredFlags(lab, listedHashes(observer))),
-    ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
-    is_ended,
-    spent_budget: is_ended && !interruption.isOver ? input.seconds : null,
-    trouble,
-    differing_runs,
-    crash: await reportCrashes(examConfig, budget, observer),
-    beyond_suites: search.extraScenarioCount ?? 0,
+
+  const examined = await findFailures(request);
+  const { examConfig, results, tally } = examined;
+  const input = { ...request, examConfig };
+  const { exam, answer, faults, smallest, search } = await diagnoseProgram(input, examined, checks);
+  const badDumps = results.filter(({ result }) => hasBadDump(result));
+  const scenarios = badDumps.map(({ testCase }) => testCase.scenario);
+  const bad = await findBadScenario(examConfig, scenarios, input);
+  const report = {
+    ...describeProgram(input, withBadScenario(checks, bad), knownCapabilities(tally)),
+    ...(exam.ignored_flags && { ignored_flags: exam.ignored_flags }),
+    ...chooseDump(exam),
+    is_ended: interruption.isOver || search.isBudgetSpent,
+    spent_budget: search.isBudgetSpent && !interruption.isOver ? seconds : null,
+    trouble: exam.cases.flatMap(({ command, trouble }) =>
+      trouble === null ? [] : { command, message: trouble.message },
+    ),
+    differing_runs: exam.differing_runs ?? null,
+    crash: await summariseCrashes(input, results),
+    beyond_suites: examined.randomCount,
     unweighed: search.unweighed,
     faults,
-    rules,
+    rules: quotedSections(faults, answer),
     smallest,
-    first_event,
+    first_event: findFirstWrongEvent(faults),
     has_other_events: answer.closest?.has_other_events ?? false,
     rule: brokenRuleOf(lab, faults, answer),
-    answer,
+    answer: exam.differing_runs ? null : answer,
   };
+  const traced = await locateDivergence(input, results, exam.conclusion?.first_fault);
+  return { report, exam, traced };
 }
 
-/** Describes the program's crashes, if any, with the smallest command that shows one. */
-async function reportCrashes(
-  examConfig: ExamConfig,
-  budget: ExplainBudget,
-  observer: ProgramObserver,
-): Promise<ExplainReport["crash"]> {
-  if (!observer.trouble.some(isCrash)) return null;
-  logProgress("explain", "looks for the smallest scenario in which the program crashes");
-  return summariseCrashes(examConfig, observer, budget.startExtraTime());
-}
-
-function summariseContract(checks: readonly ContractCheck[]): ExplainReport["contract"] {
-  return {
+/** The fields of a report on the contract and the optional flags. */
+function describeProgram(
+  { examConfig: { program, without } }: ExplainInput,
+  checks: readonly ContractCheck[],
+  examined: Capabilities,
+) {
+  const capabilities = checks
+    .filter(({ outcome }) => outcome === "absent")
+    .reduce((known, { id }) => withFlagResult(known, id, true), examined);
+  const contract = {
     kept: checks.filter(({ outcome }) => outcome === "kept").length,
     broken: checks
       .filter(({ outcome }) => outcome === "broken")
       .map(({ id, message, command }) => ({ id, message: message ?? "", command })),
   };
+  const schema_version = SCHEMA_VERSION;
+  return { schema_version, program, contract, ...missingFlags(capabilities, without) } as const;
+}
+
+/** Whether a case's dump breaks the contract, which the checks tried in only one scenario. */
+function hasBadDump({ outcome, dump_fault, trouble, trouble_in }: Case): boolean {
+  if (outcome === "failed") return dump_fault === "other-hash";
+  return trouble_in === "dump" && trouble?.kind === "bad-output";
+}
+
+/** Chooses a wrong dump that reveals more than the program's hashes do. */
+function chooseDump({ cases, differing_runs }: Exam): Pick<ExplainReport, "dump"> {
+  const dumps = cases.filter(({ report }) => report?.first_divergence);
+  const chosen =
+    dumps.find(({ report }) => summarizeDumpCause(report) !== null) ??
+    dumps.find((testCase) => differing_runs || hasBadDump(testCase));
+  return chosen?.report ? { dump: chosen.report } : {};
 }

@@ -1,5 +1,4 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import {
   type CaseOutputs,
   type Execution,
@@ -11,7 +10,6 @@ import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import { readDumpOutput, readHash } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Exam, OutputName } from "../../report/exam/exam.ts";
-import type { Interruption } from "../interruption.ts";
 import { digestsParseError } from "./output_validators.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
@@ -62,22 +60,6 @@ export async function findDifferingStates(
   return (await differsFromFailed(await outputsOf(timed, args), failed.dump, readDumpOutput))
     ? reportVariation(timed, args, "write different dumps")
     : null;
-}
-
-/** Repeats the `max` shortest of these runs, and returns the first difference; null if there is none. */
-export async function findDifferingRunsAmong(
-  timed: TimedProgram,
-  failed: readonly RunOutput[],
-  max: number,
-  interruption: Interruption,
-): Promise<DifferingRuns | null> {
-  const shortest = failed.toSorted((a, b) => a.scenario.steps - b.scenario.steps).slice(0, max);
-  for (const { scenario, sha256: hash, digests_sha256: digests } of shortest) {
-    if (interruption.isOver) return null;
-    const differing = await findDifferingRuns(timed, scenario, { hash, digests });
-    if (differing !== null) return differing;
-  }
-  return null;
 }
 
 /** Detects nondeterminism by running --digests repeatedly. Skips long runs. */

@@ -9,24 +9,14 @@ import {
   updateCapabilities,
   withFlagResult,
 } from "../../engine/verdict/capabilities.ts";
-import { commandForVerdict, decideCase, UNKNOWN_TRAITS } from "../../engine/verdict/decide_case.ts";
 import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
-import { badOutput, givenOutput } from "../../engine/verdict/outputs.ts";
+import { givenOutput } from "../../engine/verdict/outputs.ts";
 import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { assayFlagsOf, leftOutFlagOf } from "../../labs/scenario_flags.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
+import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
 import { inParallel } from "../in_parallel.ts";
 import { collectScenario, lacksFlag } from "./collect_scenario.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
-
-/** A run without usable output. */
-export interface FailedRun {
-  readonly scenario: Scenario;
-  /** The flags of that run. */
-  readonly flags: string;
-  readonly trouble: RunFailure;
-}
 
 interface StoredRunOutput extends RunOutput {
   /** The digests. Only added to the run output when the oracle asks for them, as most are correct and never needed. */
@@ -35,9 +25,6 @@ interface StoredRunOutput extends RunOutput {
 
 /** Runs a program once on each scenario, and stores the run outputs. */
 export class ProgramObserver {
-  readonly trouble: FailedRun[];
-  /** The flags of every scenario that was run. */
-  readonly run: Set<string>;
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
   private readonly outputsByFlags = new Map<string, StoredRunOutput>();
@@ -46,14 +33,7 @@ export class ProgramObserver {
   /** The program isn't asked again for what it lacks. */
   capabilities: Capabilities;
 
-  constructor(
-    timed: TimedProgram,
-    capabilities: Capabilities,
-    isOver: () => boolean,
-    { trouble, run }: Pick<ProgramObserver, "trouble" | "run"> = { trouble: [], run: new Set() },
-  ) {
-    this.trouble = trouble;
-    this.run = run;
+  constructor(timed: TimedProgram, capabilities: Capabilities, isOver: () => boolean) {
     this.timed = timed;
     this.collector = new OutputCollector(timed);
     this.capabilities = capabilities;
@@ -64,9 +44,9 @@ export class ProgramObserver {
     return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
-  /** Makes a new observer of the same program, with run outputs of its own. Both share their lists of runs and crashes. */
+  /** Makes a new observer of the same program, with run outputs of its own. */
   fork(): ProgramObserver {
-    return new ProgramObserver(this.timed, this.capabilities, this.isOver, this);
+    return new ProgramObserver(this.timed, this.capabilities, this.isOver);
   }
 
   /** The run output of a scenario, including any digests that the oracle hasn't asked for. */
@@ -99,11 +79,10 @@ export class ProgramObserver {
   }
 
   private async runScenario(scenario: Scenario): Promise<StoredRunOutput> {
-    const { flags, steps } = scenario;
+    const { steps } = scenario;
     // As after a refusal, the diagnosis learns that this scenario has no output.
     if (leftOutFlagOf(scenario, this.timed.without) !== undefined)
       return { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
-    this.run.add(flags);
     const isShort = steps > 0 && steps <= LIMITS.kept_lines;
     const { outputs, digests } = await collectScenario(this.timed, scenario, {
       collector: this.collector,
@@ -111,18 +90,8 @@ export class ProgramObserver {
     });
     this.timeouts.add(outputs);
     this.capabilities = updateCapabilities(this.capabilities, outputs);
-    const verdict = decideCase(outputs, { ...UNKNOWN_TRAITS, capabilities: this.capabilities });
-    // Assay's own flags are optional, so the report names them instead.
-    const lacksAssayFlag =
-      outputs.refusesFlags && assayFlagsOf(scenario).some((flag) => lacks(this.capabilities, flag));
-    if (verdict.trouble && !lacksAssayFlag)
-      this.addFailure(scenario, commandForVerdict(flags, verdict), verdict.trouble);
     // A diagnosis needs a digest for each step.
     const printed = digests?.words.length === steps ? digests.words : null;
-    if (digests !== null && printed === null) {
-      const message = `--digests prints invalid output: it has ${digests.words.length} lines; expected ${steps}`;
-      this.addFailure(scenario, `${flags} --digests`, badOutput(message));
-    }
     const sha256 = givenOutput(outputs, "hash")?.sha256 ?? null;
     const digests_sha256 = printed && (givenOutput(outputs, "digests")?.sha256 ?? null);
     const runOutput = { scenario, sha256, digests_sha256, digests: null, printed };
@@ -135,10 +104,6 @@ export class ProgramObserver {
     const eventsHash = await hashProgramEvents(this.timed, scenario);
     this.capabilities = withFlagResult(this.capabilities, "events", eventsHash === "none");
     return eventsHash === "none" ? null : eventsHash;
-  }
-
-  private addFailure(scenario: Scenario, flags: string, trouble: RunFailure): void {
-    if (!this.isOver()) this.trouble.push({ scenario, flags, trouble });
   }
 }
 

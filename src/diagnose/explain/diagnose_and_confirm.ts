@@ -37,6 +37,11 @@ export interface ProofListener {
   onWithdrawn(): void;
 }
 
+export interface ConfirmationOptions extends ReproductionOptions {
+  /** The maximum number of steps to simulate when choosing new scenarios. Default: unlimited. */
+  readonly fresh_work?: number;
+}
+
 /** The maximum number of scenarios to rerun for their events. It doesn't apply if a proof is possible. */
 const MAX_RERUNS = 40;
 
@@ -48,7 +53,7 @@ const MAX_RERUNS = 40;
 export async function diagnoseAndConfirm(
   evidence: Evidence,
   program: RunnableProgram,
-  options?: ReproductionOptions,
+  options?: ConfirmationOptions,
   listener?: ProofListener,
 ): Promise<EvidenceDiagnosis | null> {
   return new Confirmation(evidence, program, options).run(listener);
@@ -57,12 +62,12 @@ export async function diagnoseAndConfirm(
 class Confirmation {
   private readonly evidence: Evidence;
   private readonly program: RunnableProgram;
-  private readonly options: ReproductionOptions;
+  private readonly options: ConfirmationOptions;
   private readonly checker = new RunOutputChecker(undefined, UNLIMITED);
   private readonly cases: Map<string, CaseEvidence>;
   private latest: EvidenceDiagnosis | null = null;
 
-  constructor(evidence: Evidence, program: RunnableProgram, options: ReproductionOptions = {}) {
+  constructor(evidence: Evidence, program: RunnableProgram, options: ConfirmationOptions = {}) {
     this.evidence = evidence;
     this.program = program;
     this.options = { memory: new WeakMap(), ...options };
@@ -92,7 +97,7 @@ class Confirmation {
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
     const runs = await MutationRuns.of(evidence.lab);
-    const { runContext } = this.options;
+    const { runContext, fresh_work: work } = this.options;
     const asked = new Set<string>();
     /** Causes that no scenario told from their equivalents. The search has a fixed seed, so it would fail again. */
     const inseparable = new Set<string>();
@@ -108,6 +113,7 @@ class Confirmation {
       const drawn = await freshScenarios(this.currentEvidence, candidates, runs, {
         asked,
         runContext,
+        work,
       });
       const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;

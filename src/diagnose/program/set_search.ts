@@ -11,7 +11,7 @@ import {
 } from "../hypotheses/mutation_runs.ts";
 import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { certaintyOf, type EventsMatch, reproducesEvents } from "./certainty.ts";
-import type { CaseEvidence, Evidence } from "./evidence.ts";
+import { allRunsOf, type CaseEvidence, type Evidence } from "./evidence.ts";
 import { countPredictions } from "./fresh_scenarios.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
@@ -203,10 +203,11 @@ class SetSearch {
   private async prepare(root: SearchNode): Promise<void> {
     const { runs, budget, runContext } = this;
     const made: { matcher: CaseMatcher; cost: number }[] = [];
-    for (const caseEvidence of this.evidence.cases) {
+    for (const caseEvidence of allRunsOf(this.evidence)) {
       const work = await this.workOf(caseEvidence);
       const matcher = new CaseMatcher(caseEvidence, work, { runs, budget, runContext });
-      if (!matcher.isWrong) {
+      // Further runs have only a final hash, so they check a set but don't guide the search.
+      if (!matcher.isWrong || !this.evidence.cases.includes(caseEvidence)) {
         made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
       }

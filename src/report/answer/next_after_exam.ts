@@ -21,6 +21,7 @@ import type { ReportSummary, SuggestedStep } from "../report_summary.ts";
 import { type Block, block } from "../words/block.ts";
 import {
   BISECTION,
+  EXPLANATION,
   folderCommand,
   givenParameters,
   referenceToBisect,
@@ -79,7 +80,8 @@ function suggestAfterFailure(
   if (courseSteps !== null) return courseSteps;
   const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
   if (addOutputStep !== null || failure === undefined) return toBlocks(addOutputStep);
-  if (addDumpStep !== null || program === "") return toBlocks(addDumpStep);
+  if (addDumpStep !== null || program === "" || exam.suite === EXPLANATION)
+    return toBlocks(addDumpStep);
   // A scenario outside the suites has no id, so pass its parameters.
   const { report } = failure;
   return nextBlocks(suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []));
@@ -90,6 +92,7 @@ function suggestMoreEvidence(exam: Exam, step: SuggestedStep | null): SuggestedS
   if (step === null || exam.cases.length === 0) return step;
   const ask = exam.conclusion?.diagnosis?.next?.ask;
   if (!step.scenario && ask === "events" && exam.without?.includes("--events")) return null;
+  if (ask === "fresh" && exam.suite === EXPLANATION) return null;
   return step.scenario || ask === "suite" || exam.lacks.length > 0 ? suggestMoreOutput(exam) : step;
 }
 

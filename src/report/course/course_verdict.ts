@@ -37,7 +37,9 @@ export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): b
   if (first === undefined || first.difference || OTHER_RUNS.includes(first.id)) return true;
   if (isEncodingOrTransport({ causes })) return false;
   // So many pairs are tried that one may fit a small dump by chance.
-  const isPair = first.findings.some((finding) => finding.with !== null);
+  const isPair = first.findings.some(
+    ({ with: other, gives }) => other !== null && gives !== "output",
+  );
   return isPair || first.bug === null || !isSure(first);
 }
 

@@ -1,6 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/dump/budget.ts";
 import type { DifferenceShape } from "../../diagnose/dump/difference_shape.ts";
 import type { PartialMatch } from "../../diagnose/dump/dump_scorer.ts";
@@ -60,12 +61,17 @@ export function findingDocument(
   { program, ...marks }: DiagnosedProgram = {},
 ): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
-  const broken = bugs.length < 2 ? brokenId(lab, changes) : null;
+  const memberIds = finding.members?.map(({ bugs, changes }) => (bugs[0] ?? changes[0])?.id);
+  const broken = bugs.length < 2 ? (memberIds?.join("+") ?? brokenId(lab, changes)) : null;
   const isSimilar = certainty === "consistent" && support.kind === "evidence";
   return {
     certainty,
     bug: bugs[0]?.id ?? null,
-    with: bugs[1]?.id ?? null,
+    with:
+      bugs
+        .slice(1)
+        .map(({ id }) => id)
+        .join(" with ") || null,
     detail: null,
     ...describeFinding(lab, finding, program),
     evidence: isSimilar ? SIMILAR_BUG_EVIDENCE : describeSupport(lab, support),
@@ -150,9 +156,10 @@ type FindingText = Pick<FindingDocument, "kind" | "title" | "explanation" | "fix
 
 function describeFinding(
   lab: Lab,
-  { bugs, changes, support }: Finding,
+  { bugs, changes, members, support }: Finding,
   program?: string,
 ): FindingText {
+  if (members) return joinCauseTexts(members.map((member) => describeBugsOrMutations(lab, member)));
   if (support.kind === "runbook") {
     return {
       kind: null,
@@ -187,6 +194,19 @@ function describeFinding(
     };
   if (matchingSteps.some((step) => step === asked - 1 || step === asked + 1)) return text;
   return { ...text, fix: "Check whether your run ends there, or stops making progress." };
+}
+
+/** Describes a combination of bugs or mutations as one cause. */
+export function joinCauseTexts(texts: readonly Omit<FindingText, "detail">[]): FindingText {
+  const differences = texts.map(({ difference }) => difference);
+  const difference = differences.includes("open") ? "open" : "taught";
+  return {
+    kind: texts.every(({ kind }) => kind === "encoding") ? "encoding" : "protocol",
+    ...(!differences.includes(undefined) && { difference }),
+    title: texts.map(({ title }) => withoutFullStop(title)).join(" + "),
+    explanation: texts.map(({ explanation }) => explanation).join(" Also: "),
+    fix: texts.map(({ fix }) => fix).join(" Also: "),
+  };
 }
 
 /** Describes the known bugs or, if there are none, the equivalent mutations. */

@@ -15,6 +15,7 @@ import {
   changeDocument,
   describeBugsOrMutations,
   effectsDocument,
+  findingDocument,
   leftOutDocument,
   SIMILAR_BUG_EVIDENCE,
 } from "../diagnosis/diagnosis_messages.ts";
@@ -32,27 +33,27 @@ export function explainResponse(
 ): ExplainResponse {
   const { lab, extent, first_wrong, diagnosis, several, next } = analysis;
   const explanations = explanationsOf(analysis);
-  const similar = similarDocument(analysis);
+  const closest = explanations.length === 0 ? chooseClosest(analysis) : null;
   const { scenarios, wrong_scenarios, whole } = extent;
   const status =
     explanations.length > 0
       ? "explained"
-      : diagnosis !== null
-        ? "unexplained"
-        : next === null && wrong_scenarios === 0
+      : diagnosis === null && next !== null
+        ? "ask"
+        : wrong_scenarios === 0
           ? "right"
-          : "ask";
+          : "unexplained";
   return {
     schema_version: SCHEMA_VERSION,
     status,
-    message: messageOf(status, explanations, analysis, similar !== null),
+    message: messageOf(status, explanations, analysis, closest?.has_other_events === true),
     lab: lab.id,
     ...analysis.course,
     seen: { scenarios, wrong_scenarios, whole },
     first_wrong: first_wrong && firstWrongDocument(first_wrong),
     explanations: explanations.slice(0, LIMITS.listed_classes),
     explanations_total: explanations.length,
-    closest: similar ?? (several?.closest ? closestDocument(analysis, several.closest) : null),
+    closest,
     tried: {
       bugs: diagnosis?.tried.bugs ?? 0,
       changes: diagnosis?.tried.changes ?? 0,
@@ -91,6 +92,8 @@ function messageOf(
           ? ""
           : `; ${plural(total - 1, "other explanation")} ${total === 2 ? "fits" : "fit"} as well`;
       const support = diagnosis?.findings[0]?.support;
+      if (support?.kind === "published")
+        return `${what} the hashes of the published scenarios of ${lab.id}${others}`;
       const tried = support?.kind === "evidence" ? support.extent.scenarios : extent.scenarios;
       const where = tried < extent.scenarios ? `the ${tried} it was tried in, of ${scope}` : scope;
       return `${what} everything seen in ${where}${others}`;
@@ -121,14 +124,23 @@ function firstWrongDocument({
   };
 }
 
-/** The single bugs and mutations that reproduce all output, followed by the combinations that do. */
+/**
+ * Whether a finding explains the program. One that reproduces all published hashes does, since it
+ * is reported only for a program that may follow the course's rules in all other runs.
+ */
+function isExplanation(finding: Finding): boolean {
+  const { support } = finding;
+  return isReproducing(finding) || (support.kind === "published" && support.missed.length === 0);
+}
+
+/** The single bugs and mutations that explain the program, followed by the combinations that do. */
 function explanationsOf(analysis: ProgramExplanation): ExplanationDocument[] {
   const predicted = analysis.diagnosis?.foretold ?? null;
   const singles = (analysis.diagnosis?.findings ?? []).flatMap((finding, index) =>
-    isReproducing(finding)
+    isExplanation(finding) && finding.members === undefined
       ? [
           {
-            certainty: finding.certainty as ExplanationDocument["certainty"],
+            certainty: finding.certainty === "proven" ? finding.certainty : ("reproduces" as const),
             foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
             changes: [explainedChange(analysis, finding)],
             ...(finding.effects &&
@@ -166,17 +178,22 @@ function explainedChange(
   };
 }
 
-/** Known bugs that give every state of the program, but other messages; null if there are none. */
-function similarDocument(analysis: ProgramExplanation): ExplainResponse["closest"] {
-  const finding = analysis.diagnosis?.findings.find((candidate) => !isReproducing(candidate));
-  const set = analysis.several?.sets.find((candidate) => !isReproducing(candidate));
-  const isExplained = explanationsOf(analysis).length > 0;
-  if (isExplained || (finding === undefined && set === undefined)) return null;
+/**
+ * The best partial explanation: a finding, else a set that gives every state but other messages,
+ * else the set that gives the most states.
+ */
+function chooseClosest(analysis: ProgramExplanation): ExplainResponse["closest"] {
+  const [finding] = analysis.diagnosis?.findings ?? [];
+  if (finding !== undefined)
+    return {
+      changes: [explainedChange(analysis, finding)],
+      sentence: `This ${findingDocument(analysis.lab, finding).evidence}.`,
+      has_other_events: finding.support.kind === "evidence",
+    };
+  const { sets: [set] = [], closest = null } = analysis.several ?? {};
+  if (set === undefined) return closest && closestDocument(analysis, closest);
   return {
-    changes:
-      finding === undefined
-        ? (set?.members ?? []).map((hypothesis) => explainedChange(analysis, hypothesis))
-        : [explainedChange(analysis, finding)],
+    changes: set.members.map((hypothesis) => explainedChange(analysis, hypothesis)),
     sentence: `This ${SIMILAR_BUG_EVIDENCE}.`,
     has_other_events: true,
   };

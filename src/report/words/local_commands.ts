@@ -78,6 +78,9 @@ export function quotedOption(name: string, value: string): string {
 /** The `suite` of the exam that `assay bisect` writes. */
 export const BISECTION = "bisection";
 
+/** The suite of the exam that `assay explain` runs, whose report must not suggest that command. */
+export const EXPLANATION = "explanation";
+
 /** The reference with which `assay bisect` can show a program's first wrong state; null if none is known, or it gets no --dump-after. */
 export function referenceToBisect(
   { program, without }: Pick<Exam, "program"> & RunSettings,

@@ -3,10 +3,6 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { explainRunOutputs } from "../../../src/diagnose/explain/explain.ts";
-import { findLab } from "../../../src/labs/index.ts";
-import { computeVersions } from "../../../src/labs/version.ts";
-import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { explainReportSchema } from "../../../src/report/explain/explain_schema.ts";
 import { testRows } from "../../support/deep.ts";
 import { BRIEF, UNTIMED } from "../efforts.ts";
@@ -14,8 +10,6 @@ import {
   BIN_COMMAND,
   COMPILE_CACHE_ENV,
   mutantProgram,
-  program,
-  published,
   run,
   runCli,
   script,
@@ -44,21 +38,15 @@ describe("assay explain", () => {
     // Interrupt at the 200 new scenarios of the proof.
     const wait = `until grep -q "new scenarios" err; do kill -0 $pid || break; sleep 0.05; done`;
     const bash = `set -m; ${line} 2>err & pid=$!; ${wait}; kill -INT $pid; wait $pid; code=$?; cat err >&2; exit $code`;
-    const { code, stdout, stderr } = await run("bash", ["-c", bash], {
+    const { code, stdout } = await run("bash", ["-c", bash], {
       cwd: folder,
       env: COMPILE_CACHE_ENV,
     });
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}2 causes together explain everything seen in /);
-    expect(stdout).toMatch(
-      /\n {2}cause +(proven|found): .*\(commit-late with kind-two-deletes\)\n/,
-    );
-    expect(stdout).toContain("\n  wrong     In operation 0 ");
-    expect(stderr.indexOf("assay explain: wrong: In operation ")).toBeLessThan(
-      stderr.indexOf("assay explain: looks for the cause in "),
-    );
-    expect(stdout).toContain("\n  smallest  ");
-    expect(stderr).toContain("assay explain: shrinks the smallest failing scenario\n");
+    expect(stdout).toMatch(/\ncause +(proven|found): .*\(commit-late with kind-two-deletes\)\n/);
+    expect(stdout).toContain("\nfound     In operation 0 ");
+    expect(stdout).toContain("\nsmallest  ");
     const report = explainReportSchema.parse(JSON.parse(readFileSync(json, "utf8")));
     const named = report.answer?.explanations.map(({ changes }) =>
       changes.map(({ bug }) => bug).sort(),
@@ -95,9 +83,9 @@ describe("assay explain", () => {
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}one cause explains everything /);
     expect(stdout).toContain("(kind-two-deletes)\n");
-    expect(stdout).toMatch(/\n {2}lacks +--dump: .*\n.*\n +--digests: .*\n +--events: /);
-    expect(stdout).not.toContain("\n  printed ");
-    expect(stdout).toContain("in operation 0, the first wrong operation:");
+    expect(stdout).toMatch(/\noptional .*--dump .*--dump-after .*--digests .*--events/);
+    expect(stdout).not.toContain("\nprinted ");
+    expect(stdout).toContain("\nfound     After operation 0 ");
   });
 
   test("exits with 0 for a correct program, which it also runs in the given scenario", {
@@ -105,12 +93,11 @@ describe("assay explain", () => {
   }, async () => {
     const { code, stdout, stderr } = await explaining(mutant("none"), ...OWN.split(" "));
     expect(code).toBe(0);
-    expect(stderr).toContain("runs the program with --seed 77 ");
-    expect(stderr).toContain("the program is correct in that scenario\n");
+    expect(stderr).toContain("the program passes your scenario\n");
     expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ scenarios of kv/);
     expect(stdout).not.toContain("wrong state");
     // The suggested command must be safe to paste, whatever the program's arguments are.
-    expect(stdout).toMatch(/\n {12}assay random --lab kv --program '.+' --count 1000\n$/);
+    expect(stdout).toMatch(/\n {10}assay random --lab kv --program '.+' --count 1000\n$/);
   });
 
   test("explains a failure in a scenario that no suite has", { tags: "deep" }, async () => {
@@ -120,29 +107,43 @@ describe("assay explain", () => {
     const { code, stdout } = await explaining(command, ...OWN.split(" "));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /\n {2}wrong +After operation \d+ \(in a correct run: Put .+\) commit_index of replica 0 is /,
+      /\nwrong +After operation \d+ \(in a correct run: Put .+\) commit_index of replica 0 is /,
     );
-    expect(stdout).toContain(`\n  rerun     ${command} --seed 77 `);
+    expect(stdout).toContain(`\nshown by  ${command} --seed 77 `);
   });
 
   test("prints the mismatch, the rule, the cause and the next commands on one screen", {
     tags: "deep",
   }, async () => {
     const program = mutant("kind-two-deletes");
-    const { code, stdout, stderr } = await explaining(program);
+    const { code, stdout } = await explaining(program);
     expect(code).toBe(1);
     const lines = stdout.trimEnd().split("\n");
-    expect(lines.length).toBeLessThanOrEqual(24);
-    const labels = lines.map((line) => /^ {2}(\w+) /.exec(line)?.[1]).filter((one) => one);
-    expect(labels.slice(0, 2)).toEqual(["wrong", "rule"]);
-    expect(labels).toEqual(expect.arrayContaining(["rerun", "next", "more"]));
-    expect(stdout).toContain('\n  rule      kv.md, "Workload"\n');
+    expect(lines.length).toBeLessThanOrEqual(32);
+    const labels = lines.map((line) => /^ {0,2}([a-z]+) {2}/.exec(line)?.[1]).filter(Boolean);
+    expect(labels[0]).toBe("cause");
+    expect(labels).toEqual(expect.arrayContaining(["rerun", "rule", "next", "more"]));
+    expect(stdout).toContain('\nrule      kv.md, "Workload"\n');
     expect(stdout).toContain("Kind 3 proposes Del(key).");
-    const [found, then] = ["found what goes wrong first:", "checks the contract"].map((text) =>
-      stderr.indexOf(text),
-    );
-    expect(found).toBeGreaterThan(0);
-    expect(found).toBeLessThan(then as number);
+  });
+
+  test("finds a wrong event of a program whose states are all correct", async () => {
+    const right = `${mutant("none")} "$@"`;
+    const body = `case "$*" in "--seed 42 "*) ;; *--events*) ${right} | sed 2d; exit ;; esac; exec ${right}`;
+    const { code, stdout } = await explaining(script(temporaryFolder(), "events.sh", body));
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/^UNEXPLAINED {2}every state is correct in .*, but not every event\n/);
+    expect(stdout).toMatch(/^wrong +In operation \d+ .*\nshown by .* --events$/m);
+  });
+
+  test("fails a program that prints a wrong hash of some correct dumps", {
+    tags: "deep",
+  }, async () => {
+    const body = `case "$*" in *--d* | *--events*) ;; *" --ops 16 "*) printf %064d 0; exit ;; esac`;
+    const command = script(temporaryFolder(), "sha.sh", `${body}; exec ${mutant("none")} "$@"`);
+    const { code, stdout } = await explaining(command);
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/^UNEXPLAINED (.*\n)+check +Check your SHA-256/);
   });
 
   test("still fails a wrong program when its budget is spent", { tags: "deep" }, async () => {
@@ -160,7 +161,7 @@ describe("assay explain", () => {
     expect(stdout).toMatch(
       /^BROKEN {2}the program doesn't print the hash that the contract requires/,
     );
-    expect(stdout).toContain("\n  broken    hash: ");
+    expect(stdout).toContain("\ncontract  hash: ");
   });
 
   test.each([
@@ -184,19 +185,19 @@ describe("assay explain", () => {
     const { code, stdout } = await explainWith(UNTIMED, command, ...outputs);
     expect(code).toBe(2);
     expect(stdout).toMatch(
-      /^TROUBLE {2}the program crashes in 7 of 21 scenarios: assertion failed: a gap\n/,
+      /^TROUBLE {2}the program crashes in \d+ of \d+ scenarios: assertion failed: a gap\n/,
     );
     expect(stdout).not.toMatch(/nothing is wrong|all suites pass/);
     const { crash: found, trouble } = explainReportSchema.parse(
       JSON.parse(readFileSync(file, "utf8")),
     );
-    expect(trouble).toHaveLength(7);
+    expect(trouble).toHaveLength(found.scenarios);
     expect(found).toMatchObject({
       message: "the program was killed by SIGABRT; expected exit code 0",
       stderr: "starting\nassertion failed: a gap\n",
       command: `${command} --seed 0 --ops 0 --keys 1 --scenario partition --cut 0`,
     });
-    expect(stdout).toContain(`\n            ${found?.command}\n`);
+    expect(stdout).toContain(`\n          ${found?.command}\n`);
   });
 
   testRows(1, [
@@ -211,10 +212,9 @@ describe("assay explain", () => {
     const { code, stdout, stderr } = await explaining(script(folder, "random.sh", body));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^BROKEN {2}the program is nondeterministic: runs of the same command differ first in operation 1\n {2}run twice .* --digests\n/,
+      /^BROKEN {2}the program is nondeterministic: runs of the same command differ first in operation 1\n(.*\n)*run twice .* --digests\n/,
     );
-    expect(stdout).not.toContain("cause\n");
-    expect(stderr).not.toContain("goes wrong first");
+    expect(stderr).not.toContain("longer search");
   });
 
   test("uses the other scenarios to explain a program that crashes in one", {
@@ -248,49 +248,34 @@ describe("assay explain", () => {
     expect(stderr).toContain(why);
   });
 
-  describe("with --endpoint", () => {
-    const folder = temporaryFolder();
-    const right = program(folder, "right", [published("A", "kv")]);
-    const [answered, asked]: [object[], unknown[]] = [[], []];
-    const server = createServer(async (request, response) => {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      asked.push([request.method, request.url, JSON.parse(String(Buffer.concat(chunks)))]);
-      response.end(JSON.stringify(answered.shift() ?? {}));
+  describe("with an --endpoint whose responses are unreadable", () => {
+    const paths = new Set<string>();
+    const server = createServer((request, response) => {
+      paths.add(new URL(request.url, "http://oracle").pathname);
+      request.resume().on("end", () => response.end('{"schema_version":1}'));
     });
     beforeAll(() => new Promise<void>((done) => server.listen(0, "127.0.0.1", done)));
     afterAll(() => {
       server.closeAllConnections();
       server.close();
     });
-    const ask = async (answer: object) => {
-      answered.push(answer);
+    const ask = (bug: string) => {
       const { port } = server.address() as AddressInfo;
-      const { code, stdout, stderr } = await explainWith(
-        UNTIMED,
-        right,
-        "--endpoint",
-        `http://127.0.0.1:${port}/`,
-      );
-      return { code, stdout, stderr };
+      return explaining(mutant(bug), "--endpoint", `http://127.0.0.1:${port}/`);
     };
 
-    test("sends everything it saw, and prints the answer", async () => {
-      const lab = findLab("kv");
-      const found = await explainRunOutputs(lab, []);
-      const answer = explainResponse({ ...found, next: null }, await computeVersions(lab), null);
-      const { code, stdout } = await ask({ ...answer, more: "than this version knows" });
-      expect(asked.at(-1)).toEqual(["POST", "/v1/labs/kv/explain", { observations: [] }]);
-      expect({ code, stdout }).toMatchObject({ code: 1 });
-      // The oracle finds nothing wrong, but the program supports only one scenario.
-      expect(stdout).toMatch(/^TROUBLE {2}the program crashes in 8 of 8 scenarios: cat: /);
-      expect(stdout).toContain("\n  seen      0 scenarios, 0 of them failing\n");
+    test("finds the cause locally", async () => {
+      const { code, stdout } = await ask("commit-late");
+      expect(code).toBe(1);
+      expect(stdout).toMatch(/^cause .*\(commit-late\)$/m);
+      expect(paths).not.toContain("/v1/labs/kv/explain");
     });
 
-    test("exits with 2 for an unreadable response", async () => {
-      const { code, stderr } = await ask({ schema_version: 1 });
+    test("doesn't pass a correct program", { tags: "deep" }, async () => {
+      const { code, stdout } = await ask("none");
       expect(code).toBe(2);
-      expect(stderr).toContain("gave an answer that this version can't read");
+      expect(stdout).toMatch(/^TROUBLE /);
+      expect(stdout).toContain("gave an answer that this version can't read");
     });
   });
 

@@ -62,7 +62,7 @@ testRows(1, [["exam"], ["random", "--count", "3"], ["explain"]])(
     const { code, stdout } = await assay(command, program, ...more);
     expect(code).toBe(1);
     expect(stdout).toContain("runs of the same command print different hashes");
-    expect(stdout).toMatch(/(Add|lacks) +--dump/);
+    expect(stdout).toMatch(/Add --dump/);
     expect(stdout).not.toMatch(/p\.sh .*--dump|dump\.bin|bisect/);
   },
 );

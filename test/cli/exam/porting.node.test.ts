@@ -31,7 +31,7 @@ test("explain gives the course as no excuse for a dump with a newline after it",
   const body = `case "$*" in *--digests* | *--events* | *--dump-after*) exit 2 ;; *--dump*) ${port} "$@"; echo ;; *) ${port} "$@" ;; esac`;
   const explain = ["explain", "--lab", "raft", "--program", script(folder, "port", body)];
   const { code, stdout } = await runCli(explain, { effort: BRIEF });
-  expect([code, /^ +broken +dump: /m.test(stdout), /^ *course /m.test(stdout)]).toEqual([
+  expect([code, /^contract +dump: /m.test(stdout), /^ *course /m.test(stdout)]).toEqual([
     1,
     true,
     false,

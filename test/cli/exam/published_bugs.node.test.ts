@@ -105,5 +105,5 @@ test.each([
 ])("explain proves a bug of %s: %s", { tags: "deep" }, async (lab, bug) => {
   const program = mutantProgram(`${lab} ${bug}`);
   const report = await outputOfFailure(runCli(["explain", "--lab", lab, "--program", program]));
-  expect(report).toMatch(new RegExp(`^ +cause +proven: .*\\(${bug}\\)`, "m"));
+  expect(report).toMatch(new RegExp(`^cause +proven: .*\\(${bug}\\)`, "m"));
 });

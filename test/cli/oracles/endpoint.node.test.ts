@@ -1,14 +1,12 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { explainOracleOf } from "../../../src/cli/oracles/explain_oracle.ts";
 import { isInRange, proxyFor } from "../../../src/cli/oracles/proxy.ts";
 import { RemoteChecker } from "../../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../../src/cli/oracles/retry.ts";
 import { extractUserHeaders } from "../../../src/cli/oracles/user_headers.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
-import { explainRunOutputs } from "../../../src/diagnose/explain/explain.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
@@ -17,7 +15,6 @@ import type { Scenario } from "../../../src/labs/lab.ts";
 import { registryOf } from "../../../src/labs/lab_entry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildReport } from "../../../src/report/build.ts";
-import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import { BRIEF } from "../efforts.ts";
 import {
@@ -96,26 +93,6 @@ async function vacant(): Promise<string> {
   await new Promise((resolve) => server.close(resolve));
   return `http://127.0.0.1:${port}`;
 }
-
-test("an older oracle gets no hashes of events once it has refused them", async () => {
-  const text = JSON.stringify(
-    explainResponse(await explainRunOutputs(zab, []), await computeVersions(zab), null),
-  );
-  const bodies: string[] = [];
-  const { url } = await serve((_, body, response) => {
-    const isKnown = !String(body).includes("events_sha256");
-    bodies.push(isKnown ? "without" : "with");
-    response.writeHead(isKnown ? 200 : 400).write(isKnown ? text : "{}");
-  });
-  const nothing = { scenario: A, sha256: NOBODY, digests_sha256: null, digests: null };
-  const seen = [{ ...nothing, events_sha256: NOBODY }];
-  const oracle = explainOracleOf(url);
-  expect(await oracle.ask(zab, seen, {})).toMatchObject({ lab: "zab" });
-  await oracle.ask(zab, seen, {});
-  expect(bodies).toEqual(["with", "without", "without"]);
-  await oracle.ask(zab, [nothing], {});
-  expect(bodies).toHaveLength(4);
-});
 
 describe("an oracle over HTTP", () => {
   test.each<[string, Scenario, string]>([
@@ -441,7 +418,7 @@ describe("--endpoint", () => {
     });
     expect([code, stderr]).toEqual([
       1,
-      expect.stringContaining("goes on with the built-in engine"),
+      expect.stringContaining("continuing with the built-in engine"),
     ]);
   });
 

@@ -5,17 +5,15 @@ import {
   type ProgramExplanation,
 } from "../../../src/diagnose/explain/explain.ts";
 import type { RunOutput } from "../../../src/diagnose/explain/run_outputs.ts";
-import { instantiateScenario, listedScenarios } from "../../../src/labs/define.ts";
+import { caseEvidence } from "../../../src/diagnose/program/evidence.ts";
+import { instantiateScenario, listedScenarios, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { renderResponseMarkdown } from "../../../src/report/explain/explain_markdown.ts";
-import {
-  explainReportSchema,
-  explainResponseSchema,
-} from "../../../src/report/explain/explain_schema.ts";
-import { renderExplainText, renderResponseText } from "../../../src/report/explain/explain_text.ts";
+import { explainResponseSchema } from "../../../src/report/explain/explain_schema.ts";
+import { renderResponseText } from "../../../src/report/explain/response_text.ts";
 import { testRows } from "../../support/deep.ts";
 
 const kv = findLab("kv");
@@ -132,6 +130,25 @@ describe("the explanation of a program", () => {
     expect(sets).toEqual([["draws-on-demand", "no-commit-count"]]);
   });
 
+  test("is no pair that a further run refutes", { tags: "deep" }, async () => {
+    const pair = having("draws-on-demand", "no-commit-count");
+    const seen = [];
+    for (const listed of listedScenarios(kv)) {
+      const { all, ...output } = await observe(instantiateScenario(kv, listed), pair, {
+        withRunLogs: true,
+      });
+      seen.push({ ...output, digests: all });
+    }
+    const scenario = scenarioOfFlags(kv, "--seed 77 --ops 12 --keys 4 --scenario default");
+    const findSets = async (sha256: string) => {
+      const further = [caseEvidence(scenario, sha256, false)];
+      const options = { ...PATIENT, further, fresh_work: 0 };
+      return (await explainRunOutputs(kv, seen, options)).several.sets.length;
+    };
+    expect(await findSets(await finalHashOf(scenario.start(pair)))).toBe(1);
+    expect(await findSets("0".repeat(64))).toBe(0);
+  });
+
   test("is empty for a correct program", { tags: "deep" }, async () => {
     const { first_wrong, diagnosis, next, extent } = last(await conversation(kv, {}));
     expect({ first_wrong, diagnosis, next }).toEqual({
@@ -180,87 +197,4 @@ describe("an answer", () => {
       expect(answer.page).toMatch(/^https:\/\/oracle\.test\/#explore\?lab=kv&.*tick=\d+$/);
     }
   });
-});
-
-test("the report starts with the first mismatch, its rule and how often it was seen", async () => {
-  const seen = (await conversation(kv, having("gap-refused"))).at(1) as ProgramExplanation;
-  const answer = explainResponse(seen, await computeVersions(kv), null);
-  const divergence = {
-    sentence: "In operation 3 this is missing: Put k0 = 1.",
-    section: 'kv.md, "Operations"',
-    lines: ["expected  Put k0 = 1"],
-    around: ["before    Del k1"],
-    command: "./kvctl --ops 4 --events",
-    scenarios: 2,
-  };
-  const report = {
-    schema_version: 1,
-    program: "./kvctl",
-    contract: { kept: 14, broken: [] },
-    lacks: [],
-    is_ended: false,
-    trouble: [],
-    differing_runs: null,
-    crash: null,
-    spent_budget: null,
-    smallest: null,
-    beyond_suites: 0,
-    unweighed: 0,
-    faults: [
-      divergence,
-      { ...divergence, sentence: "In operation 5 this is missing: Put k1 = 2." },
-    ],
-    rules: { 'kv.md, "Operations"': ["A quorum is three."] },
-    first_event: null,
-    answer,
-  } as const;
-  const text = renderExplainText(kv, explainReportSchema.parse(report), true);
-  const [, first, second] = text.split("\n\n");
-  expect(first).toBe(
-    [
-      "  printed   expected  Put k0 = 1",
-      "            before    Del k1",
-      "  seen in   2 scenarios",
-    ].join("\n"),
-  );
-  expect(text.split("| A quorum is three.")).toHaveLength(2);
-  // Only the first divergence shows the surrounding events.
-  expect(second).toContain("Put k1 = 2.");
-  expect(second).not.toContain("before ");
-
-  const ended = { ...report, is_ended: true, unweighed: 3 };
-  expect(renderExplainText(kv, explainReportSchema.parse(ended), true)).toContain(
-    "\n  unchecked 3 scenarios that the program ran after the cause was found\n",
-  );
-
-  const quoted = {
-    section: 'kv.md, "Operations"',
-    place: 'kv.md, "Operations": propose',
-    lines: ["1. …"],
-  };
-  const screen = (more: object): string[] =>
-    renderExplainText(kv, explainReportSchema.parse({ ...report, rule: quoted, ...more })).split(
-      "\n",
-    );
-  // The program has the published hashes, so the lines on the course come before it.
-  const afterCourse = screen({})
-    .join("\n")
-    .replace(/^ {2}course .*\n( {12}.*\n)*/m, "");
-  expect(afterCourse.split("\n").slice(1, 4)).toEqual([
-    "  wrong     In operation 3 this is missing: Put k0 = 1.",
-    '  rule      kv.md, "Operations": propose',
-    "            | 1. …",
-  ]);
-  const differing_runs = {
-    message: "the program is nondeterministic",
-    command: "./kvctl --digests",
-  };
-  expect(screen({ differing_runs, faults: [{ ...divergence, rule: quoted }] }).slice(0, 4)).toEqual(
-    [
-      "BROKEN  the program is nondeterministic",
-      "  run twice ./kvctl --digests",
-      "  one run   In operation 3 this is missing: Put k0 = 1.",
-      '  rule      kv.md, "Operations": propose',
-    ],
-  );
 });

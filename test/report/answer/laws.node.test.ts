@@ -12,6 +12,7 @@ import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.t
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED } from "../../support/deep.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
+import { expectOneRunAndStep } from "./one_run_law.ts";
 
 /** The laws of a program's answer. What each expects comes from the drawn port and the report's JSON, not from the answer. */
 
@@ -135,6 +136,10 @@ const LAWS = {
     if (!outputs.includes("dump")) return;
     const { offset_hex, field, culprit, published_row } = report.first_divergence;
     expectInEveryFormat(exam, `${offset_hex} (byte`, field, (published_row ?? culprit).where);
+  },
+
+  "the finding, its commands and its trace refer to one run and one tick"(_, __, log: string) {
+    expectOneRunAndStep(log);
   },
 
   "the runbook has one line"(_, __, log: string) {

@@ -2,25 +2,28 @@ import { errorSummary } from "../../base/text/error_output.ts";
 import { readFailedExecution } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ExplainReport } from "../../report/explain/explain_schema.ts";
+import type { Results } from "../exam/exam_cause.ts";
+import { formatScenarioCommand } from "../exam/examine_scenario.ts";
+import { shrink } from "../exam/shrink.ts";
 import { runProgram } from "../program/program.ts";
-import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
-import { type ExamConfig, formatScenarioCommand } from "./examine_scenario.ts";
-import { shrink } from "./shrink.ts";
+import type { ExplainInput } from "./explain_input.ts";
 
-/**
- * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
- * allows.
- */
+/** Describes a program's crashes, with the smallest command that shows one; null if there is none. */
 export async function summariseCrashes(
-  examConfig: ExamConfig,
-  { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
-  mayTry: () => boolean,
+  { examConfig, interruption, seconds, log }: ExplainInput,
+  results: Results,
 ): Promise<ExplainReport["crash"]> {
-  const crashes = trouble.filter(isCrash);
-  const [first] = crashes.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+  const crashes = results
+    .flatMap(({ testCase: { scenario }, result: { trouble, trouble_in } }) =>
+      trouble?.kind === "crashed" ? { scenario, trouble, trouble_in } : [],
+    )
+    .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+  const [first] = crashes;
   if (first === undefined) return null;
+  log("crash", "shrinking the scenario in which the program crashes");
+  const mayTry = interruption.startTimeLimit(seconds / 4);
   // The output flag, if the program only crashed with one.
-  const output = first.flags.slice(first.scenario.flags.length);
+  const output = (first.trouble_in ?? "hash") === "hash" ? "" : ` --${first.trouble_in}`;
   let smallest = first;
   await shrink(first.scenario, examConfig.effort.shrinkAttempts, async (scenario: Scenario) => {
     if (!mayTry()) return false;
@@ -30,20 +33,16 @@ export async function summariseCrashes(
     const { failure } = readFailedExecution(result, output.trim() || undefined);
     // A different exit code or signal may come from a different bug.
     if (failure.message !== first.trouble.message) return false;
-    smallest = { scenario, flags, trouble: failure };
+    smallest = { ...first, scenario, trouble: failure };
     return true;
   });
   const { message, stderr } = smallest.trouble;
   return {
-    scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
-    of: run.size,
+    scenarios: crashes.length,
+    of: results.length,
     message,
     last_words: errorSummary(stderr),
     stderr,
     command: `${formatScenarioCommand(examConfig.program, smallest.scenario)}${output}`,
   };
-}
-
-export function isCrash({ trouble }: FailedRun): boolean {
-  return trouble.kind === "crashed";
 }

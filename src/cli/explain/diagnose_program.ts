@@ -1,0 +1,127 @@
+import {
+  describeCauses,
+  type FirstWrongStep,
+  requestMissingScenarios,
+} from "../../diagnose/explain/explain.ts";
+import type { Diagnosis } from "../../diagnose/findings.ts";
+import { courseMarksOf, extentOf } from "../../diagnose/program/evidence.ts";
+import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
+import {
+  buildCauseFields,
+  chooseCause,
+  collectEvidence,
+  type Divergences,
+  type ScenarioOutcome,
+} from "../../engine/choose_cause.ts";
+import { knownCapabilities, summarizeTally } from "../../engine/verdict/decide_suite.ts";
+import type { ContractCheck } from "../../report/contract.ts";
+import { concludedCases } from "../../report/exam/conclusion.ts";
+import type { Conclusion, Exam } from "../../report/exam/exam.ts";
+import { buildExam } from "../../report/exam/exam_of.ts";
+import { explainResponse } from "../../report/explain/explain_document.ts";
+import type { RunDivergence } from "../../report/explain/explain_schema.ts";
+import { EXPLANATION } from "../../report/words/local_commands.ts";
+import { createDriver, listOutcomes } from "../exam/exam_cause.ts";
+import { oracleVersions } from "../exam/examine_scenario.ts";
+import type { ExplainInput } from "./explain_input.ts";
+import type { ExaminedProgram } from "./find_failures.ts";
+import { LongerSearch } from "./longer_search.ts";
+import { findSmallestFailure } from "./smallest_failure.ts";
+import { findWrongEvents } from "./wrong_events.ts";
+
+/** Concludes the exam of `assay explain` as any other exam, but with the longer search. */
+export async function diagnoseProgram(
+  input: ExplainInput,
+  { results, tally, auto }: ExaminedProgram,
+  checks: readonly ContractCheck[],
+) {
+  const { lab, examConfig, log } = input;
+  const capabilities = knownCapabilities(tally);
+  const cases = results.map(({ result }) => result);
+  const outcomes = listOutcomes(results);
+  const patterns = summarizeCaseOutcomes(
+    lab,
+    results.map(({ testCase, result }) => [testCase, result]),
+    tally.probeResults,
+  );
+  const search = new LongerSearch(input, capabilities);
+  const startProof = () => search.startBudget();
+  const driver = createDriver({ ...input, capabilities, startProof }, results);
+  let divergences: Promise<Divergences> | undefined;
+  const findDivergences = () => (divergences ??= driver.findDivergences());
+  const varying = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
+  const differingRuns = varying && { message: varying.message ?? "", command: varying.command };
+  const hasPassed = !varying && cases.every(({ outcome }) => outcome === "passed");
+  if (!hasPassed) log("diagnosis", "looking for the cause");
+  const cause = await chooseCause(lab, outcomes, {
+    ...driver,
+    findDivergences,
+    findDifferingRuns: async () => differingRuns ?? driver.findDifferingRuns(),
+    searchLonger: (evidence) => search.run(evidence),
+  });
+
+  // The report lists the divergences even if choosing the cause didn't need them.
+  const located = hasPassed
+    ? await findWrongEvents(input, results, capabilities)
+    : (await findDivergences()).divergences;
+  const faults = cause.divergence?.is_foundation
+    ? [cause.divergence]
+    : located.filter(({ shorter_runs }) => !(shorter_runs && cause.differing_runs));
+  const smallest = cause.differing_runs ? null : await findSmallestFailure(input, results);
+  const fields = buildCauseFields(lab, cases, cause, patterns.untested_heal === undefined);
+  const versions = await oracleVersions(cases, lab);
+  const explanation = await buildExplanation(input, outcomes, search, {
+    diagnosis: cause.diagnosis ?? null,
+    first_wrong: smallest?.firstWrong ?? null,
+  });
+  const facts = { ...input.invocation, program: examConfig.program, lab: lab.id, versions };
+  const exam: Exam = buildExam(
+    { ...facts, suite: EXPLANATION },
+    concludedCases(cases, fields.conclusion ?? null),
+    [],
+    {
+      ...summarizeTally(tally, lab.large !== undefined),
+      ...patterns,
+      ...fields,
+      ...(auto && { auto }),
+      ...(hasPassed && faults[0] && { conclusion: concludeFromEvent(faults[0]) }),
+    },
+  );
+  const answer = explainResponse(explanation, versions, input.origin);
+  return { exam, answer, faults, smallest: smallest?.commands ?? null, search };
+}
+
+/** The conclusion on a program that passes every case, but prints a wrong event. */
+function concludeFromEvent(first_fault: RunDivergence): Conclusion {
+  return { failures: 0, diagnosis: null, explained_by: [], in_common: [], first_fault };
+}
+
+/** Presents the chosen cause in the form of the `explain` route, which the JSON report embeds. */
+async function buildExplanation(
+  { lab, interruption }: ExplainInput,
+  outcomes: readonly ScenarioOutcome[],
+  { latest }: LongerSearch,
+  chosen: { diagnosis: Diagnosis | null; first_wrong: FirstWrongStep | null },
+) {
+  const evidence = collectEvidence(lab, outcomes);
+  const support = chosen.diagnosis?.findings[0]?.support;
+  const seen =
+    latest?.extent ?? (support?.kind === "evidence" ? support.extent : extentOf(evidence));
+  // A wrong hash of a correct dump is no evidence of a cause, but the scenario is still wrong.
+  const misprinted = outcomes.filter(({ result }) => result.trouble && result.dump_fault).length;
+  const extent = {
+    ...seen,
+    scenarios: seen.scenarios + misprinted,
+    wrong_scenarios: seen.wrong_scenarios + misprinted,
+  };
+  const causes = { ...chosen, several: latest?.several ?? null };
+  const isUndiagnosed = interruption.isOver && chosen.diagnosis === null;
+  return {
+    lab,
+    extent,
+    course: courseMarksOf(evidence),
+    ...causes,
+    named: await describeCauses(lab, causes),
+    next: isUndiagnosed ? requestMissingScenarios(lab, []) : (latest?.next ?? null),
+  };
+}

@@ -1,0 +1,122 @@
+import { joinList } from "../../base/text/lists.ts";
+import { plural } from "../../base/text/plural.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { readReference, ruleOfSection } from "../../labs/parts/rule_id.ts";
+import type { StepSummary } from "../../labs/trace/step_summary.ts";
+import { findingBlocks } from "../blocks.ts";
+import { isSure } from "../cause.ts";
+import { excuseBlock } from "../course/next_steps.ts";
+import { linkToRule } from "../diagnosis/specification_address.ts";
+import { describePredictions } from "../diagnosis/tried_messages.ts";
+import type { ReportSummary } from "../report_summary.ts";
+import { stepSummaryLines } from "../runs/trace_messages.ts";
+import { asDetails, type Block, block, renderParagraphs } from "../words/block.ts";
+import { visible } from "../words/visible.ts";
+import type { ExplainResponse } from "./explain_schema.ts";
+import { summarizeExplanation } from "./explain_summary.ts";
+
+/** The response of the `explain` route as text. It is based only on the submitted output. */
+
+const LISTED_RULES = 8;
+const LISTED_EVENTS = 12;
+const LISTED_FIELDS = 12;
+
+const STATUS_LABELS: Readonly<Record<ExplainResponse["status"], string>> = {
+  ask: "OPEN",
+  right: "MATCH",
+  explained: "EXPLAINED",
+  unexplained: "UNEXPLAINED",
+};
+
+export function renderResponseText(
+  lab: Lab,
+  response: ExplainResponse,
+  isDetailed = false,
+  origin?: string,
+): string {
+  const { title, groups } = layOutResponse(lab, response, origin);
+  return `${visible(title)}\n${renderParagraphs(groups, { isDetailed, origin })}`;
+}
+
+/** Builds the first line, and the paragraphs below it. */
+export function layOutResponse(
+  lab: Lab,
+  response: ExplainResponse,
+  origin?: string,
+): { title: string; groups: Block[][] } {
+  const { first_wrong: first, next, explanations, page } = response;
+  const answer = summarizeExplanation(lab, response);
+  const excuse = { who: "Your program", difference: answer.causes[0]?.difference };
+  const broken = explanations.flatMap(({ changes }) => changes.map(({ section }) => section));
+  const sections = [...broken, ...appliedSections(first?.rules ?? [])];
+  const rules = new Set(sections.flatMap((section) => ruleOfSection(section ?? "") ?? []));
+  const commands = next?.scenarios.map(({ command }) => command) ?? [];
+  return {
+    title: describeStatus(response, answer),
+    groups: [
+      [
+        block("wrong", first?.sentence),
+        ...findingBlocks(answer),
+        ...(answer.mayFollowCourse ? [excuseBlock(excuse, { lab: lab.id, program: "" })] : []),
+        seenBlock(response),
+        block("rerun", first?.command),
+        block("next", next && `Run these, and send the output: ${next.why}`, ...commands),
+      ],
+      asDetails(first === null ? [] : stateBlocks(lab, first)),
+      asDetails([
+        ...triedBlocks(response),
+        block("page", page),
+        block("rules", ...[...rules].map((id) => linkToRule(id, origin))),
+      ]),
+    ],
+  };
+}
+
+export function describeStatus(
+  { status, message }: ExplainResponse,
+  { causes: [cause] }: ReportSummary,
+): string {
+  const isNamed = status === "explained" && cause !== undefined && isSure(cause);
+  return `${STATUS_LABELS[status]}  ${message}${isNamed ? `: ${cause.title}` : ""}`;
+}
+
+export function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: ExplainResponse): Block {
+  const states =
+    whole === 0 ? "" : `; every state was seen in ${whole === scenarios ? "all" : whole}`;
+  return block(
+    "seen",
+    `${plural(scenarios, "scenario")}, ${wrong_scenarios} of them failing${states}`,
+  );
+}
+
+export function triedBlocks({ tried, explanations: [first], left_out }: ExplainResponse): Block[] {
+  const all = [plural(tried.bugs, "known bug"), plural(tried.changes, "mutation")];
+  if (tried.sets > 0) all.push(`${plural(tried.sets, "combination")} of them`);
+  const predicted = first?.foretold.runs ? `; ${describePredictions(first.foretold)}` : "";
+  return [
+    block("tried", `${joinList(all)}${predicted}`),
+    block("not tried", ...left_out.map(({ what, why }) => `${what} (${why})`)),
+  ];
+}
+
+type FirstWrongStep = NonNullable<ExplainResponse["first_wrong"]>;
+
+/** What a correct run does in the first wrong step, and by which rules. */
+export function stateBlocks(lab: Lab, { sentence, account, rules }: FirstWrongStep): Block[] {
+  const reported = account as StepSummary | null;
+  const shown = reported && {
+    ...reported,
+    events: reported.events.slice(0, LISTED_EVENTS),
+    changes: reported.changes.slice(0, LISTED_FIELDS),
+  };
+  const lines = shown === null ? [] : stepSummaryLines(lab, shown).filter((line) => line !== "");
+  return [block("state", sentence, ...lines), block("applies", ...appliedSections(rules))];
+}
+
+/** The sections of the rules that apply in a step: those that apply for the first time, if there are any. */
+function appliedSections(rules: FirstWrongStep["rules"]): (string | null)[] {
+  const named = rules.filter(({ section }) => readReference(section ?? "") !== null);
+  const fresh = named.filter(({ is_new }) => is_new);
+  const sections = (fresh.length > 0 ? fresh : named).map(({ section }) => section);
+  return [...new Set(sections)].slice(0, LISTED_RULES);
+}

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { asKind } from "../../../scripts/exam/program_kinds.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import { explainReportSchema } from "../../../src/report/explain/explain_schema.ts";
+import { expectOneRunAndStep } from "../../report/answer/one_run_law.ts";
+import { testRows } from "../../support/deep.ts";
+import { BRIEF } from "../efforts.ts";
+import { mutantProgram, readFolder, runCli, temporaryFolder } from "../support.ts";
+
+/** Compares `assay explain` with `assay exam` on the same programs. */
+
+/** The search for combinations gets no work, so that two bugs stand for one that Assay doesn't know. */
+const effort = { ...BRIEF, combinationWork: 0 };
+
+async function runOn(command: string, lab: string, bugs: string, kind, ...more: string[]) {
+  const program = asKind(findLab(lab), mutantProgram(`${lab} ${bugs}`), kind);
+  const result = await runCli([command, "--lab", lab, "--program", program, ...more], { effort });
+  expect(result.code, result.stdout).toBe(1);
+  return result;
+}
+
+testRows(1, [
+  ["kv", "gap-refused+kind-two-deletes", "everything", true],
+  ["kv", "commit-late+no-commit-count", "everything", true],
+  ["kv", "commit-late", "everything", false],
+  ["zab", "ahead-follows+counter-from-zero", "everything", true],
+  ["zab", "delay-by-tick+links-not-fifo", "hash", false],
+])("explain keeps the laws for %s with %s and %s", async (lab, bugs, kind, hasTrace) => {
+  const { stdout, stderr } = await runOn("explain", lab, bugs, kind);
+  const exam = await runOn("exam", lab, bugs, kind, "--suite", "auto", "--format", "json");
+  const [findings] = JSON.parse(exam.stdout).answer.split(/\n+next {2}/);
+  expect(stdout).toContain(findings);
+  expect(stdout).not.toContain("assay explain");
+
+  expectOneRunAndStep(stdout);
+  const trace = /^trace +assay (.*)/m.exec(stdout)?.[1];
+  expect(trace !== undefined, stdout).toBe(hasTrace);
+  if (trace) expect((await runCli(trace.split(" "))).code).toBe(0);
+
+  const steps = stderr.match(/assay explain: \D*/g);
+  expect([...new Set(steps)]).toEqual(steps);
+});
+
+async function explainWithJson(bugs: string, kind: string) {
+  const folder = temporaryFolder();
+  const outputs = ["--format", "text", "--format", "json", "--output", `${folder}/report`];
+  const { stdout } = await runOn("explain", "zab", bugs, kind, ...outputs);
+  return { stdout, ...explainReportSchema.parse(JSON.parse(readFolder(folder).report)).answer };
+}
+
+const COURSE_WITH_BUG = "delay-by-tick+links-not-fifo+counter-from-zero";
+
+test("unpublished runs don't refute the cause of the published hashes", async () => {
+  const { stdout, status, explanations } = await explainWithJson(COURSE_WITH_BUG, "dump");
+  expect(stdout).toMatch(/^EXPLAINED {2}one cause explains the hashes of the published scenarios/);
+  expect(stdout).toMatch(/^cause .*\(counter-from-zero\)$/m);
+  expect([status, explanations[0].changes[0].bug]).toEqual(["explained", "counter-from-zero"]);
+});
+
+test("they do if the program prints Assay's digests", { tags: "deep" }, async () => {
+  const { status } = await explainWithJson(COURSE_WITH_BUG, "everything");
+  expect(status).toBe("unexplained");
+});
