@@ -82,8 +82,8 @@ const EXPLAIN: CommandHelp = {
   summary: "Find out which rule your program breaks, and why",
   usage: ["--program CMD --lab LAB [options]"],
   paragraphs: [
-    "Looks for the rule that your program breaks, and summarises what goes wrong, the likely cause, the fix, and the smallest scenario that shows the problem. The rules come from Assay's specification, so a program that follows the course may differ from them and still be correct.",
-    "Assay runs your program on the `thorough` suite, then searches for known bugs and small rule changes that reproduce its output. If several fit, it runs your program on scenarios that tell them apart. Optional outputs improve the diagnosis: `--digests` covers every state, and `--events` reveals the first wrong message.",
+    "Looks for the rule that your program breaks, and summarises what goes wrong, the likely cause and the fix. `--details` adds the smallest scenario that shows the problem. The rules come from Assay's specification, so a program that follows the course may differ from them and still be correct.",
+    "Assay examines your program on the `auto` suite, and reports what that exam finds. If the cause is still open, it tries combinations of up to three bugs, and runs your program on scenarios that tell the candidates apart. Optional outputs improve the diagnosis: `--digests` covers every state, and `--events` reveals the first wrong message.",
     "Press Ctrl-C to see the results so far, and press it again to quit immediately.",
     "Exits with 0 if Assay finds no problem, 1 if it finds one (even without a cause), and 2 if there is no verdict, for example after a crash.",
   ],
@@ -97,7 +97,7 @@ const EXPLAIN: CommandHelp = {
       ],
       [
         "--budget SECONDS",
-        "The time limit for shrinking the scenario and finding the cause (default: 120). A remote oracle has its own budget.",
+        "The time limit for trying combinations of bugs, and again for testing a cause (default: 120). The search always runs locally, even with `--endpoint`.",
       ],
       SHARED.without,
       SHARED.jobs,
