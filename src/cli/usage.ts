@@ -27,9 +27,6 @@ export class OracleError extends Error {
 /** The oracle didn't respond: it is down or busy, or a proxy or login page responded instead. */
 export class NoResponseError extends OracleError {}
 
-/** The oracle rejected the request, possibly because its version is too old for some part of it. */
-export class RefusedError extends OracleError {}
-
 /** Standard output was closed early, as in `assay … | head`. */
 export class BrokenPipeError extends Error {}
 

@@ -16,7 +16,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { RuleId } from "../../src/labs/parts/rule_id.ts";
 import { ruleBlocks } from "../../src/report/blocks.ts";
-import { quoteOf, quoteOfCause, quoteOfSection } from "../../src/report/diagnosis/rule_quote.ts";
+import { quoteOf, quoteOfCause } from "../../src/report/diagnosis/rule_quote.ts";
 import type {
   ExplainedChange,
   ExplainResponse,
@@ -315,16 +315,4 @@ describe.each(LABS)("the rules of $id", (lab) => {
     }
     expect((await hypothesesOf(lab)).changes.length).toBeGreaterThan(0);
   });
-});
-
-test("only short sections of the specification are quoted, without links", () => {
-  expect(quoteOfSection('paxos.md, "CatchUp{s}"')).toEqual([
-    "Whatever the role: send f `Decided{slot, learned[slot]}` for each slot >= s in learned, ascending.",
-  ]);
-  expect(quoteOfSection('zab.md, "Commit{e, z}"').join("\n")).not.toContain("](");
-  expect(["zab.md", 'zab.md, "Node state"', 'zab.md, "nothing"'].map(quoteOfSection)).toEqual([
-    [],
-    [],
-    [],
-  ]);
 });

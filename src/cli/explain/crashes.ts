@@ -8,7 +8,7 @@ import { shrink } from "../exam/shrink.ts";
 import { runProgram } from "../program/program.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
-/** Describes a program's crashes, with the smallest command that shows one; null if there is none. */
+/** Describes a program's crashes, with the smallest command that shows one; null without any. */
 export async function summariseCrashes(
   { examConfig, interruption, seconds, log }: ExplainInput,
   results: Results,

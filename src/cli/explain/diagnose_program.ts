@@ -14,6 +14,7 @@ import {
   type ScenarioOutcome,
 } from "../../engine/choose_cause.ts";
 import { knownCapabilities, summarizeTally } from "../../engine/verdict/decide_suite.ts";
+import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Conclusion, Exam } from "../../report/exam/exam.ts";
@@ -84,7 +85,8 @@ export async function diagnoseProgram(
       ...patterns,
       ...fields,
       ...(auto && { auto }),
-      ...(hasPassed && faults[0] && { conclusion: concludeFromEvent(faults[0]) }),
+      ...(hasPassed &&
+        faults[0] && { conclusion: concludeFromEvent(faults[0], explanation.course) }),
     },
   );
   const answer = explainResponse(explanation, versions, input.origin);
@@ -92,8 +94,8 @@ export async function diagnoseProgram(
 }
 
 /** The conclusion on a program that passes every case, but prints a wrong event. */
-function concludeFromEvent(first_fault: RunDivergence): Conclusion {
-  return { failures: 0, diagnosis: null, explained_by: [], in_common: [], first_fault };
+function concludeFromEvent(first_fault: RunDivergence, course: CourseMarks): Conclusion {
+  return { failures: 0, ...course, diagnosis: null, explained_by: [], in_common: [], first_fault };
 }
 
 /** Presents the chosen cause in the form of the `explain` route, which the JSON report embeds. */

@@ -10,8 +10,9 @@ export interface ExplainInput {
   /** A scenario to look at beside the suites, because the user says that the program fails it. */
   readonly userScenario: Scenario | null;
   readonly examConfig: ExamConfig;
-  /** The origin of --endpoint, and its oracle if that decides in batches. Both are null without it. */
+  /** The address of --endpoint; null without it. */
   readonly origin: string | null;
+  /** The oracle of --endpoint, if it can decide cases in batches. */
   readonly batchOracle: BatchOracle | null;
   /** How Assay was invoked, for printed commands. */
   readonly invocation: Pick<Exam, "assay" | "timeout_seconds">;

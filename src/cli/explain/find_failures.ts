@@ -19,9 +19,9 @@ import { stateOracleOf } from "../oracles/oracles.ts";
 import { DigestChecker } from "../program/digest_checker.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
-/** Runs the exam of `assay explain`: the `auto` suite, and more scenarios while the program passes. */
+/** Runs the exam of `assay explain`: the `auto` suite, then more scenarios if it passes. */
 
-/** Heavier random scenarios are skipped: small ones reveal protocol bugs just as well, and faster. */
+/** Heavier random scenarios are skipped: small ones reveal protocol bugs as well, and faster. */
 const MAX_WEIGHT = 50_000;
 
 export interface ExaminedProgram extends Pick<Exam, "auto"> {
@@ -33,7 +33,10 @@ export interface ExaminedProgram extends Pick<Exam, "auto"> {
   readonly randomCount: number;
 }
 
-/** Examines the program. If a remote oracle fails, only a local failure can replace its verdict. */
+/**
+ * Examines the program. If a remote oracle fails, the built-in engine takes over, but it may only
+ * fail the program: a pass would claim a verdict that the oracle never gave.
+ */
 export async function findFailures(input: ExplainInput): Promise<ExaminedProgram> {
   const examined = await examineProgram(input);
   const unchecked = examined.results.find(({ result }) => isUnchecked(result));

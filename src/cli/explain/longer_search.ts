@@ -45,7 +45,7 @@ export class LongerSearch {
     };
   }
 
-  /** Alternates between diagnosing the program and running the scenarios that a diagnosis asks for. */
+  /** Diagnoses the program, runs the scenarios that the diagnosis asks for, and repeats. */
   async run(evidence: Evidence): Promise<Diagnosis | null> {
     const { lab, examConfig, interruption, jobs, log } = this.input;
     let isInTime = () => !interruption.isOver;

@@ -11,14 +11,15 @@ import type { ExplainInput } from "./explain_input.ts";
 
 /** Finds the first wrong event of a program whose states are all correct, in the shortest case. */
 export async function findWrongEvents(
-  { examConfig, interruption, seconds, log }: ExplainInput,
+  { examConfig, userScenario, interruption, seconds, log }: ExplainInput,
   results: Results,
   capabilities: Capabilities,
 ): Promise<readonly RunDivergence[]> {
   const isInTime = interruption.startTimeLimit(seconds / 4);
   const cases = results
     .map(({ testCase }) => testCase)
-    .filter(({ scenario: { listed, steps } }) => listed && steps > 0 && steps <= LIMITS.kept_lines)
+    .filter(({ scenario }) => scenario.listed !== null || scenario === userScenario)
+    .filter(({ scenario: { steps } }) => steps > 0 && steps <= LIMITS.kept_lines)
     .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
   for (const { name, scenario } of cases) {
     const event = isInTime() ? await firstEventIn(examConfig, scenario) : "none";

@@ -59,7 +59,7 @@ function findInReport(
 }
 
 /** Returns the invariant violation, possibly mid-run, that the divergence search came across. */
-export function findViolationInSearch({ broken }: RunDivergence): InvariantFinding | null {
+function findViolationInSearch({ broken }: RunDivergence): InvariantFinding | null {
   if (broken === undefined) return null;
   const { invariant, state, detail, command } = broken;
   return { invariant, sentence: describeBrokenDump(state, invariant, detail), command };

@@ -18,7 +18,7 @@ export function renderResponseMarkdown(
   return renderExplainMarkdown({ title, text });
 }
 
-/** Puts the text in a code fence below its title, so that a program's output is never read as markup. */
+/** Puts the text in a code fence, so that a program's output is never read as markup. */
 export function renderExplainMarkdown({ title, text }: { title: string; text: string }): string {
   const heading = `## ${escaped(visible(title))}\n`;
   return text === "" ? heading : `${heading}\n${fenced(text.trimEnd(), "")}\n`;

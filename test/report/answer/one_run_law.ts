@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 
-/** The flags that identify a run. They have the same names in a program's command and in Assay's. */
+/** The flags that identify a run, both in a program's command and in Assay's. */
 const RUN_FLAGS = /--(seed|nodes|rounds|proposals|partition|outage|ops|keys|cut[\w-]*) \S+/g;
 
 /**
