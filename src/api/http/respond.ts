@@ -101,6 +101,8 @@ function createStream(
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const abort = (): void => {
+    // The stream lasts as long as the stalled connection, and must not keep the body in memory.
+    next = () => null;
     stream?.error(new Error("the client read the response too slowly while others waited"));
     whenSent();
   };
