@@ -49,6 +49,16 @@ async function outputOfFailure(command: Promise<CommandResult>): Promise<string>
   return stdout;
 }
 
+/** The report on one dump. In an unpublished scenario, only its details may name the bug. */
+async function reportOnDump(
+  { lab, scenario }: PublishedBug,
+  render: (isDetailed: boolean) => Promise<string>,
+): Promise<string> {
+  const short = await render(false);
+  const isPublished = scenarioById(findLab(lab), scenario).published !== null;
+  return !isPublished && /\bcause +ambiguous/.test(short) ? render(true) : short;
+}
+
 /** The name needs neither a smaller scenario nor a proof. The last test has both. */
 const ONLY_NAMING = { ...BRIEF, shrinkAttempts: 0 };
 
@@ -56,7 +66,10 @@ const ONLY_NAMING = { ...BRIEF, shrinkAttempts: 0 };
 const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<string>> = {
   async "a posted dump"(bug, program) {
     const url = `${await oracleUrl()}/v1/labs/${bug.lab}/verify?scenario=${bug.scenario}&format=text`;
-    return (await fetch(url, { method: "POST", body: await dumpOf(bug, program) })).text();
+    const request = { method: "POST", body: await dumpOf(bug, program) };
+    return reportOnDump(bug, async (isDetailed) =>
+      (await fetch(`${url}&details=${Number(isDetailed)}`, request)).text(),
+    );
   },
   async "the curl job"(bug, program) {
     const env = { ORACLE: await oracleUrl(), LAB: bug.lab, SUITE: suiteOf(bug), PROGRAM: program };
@@ -66,7 +79,10 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
   },
   async verify(bug, program) {
     const file = write(temporaryFolder(), "dump.bin", await dumpOf(bug, program));
-    return outputOfFailure(runCli(["verify", "--lab", bug.lab, "--scenario", bug.scenario, file]));
+    const args = ["verify", "--lab", bug.lab, "--scenario", bug.scenario, file];
+    return reportOnDump(bug, (isDetailed) =>
+      outputOfFailure(runCli(isDetailed ? [...args, "--details"] : args)),
+    );
   },
   exam: (bug, program) =>
     outputOfFailure(
@@ -80,7 +96,8 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
     const subject = { lab: bug.lab, scenario: bug.scenario, parameters: {}, after: null };
     const submission = { dump: await dumpOf(bug, program), sha256: null };
     const { report } = await HANDLERS.explain({ subject, submission, origin: null });
-    return renderBlocks(diagnosisBlocks(summarizeWithNextStep(report, true))).join("\n");
+    const blocks = diagnosisBlocks(summarizeWithNextStep(report, { isWeb: true }));
+    return reportOnDump(bug, async (isDetailed) => renderBlocks(blocks, { isDetailed }).join("\n"));
   },
 };
 

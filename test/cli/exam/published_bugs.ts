@@ -16,7 +16,7 @@ export interface PublishedBug {
 
 /** Where bugs give the same bytes, the report lists the others below the cause. */
 function namesCause(words: string): RegExp {
-  return new RegExp(`^ *(cause|or(.*\\n {9})?) .*${words}`, "m");
+  return new RegExp(`^ *(cause|could be|or(.*\\n {9})?) .*${words}`, "m");
 }
 
 function knownBug(lab: string, name: string, scenario: string): PublishedBug {

@@ -152,7 +152,7 @@ const LAWS = {
       ({ id }) => id === exam.conclusion?.diagnosis?.findings[0]?.runbook_row,
     );
     for (const [, advice] of log.matchAll(/^ +runbook .*?".*?".*?: (.*)/gm))
-      expect(row?.culprit).toContain(advice);
+      expect(`${row?.culprit} ${row?.exception?.advice}`).toContain(advice);
   },
 
   "outside the details, no format names a cause that the log doesn't"(_, exam, log: string) {
