@@ -19,6 +19,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/measure/wrong_guesses.ts 100", prints: /random bytes \| 0/ },
   { command: "node scripts/package/pack_try.ts", prints: /to the first verdict/ },
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
+  { command: "npm run planted -- dumps kv/go/commit-index-big-endian", prints: /^all +1 +[1-9]/m },
   { command: "npm run planted -- course last-entry-not-committed", prints: /^dump /m },
   { command: "node scripts/measure/several.ts 1 kv", prints: /^\| kv \|/m },
   { command: "node scripts/measure/held_out.ts kv --count 20", prints: /basic catches [1-9]/ },
