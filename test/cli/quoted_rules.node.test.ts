@@ -165,6 +165,14 @@ describe("values that no dump has", () => {
     ]);
   });
 
+  test("are all named, even if the steps that set them don't fit", () => {
+    const [path] = buildRulePath(["zab#become_leader.6"]);
+    const { unseen } = quoteOf({ ...path, inputs: ["vote_view", "max_seen"] });
+    expect(unseen.names).toEqual(["max_seen", "vote_view"]);
+    expect(unseen.set_by).toEqual(["RejectEpoch", "start_election", "LookForLeader", "Vote"]);
+    expect(unseen.lines.join(" ")).not.toContain("vote_view");
+  });
+
   test.each<[string, SuspectedRules, string[] | undefined]>([
     ["a set", leading('zab.md, "Ack{z}"', "zab#try_commit.d"), ["acked"]],
     [

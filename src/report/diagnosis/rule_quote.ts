@@ -135,20 +135,26 @@ function callingSteps({ rules, steps }: RulePath): RuleId[] {
   return caller.steps.filter(matters).map(({ id }) => id);
 }
 
-/** The hidden values that a path reads, and the steps that set them, unless already quoted. Values that don't fit are left out. */
+/**
+ * Lists the hidden values that a path reads, unless the steps that set them are already quoted.
+ * Every value is named, since any may be the wrong one, but only the steps that fit are quoted.
+ */
 function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
   const { sets = {} } = ruleStepsOf({ id: rules[0]?.split("#")[0] ?? "" });
   const unquotedInputs = inputs
     .map((name) => ({ name, steps: sets[name]?.filter((id) => !quoted.includes(id)) ?? [] }))
     .filter(({ steps }) => steps.length > 0)
     .toSorted((a, b) => a.steps.length - b.steps.length);
-  const [names, steps] = [[] as string[], new Set<RuleId>()];
-  for (const input of unquotedInputs) {
-    if (names.length > 0 && namedLines([...steps, ...input.steps]).length > INPUT_LINES) continue;
-    names.push(input.name);
-    for (const id of input.steps) steps.add(id);
+  const fitting: RuleId[] = [];
+  for (const { steps } of unquotedInputs) {
+    if (fitting.length === 0 || namedLines([...fitting, ...steps]).length <= INPUT_LINES)
+      fitting.push(...steps);
   }
-  return { names, lines: namedLines([...steps]), set_by: namesOfRules([...steps]) };
+  return {
+    names: unquotedInputs.map(({ name }) => name),
+    lines: namedLines(fitting),
+    set_by: namesOfRules(unquotedInputs.flatMap(({ steps }) => steps)),
+  };
 }
 
 /** The names of the rules with these steps, each once. */
