@@ -188,7 +188,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     const notes = programs.flatMap(({ name, tally, ignored }) => [
       ...(summarizeTally(tally).notes ?? []).map((note) => `${name}: ${note}`),
       ...describeMissingFlags(
-        { ...missingFlags(tally.capabilities, tally.without), ...ignored, suite },
+        { ...missingFlags(tally.capabilities, tally.without, tally.refusals), ...ignored, suite },
         name,
       ),
     ]);

@@ -25,7 +25,7 @@ const EXAM: CommandHelp = {
       SHARED.names,
       [
         "--suite NAME",
-        "The suite to run (default: `published`). `auto` is the strongest exam that your program supports. `catalogue` is small, but catches nearly every detectable known bug. `basic` needs only the published flags, while `thorough` also needs Assay's optional flags. Every suite except `published` follows Assay's specification, so add `--cross` if you followed the course.",
+        "The suite to run (default: `published`). `auto` is the strongest exam that your program supports. `catalogue` is small, but catches nearly every detectable known bug. `basic` needs only the published flags, while `catalogue` and `thorough` also need Assay's optional flags. Every suite except `published` follows Assay's specification, so add `--cross` if you followed the course.",
       ],
       [
         "--suite FILE",

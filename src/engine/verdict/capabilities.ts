@@ -102,6 +102,31 @@ export function lacks(capabilities: Capabilities, name: string): boolean {
   return capabilities[name] === "missing" || capabilities[name] === "ignored";
 }
 
+/** Each distinct combination of scenario flags that a program refused. */
+export type Refusals = readonly (readonly string[])[];
+
+export function addRefusal(refusals: Refusals = [], outputs: CaseOutputs): Refusals {
+  const { flags = [], refusesFlags } = outputs;
+  const isKnown = refusals.some((refused) => refused.join() === flags.join());
+  return refusesFlags && !hasState(outputs) && !isKnown ? [...refusals, flags] : refusals;
+}
+
+/**
+ * Finds the flags whose refusals are all explained by other flags. If a program refuses `--outage`
+ * alone, then refusing `--outage` with `--partition` says nothing about `--partition`.
+ */
+function findBystanders(capabilities: Capabilities, refusals: Refusals): string[] {
+  const suspects = refusals
+    .map((flags) => flags.filter((name) => lacks(capabilities, name)))
+    .filter(({ length }) => length > 0);
+  const isExplained = (flags: readonly string[]) =>
+    suspects.some(
+      (fewer) => fewer.length < flags.length && fewer.every((name) => flags.includes(name)),
+    );
+  const blamed = suspects.filter((flags) => !isExplained(flags)).flat();
+  return suspects.flat().filter((name) => !blamed.includes(name));
+}
+
 /** The flags that select an output, in the order in which a user should implement them. */
 export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 
@@ -112,14 +137,14 @@ export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 export function missingFlags(
   capabilities: Capabilities,
   without: readonly string[] = [],
+  refusals: Refusals = [],
 ): { lacks: string[]; refused_flags?: string[] } {
   const toFlags = (names: readonly string[]) =>
     names
       .filter((name) => lacks(capabilities, name) && !without.includes(name))
       .map((name) => `--${name}`);
-  const others = Object.keys(capabilities).filter(
-    (name) => ![...OUTPUT_FLAGS, "hash"].includes(name),
-  );
+  const omitted = [...OUTPUT_FLAGS, "hash", ...findBystanders(capabilities, refusals)];
+  const others = Object.keys(capabilities).filter((name) => !omitted.includes(name));
   const refused_flags = toFlags(others.sort());
   return { lacks: toFlags(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
 }

@@ -3,11 +3,13 @@ import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
 import { countBadCases, decideExamStatus } from "../../report/exam/exam_status.ts";
 import {
+  addRefusal,
   buildSettingsFields,
   type Capabilities,
   type FlagSettings,
   initialCapabilities,
   missingFlags,
+  type Refusals,
   updateCapabilities,
 } from "./capabilities.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
@@ -34,6 +36,7 @@ export interface SuiteTally extends ProgramTraits {
   readonly onlyState: GivenOutput | null;
   /** Whether the program refused an execution with --dump in a custom lab. */
   readonly refusedDumpFlag?: boolean;
+  readonly refusals?: Refusals;
   /** Flags that the program may use for another purpose. */
   readonly unusableFlags?: readonly string[];
   /** Whether the suite stopped early because too many cases timed out. */
@@ -119,6 +122,7 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
     ...(dump && !isDeclined(dump) && { dumpsOnlyFailures }),
     compared,
     capabilities: updateCapabilities(tally.capabilities, outputs),
+    refusals: addRefusal(tally.refusals, outputs),
     ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
     ...(outputs.assumesDumpFlag && isDeclined(outputs.dump) && { refusedDumpFlag: true }),
     ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
@@ -137,7 +141,7 @@ export function summarizeTally(
   if (tally.isStopped) notes.push(STOPPED_NOTE);
   return {
     compared,
-    ...missingFlags(tally.capabilities, tally.without),
+    ...missingFlags(tally.capabilities, tally.without, tally.refusals),
     ...buildSettingsFields(tally),
     ...(notes.length > 0 && { notes }),
   };

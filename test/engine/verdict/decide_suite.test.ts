@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { decideSuite, suiteOutcome } from "../../../src/engine/verdict/decide_suite.ts";
+import {
+  decideSuite,
+  suiteOutcome,
+  summarizeTally,
+} from "../../../src/engine/verdict/decide_suite.ts";
 import { failedOutput } from "../../../src/engine/verdict/outputs.ts";
 import { decideExamStatus } from "../../../src/report/exam/exam_status.ts";
 
@@ -29,4 +33,26 @@ test("rejections count only if the program accepts a valid input", () => {
     ]).verdicts[0].outcome;
   expect(rejectionBeside(accepted)).toBe("passed");
   expect(rejectionBeside(rejected)).not.toBe("passed");
+});
+
+test.each([
+  [["cut replica"], [], ["--cut", "--replica"]],
+  [["cut replica", "replica"], [], ["--replica"]],
+  [["cut replica", "replica", "cut"], [], ["--cut", "--replica"]],
+  [["cut replica stop", "cut replica"], ["cut"], ["--replica"]],
+  [["cut stop", "replica stop"], [], ["--cut", "--replica", "--stop"]],
+])("refusing %j and accepting %j blames %j", (refused, accepted, blamed) => {
+  const caseWith = (flags: string, refusesFlags: boolean) => ({
+    required: "hash",
+    flags: flags.split(" "),
+    refusesFlags,
+    hash: refusesFlags
+      ? failedOutput({ kind: "refused", message: "exit code 2", stderr: "" }, true)
+      : { kind: "given", sha256: "0".repeat(64), isExpected: true },
+  });
+  const { tally } = decideSuite([
+    ...refused.map((flags) => caseWith(flags, true)),
+    ...accepted.map((flags) => caseWith(flags, false)),
+  ]);
+  expect(summarizeTally(tally).refused_flags).toEqual(blamed);
 });
