@@ -3,7 +3,9 @@ import { type CaseEvidence, caseEvidence } from "../diagnose/program/evidence.ts
 import { likeliestRules } from "../diagnose/rules/suspect.ts";
 import { afterStep } from "../labs/define.ts";
 import { dumpsOfDigest } from "../labs/digests/dumps_of_digest.ts";
+import { compareByCut } from "../labs/healed.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { isFixedByCourse } from "../labs/parts/course.ts";
 import { quoteOf } from "../report/diagnosis/rule_quote.ts";
 import {
   type DivergenceDescription,
@@ -48,10 +50,11 @@ interface ObservedRun extends WrongRun {
   readonly step: number | null;
 }
 
-interface DivergenceGroup extends DivergenceDescription {
+interface DivergenceGroup
+  extends DivergenceDescription,
+    Omit<ReproducibleDivergence, "divergence"> {
   readonly scenario: Scenario;
   readonly name: string | undefined;
-  readonly command: string;
   readonly seenIn: Set<string>;
   /** The flags of the scenarios in which this is the first divergence. */
   readonly firstIn: Set<string>;
@@ -125,6 +128,7 @@ export class DivergenceFinder {
           Number(a.isFinal ?? false) - Number(b.isFinal ?? false) ||
           Number(b.firstIn.size > 0) - Number(a.firstIn.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
+          compareByCut(a.scenario, b.scenario) ||
           b.support - a.support ||
           Number(isOpenTimer(a)) - Number(isOpenTimer(b)) ||
           a.suspects - b.suspects ||
@@ -149,6 +153,7 @@ export class DivergenceFinder {
         ...(group.is_digest && { is_digest: group.is_digest }),
         ...(group.digest_shift && { digest_shift: group.digest_shift }),
         ...(group.isFinal && { is_final: true as const }),
+        ...(group.state && isFixedByCourse(group.state) && { is_fixed_by_course: true as const }),
         scenarios: group.seenIn.size,
         ...(i === 0 && this.broken && { broken: this.broken }),
         ...(group.name !== undefined && { case: group.name }),
@@ -285,7 +290,7 @@ export class DivergenceFinder {
     divergences: readonly ReproducibleDivergence[],
     onNew?: (sentence: string) => void,
   ): void {
-    for (const [i, { divergence, command }] of divergences.entries()) {
+    for (const [i, { divergence, ...evidence }] of divergences.entries()) {
       this.fits.push(...(divergence.timer?.fits ?? []));
       const known = this.groupsByKind.get(divergence.kind);
       const { seenIn, firstIn } = known ?? {
@@ -298,8 +303,11 @@ export class DivergenceFinder {
       const isCertain = divergence.confirmed === null || known?.isCertain === true;
       const morePlaces = countCandidatePlaces(divergence) - countCandidatePlaces(known);
       const isClearer =
-        known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
-      const clearest = isClearer ? { ...divergence, scenario, name, command } : known;
+        known === undefined ||
+        (morePlaces ||
+          compareByCut(scenario, known.scenario) ||
+          scenario.steps - known.scenario.steps) < 0;
+      const clearest = isClearer ? { ...divergence, ...evidence, scenario, name } : known;
       this.groupsByKind.set(divergence.kind, { ...clearest, seenIn, firstIn, isCertain });
     }
   }
@@ -370,7 +378,7 @@ export class DivergenceFinder {
       findStateContext(scenario, report, this.capabilities),
     );
     const command = `${this.probe.program} ${scenario.flags} --dump`;
-    return divergence && { divergence, command };
+    return divergence && { divergence, command, state: scenario };
   }
 
   private async findWrongState(run: ObservedRun): Promise<ReproducibleDivergence | null> {
@@ -432,7 +440,7 @@ export class DivergenceFinder {
           place,
           findStateContext(scenario, report, this.capabilities),
         );
-      return divergence && { divergence, command };
+      return divergence && { divergence, command, state: scenario };
     };
     const located = await checkUntil("place");
     // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.

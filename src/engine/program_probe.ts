@@ -43,4 +43,6 @@ export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Pro
 export interface ReproducibleDivergence {
   readonly divergence: DivergenceDescription;
   readonly command: string;
+  /** The state whose dump or hash is wrong; missing for a wrong event or digest. */
+  readonly state?: Scenario;
 }

@@ -2,6 +2,7 @@ import type { RunContext } from "../base/run_context.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { wholeRun } from "../diagnose/digests/digests_comparator.ts";
 import { type RunOutput, RunOutputChecker, UNLIMITED } from "../diagnose/explain/run_outputs.ts";
+import { compareByCut } from "../labs/healed.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Case, DigestsCheck } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
@@ -80,6 +81,7 @@ export function searchedRuns<Run extends WrongRun>(
     .filter(({ scenario }) => scenario.steps > 0)
     .sort(
       (a, b) =>
+        compareByCut(a.scenario, b.scenario) ||
         Number(!a.hasWrongDigests) - Number(!b.hasWrongDigests) ||
         a.scenario.steps - b.scenario.steps ||
         scenarioSize(a.scenario) - scenarioSize(b.scenario),

@@ -1,3 +1,4 @@
+import { compareByCut } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 import { loadAutoSuite } from "../auto_suite.ts";
@@ -15,13 +16,18 @@ const MAX_TOTAL_SIZE = 1_500;
 const VARIED_RUNS = 3;
 const MAX_VARIED_STEPS = 1_000;
 
-/** The smallest of `failing` that can be shortened; else one other run that fails and can be. */
+/**
+ * Chooses the smallest of `failing` that can be shortened, preferring runs without a cut. If there
+ * are none, looks for one other run that fails and can be shortened.
+ */
 export async function chooseRuns(
   failing: readonly Scenario[],
   capabilities: Capabilities,
   probe: HashProbe,
 ): Promise<Scenario[]> {
-  const sorted = failing.toSorted((a, b) => scenarioSize(a) - scenarioSize(b));
+  const sorted = failing.toSorted(
+    (a, b) => compareByCut(a, b) || scenarioSize(a) - scenarioSize(b),
+  );
   const chosen: Scenario[] = [];
   let total = 0;
   for (const scenario of sorted) {

@@ -92,7 +92,7 @@ async function describeStep(
     shorter_runs,
     isFinal: false,
   };
-  return { divergence, command: shorter_runs.wrong };
+  return { divergence, command: shorter_runs.wrong, state: wrong };
 }
 
 /** The cause for a hash that is that of `expected` with its keys in the order of `actual`. */

@@ -20,6 +20,7 @@ export const catchUp: CatchUp = {
     "No failing run was compared when heal() returned, so also check that the replay applies every committed entry.",
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader.",
+  hasCut: ({ workload }) => workload === "partition",
   healOf(parameters) {
     const { ops, cut_until, replica, stop } = parameters as Numbers;
     if (cut_until === null || cut_until >= ops) return null;

@@ -16,6 +16,8 @@ export interface CatchUp {
   readonly replayAdvice: string;
   /** What to check if the leader is wrong only in runs that end when the procedure returns. */
   readonly stopAdvice: string;
+  /** Whether a run cuts any replica off. `parameters` are those of a scenario, as JSON. */
+  hasCut(parameters: Readonly<Record<string, unknown>>): boolean;
   /** `parameters` are those of a scenario, as JSON. null for a run that never heals. */
   healOf(parameters: Readonly<Record<string, unknown>>): Heal | null;
 }

@@ -32,6 +32,15 @@ export function isBeyondCourse(scenario: Scenario): boolean {
   return lab.course.fixes === "published-scenarios" || extensions.length > 0;
 }
 
+/**
+ * Whether the course determines this state. The state after a step counts if it is the final state
+ * of a shorter run that the course determines.
+ */
+export function isFixedByCourse(state: Scenario): boolean {
+  const run = state.after === null ? state : state.shortened(state.after + 1);
+  return run !== null && !isBeyondCourse(run);
+}
+
 /** The member that marks a mismatch in a scenario's dump. */
 export function courseMarkOfDump(scenario: Scenario): { beyond_course?: true } {
   return isBeyondCourse(scenario) ? { beyond_course: true } : {};

@@ -12,10 +12,13 @@ import type { LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 
-const OTHER_RUN_NOTICE = block(
-  "also",
-  "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
-);
+/** Introduces a finding from a run other than the failed published case. */
+function otherRunBlock({ divergence }: ReportSummary): Block {
+  const doubt = divergence?.is_fixed_by_course
+    ? ""
+    : ", and assumes Assay's rules. If yours differ, it may not explain this failure";
+  return block("also", `The next finding comes from another run${doubt}.`);
+}
 
 export function renderFindings(answer: Answer, renderOptions: RenderOptions): string[][] {
   const { leadKind, layout, lead, isPublished } = answer;
@@ -49,7 +52,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
     pattern: patternBlocks(pattern),
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
-    also: isPublished && isFromOtherRun ? [OTHER_RUN_NOTICE] : [],
+    also: isPublished && isFromOtherRun ? [otherRunBlock(lead)] : [],
     runs: isPublished && hasCommands ? runBlocks(lead) : [],
   };
 }
@@ -153,7 +156,8 @@ function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[
   if (details.divergence === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
-  const also = isPublished && details.divergence.case !== failure?.name ? [OTHER_RUN_NOTICE] : [];
+  const also =
+    isPublished && details.divergence.case !== failure?.name ? [otherRunBlock(details)] : [];
   return [
     causes,
     renderBlocks([...also, ...divergenceBlocks(summary, answer)], renderOptions),
