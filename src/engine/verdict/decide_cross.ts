@@ -72,7 +72,11 @@ export async function decideCross<P extends PeerOutputs>(
   // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
   const own_failures = answered
     .filter(({ verdict }) => verdict.outcome === "failed")
-    .map(({ name, verdict }) => ({ name, kind: classifyIndividualFailure(verdict) }));
+    .map((peer) => ({
+      name: peer.name,
+      kind: classifyIndividualFailure(peer.verdict),
+      ...findSameDump(peer, answered),
+    }));
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
@@ -84,7 +88,12 @@ export async function decideCross<P extends PeerOutputs>(
     ...(baseline && { baseline }),
   };
   const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
-  const notes = decided.flatMap(({ name, verdict: { note } }) => (note ? `${name}: ${note}` : []));
+  // A program's note guesses why its hash isn't its dump's. Drop it if another program shows why.
+  const notes = decided
+    .filter(
+      (peer) => !own_failures.some(({ name, same_dump_as }) => name === peer.name && same_dump_as),
+    )
+    .flatMap(({ name, verdict: { note } }) => (note ? `${name}: ${note}` : []));
   const result = {
     ...crossCase(rules.name, shown?.command ?? "", cross),
     note: [...notes, ...incomparable].join("; ") || null,
@@ -95,6 +104,20 @@ export async function decideCross<P extends PeerOutputs>(
 /** Without an expected output, a program that answers can fail alone in only these two ways. */
 function classifyIndividualFailure({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
   return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
+}
+
+/**
+ * For a program whose hash isn't its dump's, finds a program whose hash is. The two then reach the
+ * same state, so only the first one's hashing is wrong.
+ */
+function findSameDump<P extends PeerOutputs>(
+  { verdict, outputs }: DecidedPeer<P>,
+  peers: readonly DecidedPeer<P>[],
+): { same_dump_as?: string } {
+  if (verdict.dump_fault !== "other-hash" || givenOutput(outputs, "hash")?.varies) return {};
+  const dumpHash = givenOutput(outputs, "dump")?.sha256;
+  const same = peers.find((peer) => peer.sha256 === dumpHash && peer.verdict.outcome === "passed");
+  return same === undefined ? {} : { same_dump_as: same.name };
 }
 
 function decidePeer<P extends PeerOutputs>(peer: P): DecidedPeer<P> {

@@ -52,7 +52,11 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
     };
   }
   // The lead already tells the user what to do, so omit the event logs and the split.
-  if (next !== "investigate") return { ...answer, next: plain.failure ? [] : plain.next };
+  if (next !== "investigate") {
+    const isExample = ({ name, outcome }: Case) => outcome === "failed" && name === pattern?.case;
+    const failure = published ?? exam.cases.find(isExample) ?? plain.failure;
+    return { ...answer, failure, shownCase: failure?.name, next: failure ? [] : plain.next };
+  }
 
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log !== undefined && log.flags === cross?.flags;

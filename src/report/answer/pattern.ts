@@ -21,10 +21,15 @@ export interface Pattern {
 /** The patterns found in an exam, by kind. leads.ts chooses which one to show. */
 export type Patterns = { readonly [Kind in Pattern["kind"]]?: Pattern | undefined };
 
+const CORRECT_THERE = "So the simulation is correct there.";
+
 export function findPatterns(exam: Exam): Patterns {
   const { conclusion, shared_property: property } = exam;
   return {
-    hash: findWrongHash(exam) ?? findWrongDigest(conclusion?.first_fault, property),
+    hash:
+      findWrongHash(exam) ??
+      findWrongPortHash(exam) ??
+      findWrongDigest(conclusion?.first_fault, property),
     "catch-up": conclusion?.catch_up && describeCatchUp(conclusion.catch_up),
     property: property && { kind: "property", ...describeProperty(property) },
   };
@@ -36,8 +41,20 @@ function findWrongHash(exam: Exam): Pattern | undefined {
     ({ trouble, dump_fault }) => trouble !== null && dump_fault === "other-hash",
   );
   if (wrongHashCase === undefined) return undefined;
-  const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash isn't its hash.`;
+  const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash isn't its hash. ${CORRECT_THERE}`;
   return { ...describeWrongHash(sentence, exam.shared_property), case: wrongHashCase.name };
+}
+
+/** The same for a cross exam, in which another program's dump stands in for the correct one. */
+function findWrongPortHash(exam: Exam): Pattern | undefined {
+  for (const testCase of exam.cases) {
+    const failure = testCase.cross?.own_failures?.find(({ same_dump_as }) => same_dump_as);
+    if (failure === undefined || testCase.outcome !== "failed") continue;
+    const { name, same_dump_as } = failure;
+    const sentence = `In ${idOfCase(exam, testCase)}, the dumps of ${same_dump_as} and ${name} agree, but the hash that ${name} prints isn't that dump's hash.`;
+    return { ...describeWrongHash(sentence, exam.shared_property), case: testCase.name };
+  }
+  return undefined;
 }
 
 /** Detects a program that writes the correct dump, but prints a digest that doesn't match it. */
@@ -47,7 +64,8 @@ export function findWrongDigest(
 ): Pattern | undefined {
   if (!divergence?.is_digest) return undefined;
   const { sentence, digest_shift, case: name } = divergence;
-  if (digest_shift === undefined) return { ...describeWrongHash(sentence, property), case: name };
+  if (digest_shift === undefined)
+    return { ...describeWrongHash(`${sentence} ${CORRECT_THERE}`, property), case: name };
   const fix =
     "Check when --digests hashes the state: line N must have the hash of what --dump-after N writes.";
   return { kind: "hash", sentences: [sentence], fix, case: name };
@@ -57,7 +75,7 @@ function describeWrongHash(sentence: string, property: SharedProperty | undefine
   const padding = property?.kind === "dump-length" ? describeProperty(property) : null;
   return {
     kind: "hash",
-    sentences: [`${sentence} So the simulation is correct there.`, ...(padding?.sentences ?? [])],
+    sentences: [sentence, ...(padding?.sentences ?? [])],
     fix: padding?.fix ?? "Check your SHA-256, and that it gets exactly the dump's bytes.",
   };
 }

@@ -156,3 +156,35 @@ test("a nondeterministic port is named, and gets no tick", async () => {
     [expect.stringMatching(/^cpp: the program is nondeterministic/)],
   ]);
 });
+
+/** Makes a port hash one byte too many in runs with five nodes. */
+const withWrongHash = (program: string) =>
+  script(
+    temporaryFolder(),
+    "wrong_hash.sh",
+    `case "$*" in *--dump* | *--digests* | *--events*) ;; *"--nodes 5"*) { ${program} "$@" --dump; echo; } | sha256sum | head -c 64; exit ;; esac; exec ${program} "$@"`,
+  );
+
+test.each(["hash", "dump"])("equal dumps lead to SHA-256, if the peer has a %s", async (kind) => {
+  const programs = [...withTimeouts(kind, 100), ...withTimeouts("dump", 100).map(withWrongHash)];
+  const { code, stdout, exam } = await cross(programs, "exam", "--suite=basic");
+  const failed = exam.cases.find(({ outcome }) => outcome === "failed");
+  expect([code, failed.cross.own_failures]).toEqual([
+    1,
+    [{ name: "go", kind: "other-hash", same_dump_as: "rust" }],
+  ]);
+  expect(stdout.match(/^(wrong|check|split|next|FAILED) .*/gm)).toEqual([
+    `wrong     In ${failed.name.slice("zab/".length)}, the dumps of rust and go agree, but the hash that go prints isn't that dump's hash.`,
+    expect.stringMatching(/^check .*SHA-256/),
+    `FAILED  ${failed.name}`,
+  ]);
+  expect(stdout).not.toContain("deterministic");
+});
+
+test("ports that agree on a hash which isn't their dump's aren't sent to SHA-256", async () => {
+  const [port] = withTimeouts("dump", 100);
+  const body = `${port} "$@" && case "$*" in *--dump*) echo ;; esac`;
+  const longer = script(temporaryFolder(), "longer_dump.sh", body);
+  const { code, stdout } = await cross([longer, longer], "exam", "--scenario=A");
+  expect([code, stdout.includes("SHA-256")]).toEqual([1, false]);
+});
