@@ -22,9 +22,9 @@ A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].jo
 
 /** Lists the files that a maintainer must supply for a lab with new hashes. */
 export function describeRemainingWork(lab: string): string {
-  // The scenarios of rare.tsv have no hashes.
+  // The scenarios of rare.tsv and fixed.tsv have no hashes.
   const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: PROJECT_ROOT }).filter(
-    (file) => !file.endsWith("/rare.tsv"),
+    (file) => !/\/(rare|fixed)\.tsv$/.test(file),
   );
   const fixtures = [...tables.sort(), `fixtures/${lab}/*/dump.hex`];
   return `${lab} has new hashes. These fixtures check the oracle, so they must come from a port that follows the new rules:

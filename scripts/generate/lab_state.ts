@@ -14,8 +14,10 @@ import {
 } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { readAutoLine } from "../../src/labs/named_scenarios.ts";
+import { listAutoLines } from "../../src/labs/parts/auto_data.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
 import { AUTO_SUITES } from "../../src/labs/registry.ts";
+import { withFixedCases } from "../suites/auto/auto_file.ts";
 import { digestsSha256 } from "../suites/digests_hash.ts";
 import { extraRareScenarios } from "../suites/fixture_scenarios.ts";
 import { withCurrentHash } from "../suites/published_hashes.ts";
@@ -31,9 +33,7 @@ export async function findChangedHashes(lab: Lab): Promise<SuiteScenario[]> {
 }
 
 async function autoScenarios({ id }: Lab): Promise<SuiteScenario[]> {
-  const auto = (await AUTO_SUITES[id]?.())?.auto;
-  if (auto === undefined) return [];
-  return [...auto.probes, ...auto.short, ...auto.recovery, ...(auto.heal ?? [])].map(readAutoLine);
+  return listAutoLines((await AUTO_SUITES[id]?.())?.auto).map(readAutoLine);
 }
 
 async function hasSameHashes(lab: Lab, listed: SuiteScenario): Promise<boolean> {
@@ -48,6 +48,8 @@ export async function describeStaleness(lab: Lab): Promise<string | null> {
   const listed = listedScenarios(lab);
   const scenarios = listed.map((one) => instantiateScenario(lab, one));
   if (extraRareScenarios(lab, scenarios).length > 0) return "rare.tsv has a new scenario";
+  const auto = (await AUTO_SUITES[lab.id]?.())?.auto;
+  if (auto && withFixedCases(lab, auto) !== auto) return "fixed.tsv has a new scenario";
   if (!(await hasCurrentIndex(lab))) return "its mutations, known bugs or scenarios have changed";
   // The index's fingerprint has the ids of the known bugs, but not their code.
   const hasSameKills =

@@ -1,9 +1,14 @@
 /**
- * `node scripts/measure/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the mutations that all suites miss, and known bugs
- * marked as unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run generate` then
- * adds them to the suite `thorough` and to the tables. The same seed gives the same scenarios.
+ * `node scripts/measure/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the
+ * mutations that all suites miss, and known bugs marked as unobservable. It stops after SECONDS of
+ * CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run generate` then adds them to the
+ * `thorough` suite and to the tables. The same seed gives the same scenarios.
+ *   --staggered: in a cluster lab, tries only runs that cut the leader's links a tick or two apart.
+ *      It prints lines for fixtures/<lab>/fixed.tsv, the fixed cases of `auto`. Those compare only
+ *      the final state, so each run ends while the state is still wrong.
  */
 
+import { parseArgs } from "node:util";
 import { buildMutants, readMutationTable } from "../../src/build/build_mutants.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
@@ -11,10 +16,14 @@ import type { Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { isWrongDumpLetter, mutationKey } from "../../src/labs/parts/mutation_table.ts";
 import { MutationGroups } from "../mutants/mutation_groups.ts";
-import { MutationRunner, protocolVariants } from "../mutants/mutation_runner.ts";
-import { rareScenarios } from "../suites/rare_scenarios.ts";
+import { MutationRunner, type Outcome, protocolVariants } from "../mutants/mutation_runner.ts";
+import { rareScenarios, staggeredScenarios } from "../suites/rare_scenarios.ts";
 
-const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { staggered: { type: "boolean" } },
+});
+const [id = "", seconds = "200", seed = "1"] = positionals;
 const lab = findLab(id);
 await buildMutants();
 const mutations = await mutationsOf(lab);
@@ -35,7 +44,8 @@ const groups = new MutationGroups(
 const shown = new Set<number>();
 const found: Scenario[] = [];
 let tried = 0;
-for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) }))) {
+const drawScenarios = options.staggered ? staggeredScenarios : rareScenarios;
+for (const scenario of drawScenarios(lab, new Draws({ hi: 0, lo: Number(seed) }))) {
   const { user, system } = process.cpuUsage();
   if (user + system > 1e6 * Number(seconds)) break;
   tried++;
@@ -44,6 +54,8 @@ for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
   const ids = bugsShownBy(runner).filter((bug) => hidden.delete(bug));
   for (const number of numbers) shown.add(number);
   if (numbers.length + ids.length > 0) found.push(scenario);
+  if (options.staggered)
+    found.push(...numbers.flatMap((number) => endWhileWrong(scenario, number)));
   process.stderr.write(`\r\u001b[K${tried} scenarios tried, ${shown.size} changes shown`);
 }
 console.error(`\n${groups.size} changes and ${hidden.size} known bugs are still not shown`);
@@ -60,15 +72,30 @@ while (open.size > 0) {
   console.log(`${best.scenario.flags}\t${best.shows.join(" | ")}`);
 }
 
+/** The shortest start of a run whose final dump shows a mutation, if it needs no other flags. */
+function endWhileWrong(scenario: Scenario, number: number): Scenario[] {
+  const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
+  for (const step of runner.wrongSteps(number)) {
+    const shorter = scenario.shortened(step + 1);
+    if (shorter !== null && shorter.query.length <= scenario.query.length) return [shorter];
+  }
+  return [];
+}
+
 function bugsShownBy(runner: MutationRunner): string[] {
-  return bugs.filter((one) => runner.runBug(one).outcome !== "same").map(({ bug }) => bug);
+  return bugs.filter((one) => isCaught(runner.runBug(one).outcome)).map(({ bug }) => bug);
+}
+
+function isCaught(outcome: Outcome): boolean {
+  return options.staggered ? outcome === "dump" : outcome !== "same";
 }
 
 /** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
   const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
+  const outcomes: Outcome[] = options.staggered ? ["dump"] : ["dump", "digests"];
   const seen = changes.filter(
-    ({ number }) => shown.has(number) && ["dump", "digests"].includes(runner.outcomeOf(number)),
+    ({ number }) => shown.has(number) && outcomes.includes(runner.outcomeOf(number)),
   );
   return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(runner)])];
 }

@@ -89,6 +89,19 @@ export class MutationRunner {
     }
   }
 
+  /** The steps after which a mutation's state is wrong, up to the end of its run or a crash. */
+  *wrongSteps(number: number): Generator<number> {
+    try {
+      const run = this.start(number);
+      for (const [step, state] of this.states.entries()) {
+        run.step();
+        if (!areEqual(run.digestInput(), state)) yield step;
+      }
+    } catch (error) {
+      if (!(error instanceof MutantAborted)) throw error;
+    }
+  }
+
   /** Whether a mutation's run ends with a wrong dump. Faster than {@link outcomeOf}, because it encodes no other state. */
   hasWrongDump(number: number): boolean {
     if (!this.reach.mutations.has(number)) return false;

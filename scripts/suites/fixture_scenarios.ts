@@ -28,3 +28,8 @@ export function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scena
   const listed = new Set(others.map(({ flags }) => flags));
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
+
+/** The fixed cases of `auto`. They are named by their line, so only append to fixed.tsv. */
+export function fixedScenarios(lab: Lab): Scenario[] {
+  return scenariosIn(lab, "fixed.tsv", 0);
+}

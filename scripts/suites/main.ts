@@ -3,6 +3,7 @@
  * and the result of every known bug in every scenario. Options:
  *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
  *      the hashes and results. Changed hashes of published scenarios go into the lab's index.ts.
+ *      Also adds the scenarios of fixtures/<lab>/fixed.tsv to `auto`.
  *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
  *   -- auto: only draws the further scenarios of `auto`, for data/<lab>/auto.json.
  *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
@@ -24,7 +25,7 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { isBasic, type SuiteScenario } from "../../src/labs/parts/suite.ts";
 import { AUTO_SUITES, REGISTRY } from "../../src/labs/registry.ts";
-import { drawAutoSuite, withCurrentKills } from "./auto/auto_file.ts";
+import { drawAutoSuite, withCurrentKills, withFixedCases } from "./auto/auto_file.ts";
 import { basicFileBeside, writeBasic } from "./basic/basic_file.ts";
 import { searchBasic } from "./basic/search.ts";
 import { ambiguousScenarios, bugVariantsOf } from "./bug_kills.ts";
@@ -152,7 +153,10 @@ async function write(lab: Lab, folder: string): Promise<void> {
 async function writeAuto(lab: Lab, folder: string): Promise<void> {
   const before = (await AUTO_SUITES[lab.id]?.())?.auto;
   if (before === undefined) return;
-  const auto = task === "auto" ? await drawAutoSuite(lab, before) : withCurrentKills(lab, before);
+  const auto =
+    task === "auto"
+      ? await drawAutoSuite(lab, before)
+      : withCurrentKills(lab, withFixedCases(lab, before));
   writeData(join(dirname(suiteFileOf(folder)), "auto.json"), auto);
 }
 

@@ -1,5 +1,7 @@
+import { outagesText, withoutFaults } from "../../src/labs/cluster/fault_plans.ts";
 import { tryScenario } from "../../src/labs/define.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
+import type { Outage } from "../../src/labs/kernel/links.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
 /** The ticks that a cluster without faults needs for its first leader, and the ticks that a later election takes. */
@@ -48,6 +50,55 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
     if (scenario === null || scenario.steps === 0) continue;
     if (scenario.steps <= MAX_STEPS && scenario.flags.length <= MAX_FLAGS_LENGTH) yield scenario;
   }
+}
+
+/**
+ * Scenarios in which the leader's links fail a tick or two apart, and other links fail during the
+ * next election. The followers then enter that election with different logs and commit points.
+ */
+export function* staggeredScenarios(lab: Lab, draws: Draws): Generator<Scenario, never> {
+  for (;;) {
+    const scenario = staggeredCut(lab, draws);
+    if (scenario !== null) yield scenario;
+  }
+}
+
+function staggeredCut(lab: Lab, draws: Draws): Scenario | null {
+  const nodes = draws.pick([3, 4, 5, 5, 5, 5]);
+  const seed = String(draws.below(1000));
+  // Commands arrive at a fixed interval, so a shorter run keeps them in the same ticks.
+  const interval = draws.pick([2, 3, 3, 5, 10, 20]);
+  const outages: Outage[] = [];
+  const endingAt = (tick: number): Scenario | null => {
+    const intervals = Math.ceil(tick / interval);
+    const parameters = withoutFaults(seed, nodes, intervals * interval, intervals - 1);
+    if (outages.length > 0) parameters.set("outage", outagesText(outages));
+    return tryScenario(lab, parameters);
+  };
+  const cutAt = draws.between(20, draws.pick([80, FIRST_LEADER_TICKS + 50]));
+  const leader = leaderIn(endingAt(MAX_STEPS), cutAt);
+  if (leader === null) return null;
+  const followers = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== leader);
+  const until = draws.pick([MAX_STEPS, cutAt + ELECTION_TICKS]);
+  const isOneWay = draws.below(2) === 0;
+  for (const follower of followers) {
+    const from = cutAt + draws.below(4);
+    outages.push({ from, until, src: leader, dst: follower });
+    if (!isOneWay) outages.push({ from, until, src: follower, dst: leader });
+  }
+
+  const cutOff = endingAt(cutAt + 2 * ELECTION_TICKS);
+  let election = cutOff && nextRoleChange(cutOff, cutAt);
+  while (cutOff && election?.node === leader) election = nextRoleChange(cutOff, election.tick + 1);
+  if (election === null) return null;
+  const start = election.tick + draws.pick([0, 0, draws.below(100)]);
+  for (let times = draws.between(1, 3); times > 0; times--) {
+    const from = start + draws.below(10);
+    const src = draws.pick(followers);
+    const dst = draws.pick(followers.filter((id) => id !== src));
+    outages.push({ from, until: from + 1 + draws.below(draws.pick([8, 160])), src, dst });
+  }
+  return endingAt(start + draws.pick([60, 120, ELECTION_TICKS]));
 }
 
 /** A scenario in which one minority after the other is cut off, so that the nodes end up with the entries of different leaders. */

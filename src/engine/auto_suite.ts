@@ -46,6 +46,7 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
     ["thorough", listedScenarios(lab).filter((listed) => !lab.scenarios.includes(listed))],
     ["short", data.short.map(readAutoLine)],
     ["recovery", data.recovery.map(readAutoLine)],
+    ["fixed", (data.fixed ?? []).map(readAutoLine)],
     ["heal", heal.scenarios],
   ];
   const cases = parts.flatMap(([part, scenarios]) =>

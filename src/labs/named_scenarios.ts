@@ -9,6 +9,7 @@ import {
   SCENARIO_FLAG,
 } from "./expand_scenario.ts";
 import type { Lab, Scenario } from "./lab.ts";
+import { listAutoLines } from "./parts/auto_data.ts";
 import { idInLab, type SuiteScenario } from "./parts/suite.ts";
 import { parseQueryPairs } from "./parts/suite_data.ts";
 import { AUTO_SUITES } from "./registry.ts";
@@ -34,13 +35,8 @@ const unlistedCache = new WeakMap<Lab, readonly NamedScenario[]>();
 export async function loadUnlistedScenarios(lab: Lab): Promise<readonly NamedScenario[]> {
   const cached = unlistedCache.get(lab);
   if (cached !== undefined) return cached;
-  const {
-    probes = [],
-    short = [],
-    recovery = [],
-    heal = [],
-  } = (await AUTO_SUITES[lab.id]?.())?.auto ?? {};
-  const all: NamedScenario[] = [...probes, ...short, ...recovery, ...heal].map(readAutoLine);
+  const auto = (await AUTO_SUITES[lab.id]?.())?.auto;
+  const all: NamedScenario[] = listAutoLines(auto).map(readAutoLine);
   if (lab.large !== undefined) all.push({ id: LARGE, parameters: Object.fromEntries(lab.large) });
   unlistedCache.set(lab, all);
   return all;

@@ -71,12 +71,12 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
   });
 
-  const heal = lab.catch_up ? " heal" : "";
+  const last = { zab: " fixed", kv: " heal" }[lab.id] ?? "";
   test.each([
     [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
-    [["hash", ...own], `published probes basic thorough short recovery${heal}`, "--dump"],
-    [["dump", ...own], `published probes basic thorough short recovery${heal}`, "--digests"],
-    [["hash", "dump", "digests", ...own], `published probes basic thorough short${heal}`, null],
+    [["hash", ...own], `published probes basic thorough short recovery${last}`, "--dump"],
+    [["dump", ...own], `published probes basic thorough short recovery${last}`, "--digests"],
+    [["hash", "dump", "digests", ...own], `published probes basic thorough short${last}`, null],
   ])("gives a program with %j the parts %s", (names, parts, flag) => {
     const capabilities = offering(...names);
     const choice = describeChoice(auto, chosenFor(capabilities), capabilities);

@@ -1,4 +1,5 @@
 import { hash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { basicScenarios, instantiateScenario, scenarioById } from "../../../src/labs/define.ts";
 import { runScenarioSync, simulate, workOf } from "../../../src/labs/expected.ts";
@@ -11,11 +12,15 @@ import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
 import { bugVariantsOf, killColumn, killsOf } from "../bug_kills.ts";
+import { fixedScenarios } from "../fixture_scenarios.ts";
 import { queryOf, serializeKills } from "../suite_files.ts";
 import { CLUSTER_RUNS } from "./cluster_runs.ts";
 import { STORE_RUNS } from "./store_runs.ts";
 
-/** Draws the scenarios of `auto`. They are random, and not chosen by the bugs that they catch, so that they also catch unknown ones. */
+/**
+ * Draws the scenarios of `auto`. Apart from the fixed cases, they are random and not chosen by the
+ * bugs that they catch, so that they also catch unknown ones.
+ */
 
 export interface RunDrawer {
   /** The parameters that each probe adds to a published scenario, as queries. So any error without them shows in that scenario too. */
@@ -65,8 +70,22 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
     ),
     ...(drawer.heal && healData(lab, drawer.heal(lab))),
   };
-  const isSame = JSON.stringify(drawn) === JSON.stringify(before);
-  return isSame ? before : { ...drawn, version: String(Number(before.version) + 1) };
+  return withNextVersion(before, { ...drawn, ...fixedData(lab) });
+}
+
+/** Updates the fixed cases from the lab's fixtures. Returns `auto` itself if they are current. */
+export function withFixedCases(lab: Lab, auto: AutoSuiteData): AutoSuiteData {
+  return withNextVersion(auto, { ...auto, ...fixedData(lab) });
+}
+
+function withNextVersion(before: AutoSuiteData, now: AutoSuiteData): AutoSuiteData {
+  const version = String(Number(before.version) + 1);
+  return isDeepStrictEqual(now, before) ? before : { ...now, version };
+}
+
+function fixedData(lab: Lab): Pick<AutoSuiteData, "fixed"> {
+  const fixed = linesOf("X", fixedScenarios(lab));
+  return fixed.length === 0 ? {} : { fixed };
 }
 
 /** The same scenarios, with what the known bugs do in them now. */

@@ -102,7 +102,7 @@ export function usesAnyFlag(flags: readonly string[], testCase: LabCase): boolea
  * of the others need only one execution.
  */
 export function comparesEveryOutput({ part }: LabCase): boolean {
-  return part !== "probes" && part !== "short" && part !== "recovery" && part !== "heal";
+  return part === undefined || ["published", "basic", "thorough"].includes(part);
 }
 
 function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): boolean {

@@ -9,10 +9,18 @@ export interface AutoSuiteData {
   readonly short: readonly string[];
   /** Runs that end just after a heal or an election, before a wrong state can recover. */
   readonly recovery: readonly string[];
+  /** Runs that catch bugs which the drawn ones miss, from fixtures/<lab>/fixed.tsv. */
+  readonly fixed?: readonly string[];
   /** In a lab with `catch_up`: runs that end when the cut has healed, once for each replica. */
   readonly heal?: readonly string[];
   /** What the known bugs do in those runs, in the form of a suite's `kills`. */
   readonly heal_kills?: Readonly<Record<string, string>>;
+}
+
+/** The lines of all scenarios that only `auto` has. */
+export function listAutoLines(data: Partial<AutoSuiteData> = {}): string[] {
+  const { probes = [], short = [], recovery = [], fixed = [], heal = [] } = data;
+  return [...probes, ...short, ...recovery, ...fixed, ...heal];
 }
 
 export const AUTO = "auto";

@@ -96,6 +96,7 @@ const AUTO_PARTS: Readonly<Record<AutoPart, string>> = {
   thorough: "more of thorough",
   short: "short runs",
   recovery: "that end just after a heal or an election",
+  fixed: "that catch rare bugs",
   heal: "that end when heal() returns",
 };
 
