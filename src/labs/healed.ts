@@ -1,5 +1,6 @@
 import type { Scenario } from "./lab.ts";
 import type { Heal } from "./parts/catch_up.ts";
+import { assayFlagsOf } from "./scenario_flags.ts";
 
 /** Whether a run has a cut, or its dump follows a heal, in a lab with `catch_up`. */
 
@@ -17,10 +18,15 @@ export function isHealedFollower(state: State): boolean {
 }
 
 /**
- * A comparator that puts runs without a cut first. If such a run fails, neither the cut nor its
- * heal can be the cause, so its first divergence has fewer suspects.
+ * A comparator that puts runs without a cut first, beginning with those that have none of Assay's
+ * flags. If such a run fails, neither the heal nor the reading of those flags can be the cause.
  */
-export function compareByCut(a: State, b: State): number {
-  const rank = ({ lab, parameters }: State) => Number(lab.catch_up?.hasCut(parameters) ?? false);
-  return rank(a) - rank(b);
+export function compareByCut(a: Scenario, b: Scenario): number {
+  return rankByCut(a) - rankByCut(b);
+}
+
+function rankByCut(scenario: Scenario): number {
+  const { catch_up } = scenario.lab;
+  if (catch_up === undefined) return 0;
+  return catch_up.hasCut(scenario.parameters) ? 2 : Number(assayFlagsOf(scenario).length > 0);
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { afterStep, scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
+import { compareByCut } from "../../src/labs/healed.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { isFixedByCourse } from "../../src/labs/parts/course.ts";
 import { zab } from "../../src/labs/zab/index.ts";
@@ -9,6 +10,8 @@ import { buggyProgram } from "./buggy_program.ts";
 import { examineProgram } from "./store_job.ts";
 
 /** An exam's suspects and doubts must fit the runs that fail. */
+
+const store = (flags: string) => scenarioOfFlags(kv, `--seed 1 --ops 40 --keys 8 ${flags}`);
 
 function withBug(lab, id: string, outputs: "hashes only" | "all outputs") {
   const bug = lab.bugs.find((known) => known.id === id);
@@ -33,6 +36,14 @@ describe.each(["hashes only", "all outputs"] as const)("a store with %s", (outpu
   });
 });
 
+test("only a store's runs are ordered by their cuts and flags", () => {
+  const runs = ["partition", "default --replica 2", "default"].map((flags) =>
+    store(`--scenario ${flags}`),
+  );
+  expect(runs.toSorted(compareByCut)).toEqual(runs.toReversed());
+  expect(compareByCut(scenarioById(zab, "K03"), scenarioById(zab, "A"))).toBe(0);
+});
+
 describe("a finding from another run", () => {
   test.each([
     ["del-ignored", kv, true, "The next finding comes from another run."],
@@ -49,7 +60,6 @@ describe("a finding from another run", () => {
     expect(renderExamText(exam, { isDetailed: true }).match(/^also +(.*)/m)?.[1]).toBe(notice);
   });
 
-  const store = (flags: string) => scenarioOfFlags(kv, `--seed 1 --ops 40 --keys 8 ${flags}`);
   test.each([
     ["a store's final state", store("--scenario partition"), true],
     ["an earlier state of it", afterStep(store("--scenario default"), "3"), true],
