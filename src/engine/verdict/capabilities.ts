@@ -103,28 +103,24 @@ export function lacks(capabilities: Capabilities, name: string): boolean {
 }
 
 /** Each distinct combination of scenario flags that a program refused. */
-export type Refusals = readonly (readonly string[])[];
+export type Refusals = readonly Required<Pick<CaseOutputs, "flags" | "assayFlags">>[];
 
 export function addRefusal(refusals: Refusals = [], outputs: CaseOutputs): Refusals {
-  const { flags = [], refusesFlags } = outputs;
-  const isKnown = refusals.some((refused) => refused.join() === flags.join());
-  return refusesFlags && !hasState(outputs) && !isKnown ? [...refusals, flags] : refusals;
+  const { flags = [], assayFlags = [], refusesFlags } = outputs;
+  if (!refusesFlags || hasState(outputs)) return refusals;
+  const isKnown = refusals.some((refusal) => refusal.flags.join() === flags.join());
+  return isKnown ? refusals : [...refusals, { flags, assayFlags }];
 }
 
 /**
- * Finds the flags whose refusals are all explained by other flags. If a program refuses `--outage`
- * alone, then refusing `--outage` with `--partition` says nothing about `--partition`.
+ * Finds the published flags that were refused only together with one of Assay's flags that the
+ * program lacks. Such a refusal says nothing about them, and most programs do support them.
  */
 function findBystanders(capabilities: Capabilities, refusals: Refusals): string[] {
-  const suspects = refusals
-    .map((flags) => flags.filter((name) => lacks(capabilities, name)))
-    .filter(({ length }) => length > 0);
-  const isExplained = (flags: readonly string[]) =>
-    suspects.some(
-      (fewer) => fewer.length < flags.length && fewer.every((name) => flags.includes(name)),
-    );
-  const blamed = suspects.filter((flags) => !isExplained(flags)).flat();
-  return suspects.flat().filter((name) => !blamed.includes(name));
+  const blamed = refusals.flatMap(({ flags, assayFlags }) =>
+    assayFlags.some((name) => lacks(capabilities, name)) ? assayFlags : flags,
+  );
+  return refusals.flatMap(({ flags }) => flags).filter((name) => !blamed.includes(name));
 }
 
 /** The flags that select an output, in the order in which a user should implement them. */

@@ -1,5 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
-import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
+import { assayFlagsOf, optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { needsDumpFlag, requiredOutput, writesFile } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
@@ -135,6 +135,7 @@ export function deriveCaseOutputs(
     : {
         ...outputs,
         refusesFlags: refusesFlags(executions, flags),
+        assayFlags: testCase.scenario ? assayFlagsOf(testCase.scenario) : [],
         assumesDumpFlag: testCase.assumesDumpFlag,
       };
 }

@@ -89,6 +89,8 @@ export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output 
   readonly assumesDumpFlag?: boolean | undefined;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];
+  /** Those of them that Assay adds to the published flags. Set only without a final state. */
+  readonly assayFlags?: readonly string[];
   /** Whether the case is there to try those flags. */
   readonly isProbe?: boolean | undefined;
   /** Whether the program declined one of them. Missing if the case doesn't show that, because the program fails without them too. */

@@ -36,15 +36,15 @@ test("rejections count only if the program accepts a valid input", () => {
 });
 
 test.each([
-  [["cut replica"], [], ["--cut", "--replica"]],
-  [["cut replica", "replica"], [], ["--replica"]],
-  [["cut replica", "replica", "cut"], [], ["--cut", "--replica"]],
-  [["cut replica stop", "cut replica"], ["cut"], ["--replica"]],
-  [["cut stop", "replica stop"], [], ["--cut", "--replica", "--stop"]],
+  [["partition outage", "outage"], [], ["--outage"]],
+  [["partition outage", "partition"], [], ["--outage", "--partition"]],
+  [["partition outage"], ["outage"], ["--partition"]],
+  [["outage request", "outage"], [], ["--outage", "--request"]],
 ])("refusing %j and accepting %j blames %j", (refused, accepted, blamed) => {
   const caseWith = (flags: string, refusesFlags: boolean) => ({
     required: "hash",
     flags: flags.split(" "),
+    assayFlags: flags.split(" ").filter((flag) => flag !== "partition"),
     refusesFlags,
     hash: refusesFlags
       ? failedOutput({ kind: "refused", message: "exit code 2", stderr: "" }, true)
