@@ -1,7 +1,8 @@
 import type { Scenario } from "./lab.ts";
 import type { Heal } from "./parts/catch_up.ts";
+import { assayFlagsOf } from "./scenario_flags.ts";
 
-/** Whether a dump follows a heal, in a lab with `catch_up`. */
+/** Whether a run has a cut, or its dump follows a heal, in a lab with `catch_up`. */
 
 type State = Pick<Scenario, "lab" | "parameters" | "after">;
 
@@ -14,4 +15,18 @@ export function healBefore({ lab, parameters, after }: State): Heal | null {
 /** Whether the dump is that of a follower after a heal, which must equal the leader's. */
 export function isHealedFollower(state: State): boolean {
   return (healBefore(state)?.follower ?? null) !== null;
+}
+
+/**
+ * A comparator that puts runs without a cut first, beginning with those that have none of Assay's
+ * flags. If such a run fails, neither the heal nor the reading of those flags can be the cause.
+ */
+export function compareByCut(a: Scenario, b: Scenario): number {
+  return rankByCut(a) - rankByCut(b);
+}
+
+function rankByCut(scenario: Scenario): number {
+  const { catch_up } = scenario.lab;
+  if (catch_up === undefined) return 0;
+  return catch_up.hasCut(scenario.parameters) ? 2 : Number(assayFlagsOf(scenario).length > 0);
 }

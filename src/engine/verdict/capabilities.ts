@@ -102,6 +102,27 @@ export function lacks(capabilities: Capabilities, name: string): boolean {
   return capabilities[name] === "missing" || capabilities[name] === "ignored";
 }
 
+/** Each distinct combination of scenario flags that a program refused. */
+export type Refusals = readonly Required<Pick<CaseOutputs, "flags" | "assayFlags">>[];
+
+export function addRefusal(refusals: Refusals = [], outputs: CaseOutputs): Refusals {
+  const { flags = [], assayFlags = [], refusesFlags } = outputs;
+  if (!refusesFlags || hasState(outputs)) return refusals;
+  const isKnown = refusals.some((refusal) => refusal.flags.join() === flags.join());
+  return isKnown ? refusals : [...refusals, { flags, assayFlags }];
+}
+
+/**
+ * Finds the published flags that were refused only together with one of Assay's flags that the
+ * program lacks. Such a refusal says nothing about them, and most programs do support them.
+ */
+function findBystanders(capabilities: Capabilities, refusals: Refusals): string[] {
+  const blamed = refusals.flatMap(({ flags, assayFlags }) =>
+    assayFlags.some((name) => lacks(capabilities, name)) ? assayFlags : flags,
+  );
+  return refusals.flatMap(({ flags }) => flags).filter((name) => !blamed.includes(name));
+}
+
 /** The flags that select an output, in the order in which a user should implement them. */
 export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 
@@ -112,14 +133,14 @@ export const OUTPUT_FLAGS = ["dump", "dump-after", "digests", "events"];
 export function missingFlags(
   capabilities: Capabilities,
   without: readonly string[] = [],
+  refusals: Refusals = [],
 ): { lacks: string[]; refused_flags?: string[] } {
   const toFlags = (names: readonly string[]) =>
     names
       .filter((name) => lacks(capabilities, name) && !without.includes(name))
       .map((name) => `--${name}`);
-  const others = Object.keys(capabilities).filter(
-    (name) => ![...OUTPUT_FLAGS, "hash"].includes(name),
-  );
+  const omitted = [...OUTPUT_FLAGS, "hash", ...findBystanders(capabilities, refusals)];
+  const others = Object.keys(capabilities).filter((name) => !omitted.includes(name));
   const refused_flags = toFlags(others.sort());
   return { lacks: toFlags(OUTPUT_FLAGS), ...(refused_flags.length > 0 && { refused_flags }) };
 }
