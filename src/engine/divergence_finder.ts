@@ -194,12 +194,6 @@ export class DivergenceFinder {
       .map(([id]) => id);
   }
 
-  /** Searches a failing run. Calls `onNew` for each new kind of divergence. */
-  async add(wrongRun: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
-    const run = wrongRun.scenario.steps > 0 ? await this.observe(wrongRun) : null;
-    if (run !== null) this.group(run, await this.findRunDivergences(run), onNew);
-  }
-
   /**
    * Searches the failing runs of an exam or a job. It works in stages, so that a job can be asked
    * for all the executions of a stage at once.
@@ -259,10 +253,7 @@ export class DivergenceFinder {
   /**
    * Finds the first wrong step using shorter runs, unless events or states already identified it.
    */
-  async addShorterRuns(
-    wrong: readonly WrongRun[],
-    onNew?: (sentence: string) => void,
-  ): Promise<void> {
+  async addShorterRuns(wrong: readonly WrongRun[]): Promise<void> {
     const located = [...this.groupsByKind.values()].filter(({ isFinal }) => !isFinal);
     if (located.some(({ is_digest }) => !is_digest)) return;
     // If the digests are miscomputed, only a wrong dump shows that a state is wrong too.
@@ -281,14 +272,13 @@ export class DivergenceFinder {
       this.capabilities,
       this.probe,
     )) {
-      this.group({ scenario }, [divergence], onNew);
+      this.group({ scenario }, [divergence]);
     }
   }
 
   private group(
     { scenario, name }: Pick<WrongRun, "scenario" | "name">,
     divergences: readonly ReproducibleDivergence[],
-    onNew?: (sentence: string) => void,
   ): void {
     for (const [i, { divergence, ...evidence }] of divergences.entries()) {
       this.fits.push(...(divergence.timer?.fits ?? []));
@@ -298,7 +288,6 @@ export class DivergenceFinder {
         firstIn: new Set<string>(),
       };
       if (i === 0) firstIn.add(scenario.flags);
-      if (known === undefined) onNew?.(divergence.sentence);
       seenIn.add(scenario.flags);
       const isCertain = divergence.confirmed === null || known?.isCertain === true;
       const morePlaces = countCandidatePlaces(divergence) - countCandidatePlaces(known);

@@ -1,14 +1,10 @@
 import type { RunContext } from "../base/run_context.ts";
-import { utf8Bytes } from "../base/utf8_bytes.ts";
-import { wholeRun } from "../diagnose/digests/digests_comparator.ts";
-import { type RunOutput, RunOutputChecker, UNLIMITED } from "../diagnose/explain/run_outputs.ts";
 import { compareByCut } from "../labs/healed.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Case, DigestsCheck } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
 import { showsWrongDump } from "./shared_property.ts";
 import { scenarioSize } from "./shorter_runs/choose_runs.ts";
-import { verifyDigests } from "./verify_digests.ts";
 
 /** The failing runs in which to look for a first divergence. */
 
@@ -29,25 +25,6 @@ export interface WrongRun {
   readonly hasDigests?: boolean;
   /** The report on the final dump; null if the dump wasn't checked. */
   readonly report: Report | null;
-}
-
-/** Builds a WrongRun from hashes alone, without a report on the dump. */
-export function wrongRunOf(observation: RunOutput): WrongRun {
-  const firstWrongStep = async () =>
-    (await new RunOutputChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
-  const { scenario, digests } = observation;
-  const findShift = async () => (digests === null ? undefined : findDigestShift(scenario, digests));
-  return { scenario, firstWrongStep, findShift, hasDigests: digests !== null, report: null };
-}
-
-async function findDigestShift(scenario: Scenario, digests: readonly string[]) {
-  const lines = utf8Bytes(digests.map((digest, step) => `${step} ${digest}\n`).join(""));
-  const options = {
-    diagnoses: false,
-    limits: { lines: UNLIMITED.steps, hashed_bytes: UNLIMITED.bytes },
-  };
-  const report = await verifyDigests(scenario, wholeRun(scenario), (push) => push(lines), options);
-  return report.first_divergence?.shift?.steps;
 }
 
 export function wrongRunOfCase(scenario: Scenario, result: Case): WrongRun {

@@ -58,7 +58,7 @@ function findWrongPortHash(exam: Exam): Pattern | undefined {
 }
 
 /** Detects a program that writes the correct dump, but prints a digest that doesn't match it. */
-export function findWrongDigest(
+function findWrongDigest(
   divergence: RunDivergence | undefined,
   property?: SharedProperty,
 ): Pattern | undefined {

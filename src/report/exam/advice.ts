@@ -85,7 +85,7 @@ export function remarkBlocks(exam: Exam): Block[] {
   ];
 }
 
-export function leftOutBlock({ without }: Pick<Exam, "without">): Block {
+function leftOutBlock({ without }: Pick<Exam, "without">): Block {
   return block("left out", without && `${joinList(without)}, as you asked`);
 }
 
