@@ -1,8 +1,8 @@
 /**
  * `node scripts/worst/main.ts` runs the most expensive valid requests that we know against the Worker in workerd, each alone and eight
  * times at once, and also mixed requests and slow clients. Meanwhile it sends small requests. It prints the cost of each row and how
- * long the small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT` only runs rows whose names
- * contain TEXT. It needs Go, for the curl jobs that fill the caches.
+ * long the small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT...` only runs rows whose names
+ * contain one of the texts. It needs Go, for the curl jobs that fill the caches.
  *
  * Memory is in MB, and is sampled between time slices, so a short peak can be missed:
  * - "live" is the isolate's total after a garbage collection, with full caches: its heap objects
@@ -28,7 +28,9 @@ import { stopCachedOracle } from "./started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
 
-const wanted = process.argv[2] ?? "";
+const texts = process.argv.slice(2);
+const isWanted = ({ name }: { readonly name: string }): boolean =>
+  texts.length === 0 || texts.some((text) => name.includes(text));
 const filledOracles = new Map<Placement, FilledOracle>();
 let missed = 0;
 console.log(
@@ -58,7 +60,7 @@ function meetsMemoryGoals({ status, before, live }: MemoryUse, load: ConcurrentL
 
 function formatMemory({ status, live, held }: MemoryUse, name: string, count: number): string {
   const megabytes = [live, held].map((value) => value.toFixed(0).padStart(9)).join("");
-  return name.padEnd(58) + String(count).padStart(7) + status.padStart(8) + megabytes;
+  return name.padEnd(58) + String(count).padStart(7) + ` ${status}`.padStart(8) + megabytes;
 }
 
 function printRow(text: string, isWithinGoals: boolean): void {
@@ -92,12 +94,11 @@ async function measureInDurableObject(load: ConcurrentLoad): Promise<void> {
   printRow(text, meetsMemoryGoals(memory, load));
 }
 
-for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
+for (const row of ROWS.filter(isWanted)) {
   await measureInWorker({ name: row.name, requests: [row], added_mb: row.added_mb });
   await measureInWorker({ name: row.name, requests: times(CONCURRENCY, () => row) });
 }
-for (const load of [...CONCURRENT_LOADS, ...SLOW_LOADS]) {
-  if (!load.name.includes(wanted)) continue;
+for (const load of [...CONCURRENT_LOADS, ...SLOW_LOADS].filter(isWanted)) {
   await measureInWorker(load);
   await measureInDurableObject(load);
 }

@@ -1,6 +1,7 @@
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { ConcurrentLoad } from "./concurrent_loads.ts";
+import { COSTLIEST_JOB } from "./costliest_job.ts";
 import { LARGE_LAB } from "./large_lab.ts";
 import { DUMP_HEADERS, type RequestRow, times } from "./row.ts";
 
@@ -39,5 +40,9 @@ export const SLOW_LOADS: readonly ConcurrentLoad[] = [
       path: `/v1/labs/${LARGE_LAB}/expected?format=dump`,
       bytes_per_second: 5 * MB,
     })),
+  },
+  {
+    name: "a slow upload of 26 MB, beside 5 failing jobs",
+    requests: [upload(7, 260_000, MB, true), ...times(5, () => COSTLIEST_JOB)],
   },
 ];
