@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { inParallel } from "../../src/cli/in_parallel.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { columnLines } from "../../src/report/words/labelled.ts";
+import { columnLines } from "../../src/report/text_parts/labelled.ts";
 import { runJob } from "../exam/curl_job.ts";
 import { asKind, type ProgramKind } from "../exam/program_kinds.ts";
 import type { PlantedBug } from "./planted_patches.ts";

@@ -19,8 +19,8 @@ import {
 } from "../report/files/folder_messages.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
-import type { Paint } from "../report/words/labelled.ts";
-import { visible } from "../report/words/visible.ts";
+import type { Paint } from "../report/text_parts/labelled.ts";
+import { visible } from "../report/text_parts/visible.ts";
 import { findArtifact } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
 import { pairFiles } from "./files.ts";

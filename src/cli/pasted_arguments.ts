@@ -5,7 +5,7 @@ import { matchesFraction } from "../base/pasted/notation.ts";
 import { detectNotation, readPasted } from "../base/pasted/read_pasted.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { isDecoding, type NamedFile } from "../engine/files/decoded_files.ts";
-import { shorten } from "../report/words/visible.ts";
+import { shorten } from "../report/text_parts/visible.ts";
 import { UsageError } from "./usage.ts";
 
 /** Distinguishes bytes pasted on the command line from a mistyped file name. */

@@ -2,7 +2,7 @@ import { Problem } from "../base/errors.ts";
 import { OptionError } from "../engine/files/option_error.ts";
 import { examOutcome } from "../engine/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
-import { visible } from "../report/words/visible.ts";
+import { visible } from "../report/text_parts/visible.ts";
 import type { Effort } from "./effort.ts";
 
 /** How a command was called. */

@@ -6,7 +6,7 @@ import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import type { Report } from "../report/schema.ts";
-import { postCommand } from "../report/words/curl_command.ts";
+import { postCommand } from "../report/text_parts/curl_command.ts";
 import { checkRecorded, checkRecordedHash } from "./check_recorded.ts";
 import { labSettings } from "./lab_settings.ts";
 

@@ -7,8 +7,8 @@ import {
   type ScenarioGuess,
 } from "./runs/scenario_messages.ts";
 import type { FindingDocument, Report } from "./schema.ts";
-import { type Block, block } from "./words/block.ts";
-import { parameterOptions } from "./words/local_commands.ts";
+import { type Block, block } from "./text_parts/block.ts";
+import { parameterOptions } from "./text_parts/local_commands.ts";
 
 /** Marks a report whose scenario was recognised, and drops the findings that a wrong guess would give too. */
 export function withGuess(report: Report, guess: ScenarioGuess | undefined): Report {

@@ -1,6 +1,6 @@
 import { hasCustomLayout } from "./files/custom_lab.ts";
 import type { Report } from "./schema.ts";
-import { type Block, block } from "./words/block.ts";
+import { type Block, block } from "./text_parts/block.ts";
 
 type FirstDivergence = NonNullable<Report["first_divergence"]>;
 type Edit = NonNullable<Report["alignment"]>["edits"][number];

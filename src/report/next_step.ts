@@ -23,7 +23,7 @@ import {
   type RunSettings,
   settingsFor,
   settingsOptions,
-} from "./words/local_commands.ts";
+} from "./text_parts/local_commands.ts";
 
 /** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 

@@ -7,7 +7,7 @@ import {
   type Subject,
 } from "./page_url.ts";
 import type { Report } from "./schema.ts";
-import { formatExpectedValue, formatFieldValue } from "./words/format_value.ts";
+import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
 
 /** In UTF-16 units. */
 const MAX_LINKED_VALUE_LENGTH = 80;

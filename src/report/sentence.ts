@@ -3,8 +3,8 @@ import { plural } from "../base/text/plural.ts";
 import { entrySuffix } from "./diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_messages.ts";
 import type { Report } from "./schema.ts";
-import { formatExpectedValue, formatFieldValue } from "./words/format_value.ts";
-import { visible } from "./words/visible.ts";
+import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
+import { visible } from "./text_parts/visible.ts";
 
 /** Names for the dump in the sentence. */
 export interface DumpNames {

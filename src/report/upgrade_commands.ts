@@ -1,5 +1,5 @@
 import { isObject } from "../base/text/input_text.ts";
-import type { CommandArguments } from "./words/dump_commands.ts";
+import type { CommandArguments } from "./text_parts/dump_commands.ts";
 
 /** Reports of earlier versions have their commands only as strings. This is the one place that parses them, when a report is loaded. */
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { COMMAND_HELP, formatHelp } from "../../src/cli/help/index.ts";
 import { OPTION_NAMES } from "../../src/cli/options.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { parameterOption } from "../../src/report/words/local_commands.ts";
+import { parameterOption } from "../../src/report/text_parts/local_commands.ts";
 import { ROOT, runCli } from "./support.ts";
 
 const NAMES = COMMAND_HELP.map(({ name }) => name);

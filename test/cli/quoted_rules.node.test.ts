@@ -22,7 +22,7 @@ import type {
   ExplainResponse,
   RunDivergence,
 } from "../../src/report/explain/explain_schema.ts";
-import { renderBlocks } from "../../src/report/words/block.ts";
+import { renderBlocks } from "../../src/report/text_parts/block.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   bug: null,

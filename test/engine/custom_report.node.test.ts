@@ -11,7 +11,7 @@ import { shownDivergence } from "../../src/report/exam/summary.ts";
 import { summarizeReport } from "../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { renderText, reportBlocks } from "../../src/report/text.ts";
-import { selectBlocks } from "../../src/report/words/block.ts";
+import { selectBlocks } from "../../src/report/text_parts/block.ts";
 
 const META = "meta: {id: book, endian: le}\n";
 const BOOK = `

@@ -11,7 +11,7 @@ import { findingBlocks } from "../../src/report/blocks.ts";
 import type { RunDivergence } from "../../src/report/explain/explain_schema.ts";
 import { EMPTY_SUMMARY } from "../../src/report/report_summary.ts";
 import { eventsBlocks, eventsReportSchema } from "../../src/report/runs/events_report.ts";
-import type { Block } from "../../src/report/words/block.ts";
+import type { Block } from "../../src/report/text_parts/block.ts";
 
 const lab = findLab("raft");
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });

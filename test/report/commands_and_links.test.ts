@@ -6,8 +6,8 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { asText } from "../../src/library.ts";
+import { block, renderBlocks } from "../../src/report/text_parts/block.ts";
 import { upgradeCommands } from "../../src/report/upgrade_commands.ts";
-import { block, renderBlocks } from "../../src/report/words/block.ts";
 
 const ORIGIN = "https://oracle.test";
 const CUT = scenarioOfFlags(

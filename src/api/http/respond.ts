@@ -1,5 +1,5 @@
 import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
-import { visible, visibleJson } from "../../report/words/visible.ts";
+import { visible, visibleJson } from "../../report/text_parts/visible.ts";
 import { apiResponse } from "./headers.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 

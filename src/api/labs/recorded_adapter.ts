@@ -19,7 +19,7 @@ import {
 } from "../../recorded/recorded_lab.ts";
 import { describeCases, describeUnrecordedCases } from "../../recorded/unrecorded_cases.ts";
 import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
-import { postCommand } from "../../report/words/curl_command.ts";
+import { postCommand } from "../../report/text_parts/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";

@@ -1,5 +1,5 @@
 import { isObject } from "../../base/text/input_text.ts";
-import { shorten } from "../../report/words/visible.ts";
+import { shorten } from "../../report/text_parts/visible.ts";
 
 /** The part of JSON Schema in which tools declare their arguments. */
 export interface ArgumentSchema {

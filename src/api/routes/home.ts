@@ -3,7 +3,7 @@ import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
 import { MANUAL } from "../../report/manual_address.ts";
-import { postCommand } from "../../report/words/curl_command.ts";
+import { postCommand } from "../../report/text_parts/curl_command.ts";
 import { exampleHashUrl } from "../http/example_url.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";

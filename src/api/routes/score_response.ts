@@ -23,7 +23,7 @@ import { conclusionOf, diagnosisForCase, hasOneCause } from "../../report/exam/c
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
-import { labelled } from "../../report/words/labelled.ts";
+import { labelled } from "../../report/text_parts/labelled.ts";
 import { parseJson, pointerTo } from "../http/json_body.ts";
 import { objectShape, recordOf, sentHash } from "../http/json_shape.ts";
 import { JSON_TYPE } from "../http/media_type.ts";

@@ -7,7 +7,7 @@ import { DUMP_PLACEHOLDER, namesDumpPath, needsDumpFlag } from "../../recorded/c
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { IF_SPECIFICATION } from "../../report/course/course_messages.ts";
-import { visible } from "../../report/words/visible.ts";
+import { visible } from "../../report/text_parts/visible.ts";
 import type { LabAdapter } from "../labs/lab_adapter.ts";
 
 /** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script: see "The job's protocol" in api.md. */

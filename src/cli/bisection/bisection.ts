@@ -2,7 +2,7 @@ import { nextFinding } from "../../labs/digests/search.ts";
 import type { Case, Exam, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
-import type { Paint } from "../../report/words/labelled.ts";
+import type { Paint } from "../../report/text_parts/labelled.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 

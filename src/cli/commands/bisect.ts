@@ -2,7 +2,7 @@ import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
-import { BISECTION } from "../../report/words/local_commands.ts";
+import { BISECTION } from "../../report/text_parts/local_commands.ts";
 import { findArtifact } from "../artifact.ts";
 import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";

@@ -9,7 +9,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { computeVersions, type Versions } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
-import { programLines } from "../../report/words/local_commands.ts";
+import { programLines } from "../../report/text_parts/local_commands.ts";
 import type { Effort } from "../effort.ts";
 import type { CommandLine } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";

@@ -7,7 +7,7 @@ import { findingBlocks } from "../../report/blocks.ts";
 import { withCourseVerdict } from "../../report/course/course_verdict.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import { summarizeDiagnosis } from "../../report/next_step.ts";
-import { renderBlocks } from "../../report/words/block.ts";
+import { renderBlocks } from "../../report/text_parts/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress, type StepLogger, showProgress, suggestInterrupt } from "../progress.ts";

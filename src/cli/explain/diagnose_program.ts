@@ -21,7 +21,7 @@ import type { Conclusion, Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { explainResponse } from "../../report/explain/explain_document.ts";
 import type { RunDivergence } from "../../report/explain/explain_schema.ts";
-import { EXPLANATION } from "../../report/words/local_commands.ts";
+import { EXPLANATION } from "../../report/text_parts/local_commands.ts";
 import { createDriver, listOutcomes } from "../exam/exam_cause.ts";
 import { oracleVersions } from "../exam/examine_scenario.ts";
 import type { ExplainInput } from "./explain_input.ts";

@@ -35,7 +35,7 @@ import {
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
 import { BEYOND_COURSE } from "../../report/course/course_messages.ts";
-import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
+import { DEFAULT_PORT } from "../../report/text_parts/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";

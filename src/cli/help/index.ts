@@ -1,5 +1,5 @@
 import { ENGINE_VERSION } from "../../labs/version.ts";
-import { paragraphs } from "../../report/words/labelled.ts";
+import { paragraphs } from "../../report/text_parts/labelled.ts";
 import { labNames } from "../options.ts";
 import { BASIC_COMMANDS } from "./basic_commands.ts";
 import type { CommandHelp } from "./command_help.ts";

@@ -1,6 +1,6 @@
 /** Lays out help text for a terminal. */
 
-import { paragraphs, wrapped } from "../../report/words/labelled.ts";
+import { paragraphs, wrapped } from "../../report/text_parts/labelled.ts";
 import { type CommandHelp, formatUsage, type OptionHelp } from "./command_help.ts";
 
 const WIDTH = 100;

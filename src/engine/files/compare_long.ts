@@ -5,7 +5,7 @@ import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { isUnappliedName, LimitReached, NothingCompared } from "../../files/diff/format_diff.ts";
 import { reportOfFiles } from "../../report/files/files_report.ts";
 import type { Report } from "../../report/schema.ts";
-import { shorten } from "../../report/words/visible.ts";
+import { shorten } from "../../report/text_parts/visible.ts";
 import { absentMembers, type FilePart } from "./field_selection.ts";
 
 /** How many entries after the first difference are compared, to see whether one was inserted or lost. */

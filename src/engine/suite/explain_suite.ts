@@ -12,7 +12,7 @@ import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts"
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
-import { programLines } from "../../report/words/local_commands.ts";
+import { programLines } from "../../report/text_parts/local_commands.ts";
 import {
   buildCauseFields,
   chooseCause,

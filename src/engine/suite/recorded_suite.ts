@@ -14,7 +14,7 @@ import {
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
-import { postCommand } from "../../report/words/curl_command.ts";
+import { postCommand } from "../../report/text_parts/curl_command.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
 import {

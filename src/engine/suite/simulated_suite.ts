@@ -8,8 +8,8 @@ import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
-import { buildDumpCommands } from "../../report/words/dump_commands.ts";
-import { programLines } from "../../report/words/local_commands.ts";
+import { buildDumpCommands } from "../../report/text_parts/dump_commands.ts";
+import { programLines } from "../../report/text_parts/local_commands.ts";
 import { type AutoSuite, buildChosenSuite, describeChoice } from "../auto_suite.ts";
 import { summarizeCaseOutcomes } from "../case_findings.ts";
 import {

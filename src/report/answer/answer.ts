@@ -2,7 +2,7 @@ import type { Exam, LogDifference, Split } from "../exam/exam.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
-import type { Block } from "../words/block.ts";
+import type { Block } from "../text_parts/block.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import type { FailureClass } from "./failure_class.ts";
 import type { LeadKind, LeadLayout } from "./leads.ts";

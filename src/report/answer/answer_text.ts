@@ -10,9 +10,15 @@ import { isSingleReport } from "../exam/exam_of.ts";
 import { adviceLines, buildCaseCommand, describeSharedFailures } from "../exam/programs_exam.ts";
 import { scoreLine } from "../exam/score.ts";
 import { formatName, idOfCase, isBad, isDigestsFailure } from "../exam/summary.ts";
-import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
-import { labelled } from "../words/labelled.ts";
-import { visible } from "../words/visible.ts";
+import {
+  asDetails,
+  type Block,
+  block,
+  type RenderOptions,
+  renderBlocks,
+} from "../text_parts/block.ts";
+import { labelled } from "../text_parts/labelled.ts";
+import { visible } from "../text_parts/visible.ts";
 import type { Answer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
 import { renderCrossFindings } from "./cross_text.ts";

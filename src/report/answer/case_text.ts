@@ -5,8 +5,8 @@ import type { Case } from "../exam/exam.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { caseLines, formatName, type SummarizedCase } from "../exam/summary.ts";
 import { hasLabForm, renderText } from "../text.ts";
-import type { RenderOptions } from "../words/block.ts";
-import { UNPAINTED } from "../words/labelled.ts";
+import type { RenderOptions } from "../text_parts/block.ts";
+import { UNPAINTED } from "../text_parts/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 
 /** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */

@@ -11,9 +11,15 @@ import {
 } from "../exam/cross_messages.ts";
 import type { Exam, GroupDifference, LogDifference, Split } from "../exam/exam.ts";
 import { caseLines, type SummarizedCase } from "../exam/summary.ts";
-import { asDetails, type Block, block, type RenderOptions, renderBlocks } from "../words/block.ts";
-import { indented } from "../words/labelled.ts";
-import { visible } from "../words/visible.ts";
+import {
+  asDetails,
+  type Block,
+  block,
+  type RenderOptions,
+  renderBlocks,
+} from "../text_parts/block.ts";
+import { indented } from "../text_parts/labelled.ts";
+import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
 import { patternBlocks, renderFindings } from "./finding_text.ts";

@@ -18,14 +18,14 @@ import {
   suggestRandomRuns,
 } from "../next_step.ts";
 import type { ReportSummary, SuggestedStep } from "../report_summary.ts";
-import { type Block, block } from "../words/block.ts";
+import { type Block, block } from "../text_parts/block.ts";
 import {
   BISECTION,
   EXPLANATION,
   folderCommand,
   givenParameters,
   referenceToBisect,
-} from "../words/local_commands.ts";
+} from "../text_parts/local_commands.ts";
 import { findDumpCause } from "./exam_findings.ts";
 import type { LeadStep } from "./leads.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";

@@ -1,7 +1,7 @@
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { CourseDifference } from "../../labs/parts/course.ts";
 import { examCommand, type ProgramUnderTest } from "../next_step.ts";
-import { type Block, block } from "../words/block.ts";
+import { type Block, block } from "../text_parts/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_messages.ts";
 
 /** The command for the suite `auto`. Without a program, the results came over HTTP. */

@@ -17,7 +17,7 @@ import {
   STANCE_CAVEAT,
 } from "../course/course_messages.ts";
 import { courseDifferenceSchema } from "../schema.ts";
-import { columnLines } from "../words/labelled.ts";
+import { columnLines } from "../text_parts/labelled.ts";
 
 /** The `alias_of` member of an entry in a list of suites. */
 export const ALIAS_OF = z

@@ -16,7 +16,7 @@ import { isNotADumpRow } from "../../labs/parts/runbook.ts";
 import { describeNeededFlags, findNeededFlags, type NeededFlags } from "../course/needed_flags.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_messages.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
-import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
+import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_messages.ts";
 
 /** The facts about a program that the wording of its diagnosis depends on. */

@@ -2,8 +2,8 @@ import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import type { Report } from "../schema.ts";
-import { type Block, block } from "../words/block.ts";
-import { unwrapped, visible } from "../words/visible.ts";
+import { type Block, block } from "../text_parts/block.ts";
+import { unwrapped, visible } from "../text_parts/visible.ts";
 import { hasMoved } from "./shift_messages.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];

@@ -16,7 +16,7 @@ import {
 import { type RuleId, readReference, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { Rule, RuleStep } from "../../labs/parts/rule_steps.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
-import { wrapped } from "../words/labelled.ts";
+import { wrapped } from "../text_parts/labelled.ts";
 
 /** The maximum number of lines quoted for the rule of a known cause. */
 const CAUSE_LINES = 6;

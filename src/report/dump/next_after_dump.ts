@@ -11,7 +11,7 @@ import {
 } from "../next_step.ts";
 import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
-import { givenParameters } from "../words/local_commands.ts";
+import { givenParameters } from "../text_parts/local_commands.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import type { Report } from "../schema.ts";
-import { curlVerifyCommand, localVerifyCommand } from "../words/dump_commands.ts";
+import { curlVerifyCommand, localVerifyCommand } from "../text_parts/dump_commands.ts";
 
 /**
  * Assay can't tell which program wrote a submitted dump, so printed commands use a placeholder. The

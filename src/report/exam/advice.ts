@@ -7,7 +7,7 @@ import { describeShiftCause } from "../diagnosis/shift_messages.ts";
 import { suggestEvents, textStep } from "../next_step.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
-import { type Block, block } from "../words/block.ts";
+import { type Block, block } from "../text_parts/block.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";

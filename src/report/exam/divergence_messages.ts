@@ -35,9 +35,9 @@ import {
   wrongEventBlocks,
 } from "../runs/events_report.ts";
 import type { Report } from "../schema.ts";
-import { type Block, block } from "../words/block.ts";
-import { formatExpectedValue, formatFieldValue } from "../words/format_value.ts";
-import { labelled } from "../words/labelled.ts";
+import { type Block, block } from "../text_parts/block.ts";
+import { formatExpectedValue, formatFieldValue } from "../text_parts/format_value.ts";
+import { labelled } from "../text_parts/labelled.ts";
 import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
 import type { StateOnly } from "./state_only_messages.ts";
 

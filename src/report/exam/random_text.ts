@@ -1,9 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeRunbook } from "../diagnosis/field_hint.ts";
-import { renderBlocks } from "../words/block.ts";
-import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
-import { folderCommand } from "../words/local_commands.ts";
-import { visible } from "../words/visible.ts";
+import { renderBlocks } from "../text_parts/block.ts";
+import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
+import { folderCommand } from "../text_parts/local_commands.ts";
+import { visible } from "../text_parts/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
 import { listExamFailures } from "./exam_status.ts";

@@ -1,8 +1,8 @@
 import type { Lab } from "../../labs/lab.ts";
 import { fenced } from "../formats/markdown.ts";
-import { renderBlocks } from "../words/block.ts";
-import { paragraphs } from "../words/labelled.ts";
-import { visible } from "../words/visible.ts";
+import { renderBlocks } from "../text_parts/block.ts";
+import { paragraphs } from "../text_parts/labelled.ts";
+import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
 import { layOutResponse } from "./response_text.ts";
 

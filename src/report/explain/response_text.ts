@@ -10,8 +10,8 @@ import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describePredictions } from "../diagnosis/tried_messages.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import { stepSummaryLines } from "../runs/trace_messages.ts";
-import { asDetails, type Block, block, renderParagraphs } from "../words/block.ts";
-import { visible } from "../words/visible.ts";
+import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
+import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
 import { summarizeExplanation } from "./explain_summary.ts";
 

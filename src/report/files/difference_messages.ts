@@ -6,9 +6,9 @@ import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
 import type { Diff, Difference, FloatSummary, OrderDifference } from "../../trees/difference.ts";
 import { ALL_LINES, type Path, type PathStep, pathText, wildcardPath } from "../../trees/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../trees/selection.ts";
-import { partsThatDiffer } from "../words/format_value.ts";
-import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
-import { shorten } from "../words/visible.ts";
+import { partsThatDiffer } from "../text_parts/format_value.ts";
+import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../text_parts/phrases.ts";
+import { shorten } from "../text_parts/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
 import { explainLineDifference, explainNumberDifference } from "./number_hints.ts";
 

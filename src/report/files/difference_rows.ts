@@ -1,7 +1,7 @@
 import type { Diff, Difference } from "../../trees/difference.ts";
 import { isSameStep, pathText, wildcardPath } from "../../trees/path.ts";
-import { partsThatDiffer } from "../words/format_value.ts";
-import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
+import { partsThatDiffer } from "../text_parts/format_value.ts";
+import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
 import {
   describeDiff,
   describeLocation,

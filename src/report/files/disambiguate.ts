@@ -1,4 +1,4 @@
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 
 /** Cyrillic and Greek letters, and the Latin letters that look the same. */
 const HOMOGLYPHS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";

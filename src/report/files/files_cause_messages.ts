@@ -5,7 +5,7 @@ import type { FilesCause } from "../../files/diff/layout/causes/files_cause.ts";
 import type { OrderName } from "../../files/diff/layout/causes/named_orders.ts";
 import type { KeyedDifference } from "../../files/diff/layout/keyed_differences.ts";
 import type { Report } from "../schema.ts";
-import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
+import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../text_parts/phrases.ts";
 
 const ORDERS: Readonly<Record<OrderName, string>> = {
   numbers: "as numbers",

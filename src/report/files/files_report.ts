@@ -5,7 +5,7 @@ import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts"
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
-import { NOT_EXPECTED } from "../words/phrases.ts";
+import { NOT_EXPECTED } from "../text_parts/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_messages.ts";
 import { binaryDocument, binaryNotes } from "./binary_messages.ts";
 import {

@@ -1,8 +1,8 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeFilesDivergence, filesSentence, renderVerdict } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
-import { columnLines, indented } from "../words/labelled.ts";
-import { visible } from "../words/visible.ts";
+import { columnLines, indented } from "../text_parts/labelled.ts";
+import { visible } from "../text_parts/visible.ts";
 
 /** Rows of the table, and names in a row. */
 const SHOWN_ROWS = 20;

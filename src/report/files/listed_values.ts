@@ -11,7 +11,7 @@ import { CONTENT } from "../../files/formats/binary/node_type.ts";
 import { type Path, type PathStep, pathText } from "../../trees/path.ts";
 import { memberOf } from "../../trees/selection.ts";
 import { NO_NODE } from "../../trees/tree.ts";
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 
 /** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */
 

@@ -1,4 +1,4 @@
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 
 /**
  * The skeleton of an HTML file without scripts, fonts or images. It is opened from disk, so it carries its own

@@ -10,7 +10,7 @@ import type { Exam } from "../exam/exam.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import type { Programs } from "../exam/programs_exam.ts";
 import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "../exam/summary.ts";
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 import { escapeHtml } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
 

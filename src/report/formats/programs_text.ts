@@ -13,8 +13,8 @@ import {
 import { labelledExams, type Programs, sharedCases } from "../exam/programs_exam.ts";
 import { describeOutcome, formatName, totalsLine } from "../exam/summary.ts";
 import { offsetInFiles } from "../exam/verdict_text.ts";
-import type { RenderOptions } from "../words/block.ts";
-import { columnLines, paragraphs, UNPAINTED } from "../words/labelled.ts";
+import type { RenderOptions } from "../text_parts/block.ts";
+import { columnLines, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 
 /** Several programs, for a CI log: the answer of each, a table, and the totals of each at the end. */
 export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {

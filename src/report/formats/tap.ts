@@ -3,7 +3,7 @@ import { renderOverview } from "../answer/answer_text.ts";
 import { rowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { formatName, shownDivergence } from "../exam/summary.ts";
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 
 /** A value of a diagnostic: a scalar, or lines of text as a list. */
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;

@@ -25,9 +25,9 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { asDetails, block, renderParagraphs } from "../words/block.ts";
-import { postCommand } from "../words/curl_command.ts";
-import { describeVersions } from "../words/versions_messages.ts";
+import { asDetails, block, renderParagraphs } from "../text_parts/block.ts";
+import { postCommand } from "../text_parts/curl_command.ts";
+import { describeVersions } from "../text_parts/versions_messages.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 

@@ -3,7 +3,7 @@ import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/par
 import type { TraceWindow } from "../../labs/trace/window.ts";
 import { formatScenarioQuery } from "../build.ts";
 import { escapeHtml } from "../formats/html_document.ts";
-import { visible } from "../words/visible.ts";
+import { visible } from "../text_parts/visible.ts";
 import { eventAsRow } from "./event_messages.ts";
 import {
   type Colour,

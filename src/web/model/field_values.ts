@@ -5,7 +5,7 @@ import { INTEGERS, isIntegerType } from "../../dumps/layout/numbers.ts";
 import { isUnnamed } from "../../dumps/layout/unnamed_bytes.ts";
 import { decodeValue } from "../../dumps/layout/value.ts";
 import type { Leaf } from "../../dumps/layout/walk.ts";
-import { formatFieldValue } from "../../report/words/format_value.ts";
+import { formatFieldValue } from "../../report/text_parts/format_value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import type { MarkedDifference } from "./differences.ts";

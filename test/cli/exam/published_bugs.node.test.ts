@@ -5,7 +5,7 @@ import { scenarioById } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { diagnosisBlocks } from "../../../src/report/blocks.ts";
 import { summarizeWithNextStep } from "../../../src/report/text.ts";
-import { renderBlocks } from "../../../src/report/words/block.ts";
+import { renderBlocks } from "../../../src/report/text_parts/block.ts";
 import { HANDLERS } from "../../../src/web/engine/engine.ts";
 import { BRIEF } from "../efforts.ts";
 import {

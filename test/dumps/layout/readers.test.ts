@@ -35,7 +35,7 @@ import { isNumberType, isTextType } from "../../../src/dumps/layout/value.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
-import { formatFieldValue } from "../../../src/report/words/format_value.ts";
+import { formatFieldValue } from "../../../src/report/text_parts/format_value.ts";
 
 /** A lab whose layout has field types that no published lab uses. Every reader of fields must support them. */
 interface Sensor {

@@ -4,7 +4,7 @@ import { causeBlocks, describeAmbiguity, describeNotFound } from "../../../repor
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
-import { type Block, selectBlocks } from "../../../report/words/block.ts";
+import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";

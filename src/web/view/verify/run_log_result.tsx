@@ -3,7 +3,7 @@ import { runnableBugId } from "../../../report/diagnosis/findings.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
-import { selectBlocks } from "../../../report/words/block.ts";
+import { selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { withPlaceholder } from "../../model/dump_script.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";

@@ -17,7 +17,7 @@ import {
   submissionBlocks,
   summarizeWithNextStep,
 } from "../../../report/text.ts";
-import { type Block, block, renderParagraphs } from "../../../report/words/block.ts";
+import { type Block, block, renderParagraphs } from "../../../report/text_parts/block.ts";
 import type {
   ExplainResult,
   RunLogFile,

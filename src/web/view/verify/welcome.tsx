@@ -4,7 +4,7 @@ import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
-import { CURL, postCommand } from "../../../report/words/curl_command.ts";
+import { CURL, postCommand } from "../../../report/text_parts/curl_command.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { FilesButton } from "../parts/drop.tsx";
