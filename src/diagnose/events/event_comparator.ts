@@ -279,8 +279,8 @@ function verdictOf(divergence: Divergence | null): EventsVerdict {
 function toEventDifference(divergence: Divergence): EventDifference {
   const { expected, actual, causes, members, agreeing, line, late_timer } = divergence;
   const kind = kindOfDifference(divergence);
-  const isOwn = blamesActual(divergence, kind);
-  const event = (isOwn ? actual : expected) as EventRecord;
+  const isActual = blamesActual(divergence, kind);
+  const event = (isActual ? actual : expected) as EventRecord;
   return {
     kind,
     line,
@@ -288,7 +288,7 @@ function toEventDifference(divergence: Divergence): EventDifference {
     expected,
     actual,
     members: kind === "different" ? members.slice(0, LIMITS.shown_members) : [],
-    cause: (isOwn ? causes.actual : causes.expected) as EventCause,
+    cause: (isActual ? causes.actual : causes.expected) as EventCause,
     agreeing,
     late_timer,
   };

@@ -13,8 +13,8 @@ interface OfTimer {
 /** The event that must not be there, or that is missing. */
 export function wrongEvent(first: Sides & OfTimer): EventRecord {
   const { kind, expected, actual, timer, deadline } = first;
-  const isOwnTimer = Boolean(timer ?? deadline) && expected?.["kind"] !== "timer";
-  const isActual = kind === "additional" || isOwnTimer || isTooEarly(first);
+  const isActualTimer = Boolean(timer ?? deadline) && expected?.["kind"] !== "timer";
+  const isActual = kind === "additional" || isActualTimer || isTooEarly(first);
   return (isActual ? actual : (expected ?? actual)) ?? {};
 }
 
