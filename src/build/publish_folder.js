@@ -6,7 +6,7 @@ import { join } from "node:path";
 /**
  * Moves a finished build from `fresh` into `target`, which other processes may be using. Each file
  * is replaced atomically, so a file that is in both builds is never missing. Files that aren't in
- * the new build are deleted.
+ * the new build are deleted last, because the old entry may refer to them.
  * @param {string} fresh
  * @param {string} target
  * @param {string} [entry] The file that refers to the others. It is moved last.
@@ -14,15 +14,16 @@ import { join } from "node:path";
 export function publishFolder(fresh, target, entry) {
   mkdirSync(target, { recursive: true });
   const isFolder = listFolder(fresh);
-  for (const [name, wasFolder] of listFolder(target)) {
-    if (isFolder.get(name) === wasFolder) continue;
-    rmSync(join(target, name), { recursive: true, force: true });
-  }
+  const wasFolder = listFolder(target);
+  /** @param {string} name */
+  const remove = (name) => rmSync(join(target, name), { recursive: true, force: true });
   for (const name of isFolder.keys()) {
+    if (wasFolder.has(name) && wasFolder.get(name) !== isFolder.get(name)) remove(name);
     if (isFolder.get(name)) publishFolder(join(fresh, name), join(target, name));
     else if (name !== entry) renameSync(join(fresh, name), join(target, name));
   }
   if (entry !== undefined) renameSync(join(fresh, entry), join(target, entry));
+  for (const name of wasFolder.keys()) if (!isFolder.has(name)) remove(name);
   rmSync(fresh, { recursive: true });
 }
 
