@@ -2,17 +2,19 @@ import { Problem } from "../../base/errors.ts";
 import { expandScenario, type LabNames, type NameFormatter } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { Subject } from "../../report/page_url.ts";
-import type { LabSummary } from "../engine/protocol.ts";
 
 /** The case of any built-in suite with this name; undefined if there is none. */
-export function scenarioNamed(
-  { scenarios, unlisted }: LabSummary,
+export function scenarioNamed<Named extends { readonly id: string }>(
+  {
+    scenarios,
+    unlisted,
+  }: { readonly scenarios: readonly NoInfer<Named>[]; readonly unlisted: readonly Named[] },
   name: string | null,
-): LabSummary["unlisted"][number] | undefined {
+): Named | undefined {
   return [...scenarios, ...unlisted].find(({ id }) => id === name);
 }
 
-/** The part of a {@link LabSummary} that defines names. */
+/** The fields of a `LabSummary` that define scenario names. */
 export interface SummaryNames extends LabNames {
   readonly unlisted: LabNames["scenarios"];
   readonly parameters: readonly (LabNames["parameters"][number] & {
@@ -27,7 +29,7 @@ type Run = Pick<Subject, "scenario" | "parameters">;
  * those that agree with the scenario are dropped. Any others are still errors.
  */
 export function expandLinkedRun(lab: SummaryNames, { scenario, parameters }: Run) {
-  const named = [...lab.scenarios, ...lab.unlisted].find(({ id }) => id === scenario);
+  const named = scenarioNamed(lab, scenario);
   const isRepeated = (name: string, text: string): boolean => {
     const parameter = lab.parameters.find((candidate) => candidate.name === name);
     return named !== undefined && text === (named.parameters[name] ?? parameter?.default);
