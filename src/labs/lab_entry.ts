@@ -7,8 +7,6 @@ export interface LabEntry {
   readonly id: string;
   /** A copy of the lab's name, so that labs can be listed without loading them. */
   readonly name: string;
-  /** A copy of the lab's `step_name`, so that reports can be shown without loading the lab. */
-  readonly step_name: string;
   /** The constant at the beginning of its dumps, to recognise them; null if there is none. */
   readonly magic: string | null;
   load(): Promise<Lab>;
@@ -30,8 +28,8 @@ export function registryOf([first, ...others]: Labs): Registry {
 }
 
 function toLabEntry(lab: Lab): LabEntry {
-  const { id, name, step_name, layout } = lab;
-  return { id, name, step_name, magic: magicOf(layout), load: async () => lab };
+  const { id, name, layout } = lab;
+  return { id, name, magic: magicOf(layout), load: async () => lab };
 }
 
 /** The lab whose magic bytes `dump` starts with; null if there is none. */

@@ -4,10 +4,10 @@ import type { AutoSuiteData } from "./parts/auto_data.ts";
 // biome-ignore format: a lab is one line.
 /** All labs. A lab is a folder beside this file and a line here. */
 export const REGISTRY: Registry = [
-  { id: "zab", name: "ZAB", step_name: "tick", magic: "DSEZAB01", load: async () => (await import("./zab/index.ts")).zab },
-  { id: "kv", name: "Key/value store", step_name: "operation", magic: "DSEDKV20", load: async () => (await import("./kv/index.ts")).kv },
-  { id: "raft", name: "Raft", step_name: "tick", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
-  { id: "paxos", name: "Multi-Paxos", step_name: "tick", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
+  { id: "zab", name: "ZAB", magic: "DSEZAB01", load: async () => (await import("./zab/index.ts")).zab },
+  { id: "kv", name: "Key/value store", magic: "DSEDKV20", load: async () => (await import("./kv/index.ts")).kv },
+  { id: "raft", name: "Raft", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
+  { id: "paxos", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
 
 /** Loads the further scenarios of the suite `auto`, for the labs that have it. */

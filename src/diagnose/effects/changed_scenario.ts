@@ -67,7 +67,6 @@ function applyChange(
   { parts, ...words }: NamedChange,
 ): ChangedScenario {
   const of = (some: readonly InjectedChange[]): Scenario => {
-    const bugs = some.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
     // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
     const [misreadScenario] = some.flatMap((part) =>
       part.of === "parameters" ? (part.change.of(scenario) ?? []) : [],
@@ -79,7 +78,6 @@ function applyChange(
     return {
       ...scenario,
       start: (options) => runs.start(some, scenario, { budgetFactor, ...options }),
-      bugs: some.some(({ of }) => of === "simulation") ? null : bugs,
     };
   };
   const behaviourChanges = parts.filter((part) => !isEncodingChange(part));

@@ -56,14 +56,14 @@ export interface SetSearchOptions {
   readonly runContext?: RunContext | undefined;
   /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
   readonly work?: number | undefined;
-  /** The maximum number of changes in a set. */
-  readonly max?: number;
   /** Polled during the search. If it returns true, the search stops with its results so far. */
   readonly isOver?: (() => boolean) | undefined;
   /** Mutations that weren't tried alone. One of them might explain everything. */
   readonly untried?: readonly SkippedSearch[];
 }
 
+/** The maximum number of changes in a set. */
+const MAX_SET_SIZE = 3;
 /** The number of failing scenarios in which every set is run and scored. */
 const SAMPLE_SIZE = 5;
 /** The number of sampled scenarios in which a set is extended by every mutation. */
@@ -113,7 +113,6 @@ class SetSearch {
   private readonly evidence: Evidence;
   private readonly singles: readonly Hypothesis[];
   private readonly runs: MutationRuns;
-  private readonly max: number;
   private readonly runContext: RunContext | undefined;
   private readonly isOver: () => boolean;
   private readonly untried: readonly SkippedSearch[];
@@ -127,7 +126,7 @@ class SetSearch {
   private matchers: readonly CaseMatcher[] = [];
   private sample: CaseMatcher[] = [];
   private best: SearchNode | null = null;
-  private size: number;
+  private size = MAX_SET_SIZE;
   private sets = 0;
   private accepted = 0;
 
@@ -138,7 +137,6 @@ class SetSearch {
     {
       runContext,
       work = LIMITS.several_work,
-      max = 3,
       isOver = () => false,
       untried = [],
     }: SetSearchOptions,
@@ -146,8 +144,6 @@ class SetSearch {
     this.evidence = evidence;
     this.singles = singles;
     this.runs = runs;
-    this.max = max;
-    this.size = max;
     this.runContext = runContext;
     this.isOver = isOver;
     this.untried = untried;
@@ -372,7 +368,7 @@ class SetSearch {
     }
     if (this.best === null || this.isBefore(node, this.best)) this.best = node;
     if (!isReproduced || node.unexplainedCase !== null) {
-      if (members.length < this.max) this.queue.push(node);
+      if (members.length < MAX_SET_SIZE) this.queue.push(node);
       return;
     }
     this.size = Math.min(this.size, members.length);
