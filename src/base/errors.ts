@@ -9,30 +9,30 @@ export const PROBLEMS = {
   "digest-mismatch": {
     status: 400,
     exit: 2,
-    title: "The body doesn't have the hash in Content-Digest",
+    title: "The body doesn't match Content-Digest",
   },
   "work-limit-exceeded": { status: 400, exit: 2, title: "The request needs too much work" },
   "origin-not-allowed": {
     status: 403,
     exit: 2,
-    title: "Web pages of this origin can't use this address",
+    title: "Web pages from this origin can't use this URL",
   },
-  "not-found": { status: 404, exit: 2, title: "There is nothing at this address" },
+  "not-found": { status: 404, exit: 2, title: "There is nothing at this URL" },
   "needs-simulation": {
     status: 404,
     exit: 2,
     title: "The lab's dumps are recorded, not simulated",
   },
-  "method-not-allowed": { status: 405, exit: 2, title: "This address doesn't take this method" },
+  "method-not-allowed": { status: 405, exit: 2, title: "This URL doesn't support this method" },
   "not-acceptable": { status: 406, exit: 2, title: "No format in Accept is available" },
   "body-too-large": { status: 413, exit: 2, title: "The body is too large" },
   "unsupported-media-type": { status: 415, exit: 2, title: "The media type is not supported" },
   "unsupported-encoding": { status: 415, exit: 2, title: "The Content-Encoding is not supported" },
   "too-many-requests": { status: 429, exit: 2, title: "Too many requests" },
   "oracle-inconsistent": { status: 500, exit: 2, title: "The oracle contradicts a published hash" },
-  "lab-file": { status: 500, exit: 2, title: "A file of the lab can't be used" },
+  "lab-file": { status: 500, exit: 2, title: "A lab file can't be used" },
   "internal-error": { status: 500, exit: 2, title: "The oracle failed" },
-  unavailable: { status: 503, exit: 2, title: "The oracle can't answer at the moment" },
+  unavailable: { status: 503, exit: 2, title: "The oracle is temporarily unavailable" },
 } as const;
 
 /** The status for a client that disconnected before the response. The client never sees it. */
@@ -78,7 +78,7 @@ export interface Remedy {
 }
 
 const LESS_WORK: Remedy = {
-  expected: "a scenario with less work: fewer rounds, nodes, proposals or operations",
+  expected: "fewer rounds, nodes, proposals or operations",
 };
 
 /** A simulation, dump or response would exceed one of {@link LIMITS}. */
@@ -86,7 +86,7 @@ export class WorkLimitError extends Problem {
   constructor(what: string, limit: number, reached: string, remedy: Remedy = LESS_WORK) {
     const { expected, ...place } = remedy;
     const whose = remedy === LESS_WORK ? "the scenario needs" : "the response needs";
-    const detail = `${whose} more than ${limit} ${what} (the limit was reached at ${reached}); expected ${expected}`;
+    const detail = `${whose} more than ${limit} ${what} (limit reached at ${reached}); use ${expected}`;
     super("work-limit-exceeded", [{ ...place, detail }]);
     this.name = "WorkLimitError";
   }

@@ -33,15 +33,11 @@ export const BASE64: ByteNotation = {
   read(rawText) {
     const text = blankOut(blankQuotes(rawText), BASE64_PREFIX);
     const pem = text.indexOf("-----BEGIN ");
-    if (pem >= 0) throw new NotationError(pem, "this is PEM; expected base64 alone, or --as pem");
+    if (pem >= 0) throw new NotationError(pem, "this is PEM, not plain base64; pass --as pem");
     const end = skip(/[\w+/\s-]*/y, text, 0);
     const after = skip(SPACE, text, skip(/=?\s*=?/y, text, end));
     if (after < text.length) {
-      throw unexpected(
-        text,
-        after,
-        after > end ? "the end, after the padding" : "a digit of base64",
-      );
+      throw unexpected(text, after, after > end ? "nothing after the padding" : "a base64 digit");
     }
     const [plain, urlSafe] = [text.search(/[+/]/), text.search(/[-_]/)];
     if (plain >= 0 && urlSafe >= 0) {
@@ -53,7 +49,7 @@ export const BASE64: ByteNotation = {
       const last = Math.max(0, text.trimEnd().length - 1);
       throw new NotationError(
         last,
-        "the base64 ends in the middle of a byte; a digit may be lost or wrong",
+        "the base64 ends in the middle of a byte; a digit may be missing or wrong",
       );
     }
     const characters = atob(inPlainAlphabet(digits));

@@ -74,10 +74,7 @@ function readGroups(text: string): Uint8Array {
     const next = text[end] === "-" ? end + 1 : skip(SEPARATORS, text, end);
     if (nibbles % 2 === 1 && !(isWrapped && next < text.length && /\s/.test(text[end] ?? ""))) {
       if (next === end && end < text.length) throw unexpected(text, end, "a hex digit");
-      throw new NotationError(
-        end - 1,
-        "an odd number of hex digits ends here; expected two for a byte",
-      );
+      throw new NotationError(end - 1, "odd number of hex digits; expected two per byte");
     }
     at = next;
   }

@@ -48,13 +48,14 @@ function readHexDump(text: string, maxBytes: number): Uint8Array {
     const gap = offset - size;
     const isRepeated = star !== null && gap > 0 && gap % lastRow === 0;
     if (gap !== 0 && !isRepeated) {
-      const what = gap > 0 ? "bytes are missing before this row" : "this row overlaps the last";
+      const what =
+        gap > 0 ? "bytes are missing before this row" : "this row overlaps the previous one";
       throw new NotationError(at, `${what}: its offset is ${digits}; expected ${hexOffset(size)}`);
     }
     if (gap > 0 && offset > maxBytes) {
       throw new NotationError(
         at,
-        `the * repeats a row up to byte ${offset}; expected at most ${maxBytes}`,
+        `the * repeats a row up to byte ${offset}; the limit is ${maxBytes}`,
       );
     }
     if (offset + row.bytes.length > bytes.length) {
@@ -85,7 +86,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
     if (!isXxd && group.length > 2) {
       throw new NotationError(
         at + gap.length,
-        "these are words, whose bytes may be swapped; expected the output of hexdump -C or xxd",
+        "this hex dump shows words, whose bytes may be swapped; use hexdump -C or xxd",
       );
     }
     digits += group;
@@ -105,7 +106,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
   if (widest > 4 && !matchesCharacterColumn(bytes, characters)) {
     throw new NotationError(
       start,
-      "the character column doesn't match the bytes; expected the output of xxd without -e",
+      "the character column doesn't match the bytes; use xxd without -e",
     );
   }
   return { bytes, end };

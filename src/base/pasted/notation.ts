@@ -38,7 +38,7 @@ export function beforeEllipsis(text: string): string {
 export function unexpected(text: string, at: number, expected: string): NotationError {
   const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
   if (rest.search(ELLIPSIS) === 0 || rest.search(ELLIPSIS) === 1) {
-    return new NotationError(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
+    return new NotationError(at, `some bytes are omitted ("${rest.trim()}"); include all of them`);
   }
   const code = text.codePointAt(at);
   const actual =

@@ -117,7 +117,7 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
   }
   if (!text.startsWith(closing, at)) throw unexpected(text, at, `"${closing}"`);
   const end = skip(/\s*[;,]?\s*/y, text, at + closing.length);
-  if (end < text.length) throw unexpected(text, end, "the end, after the list");
+  if (end < text.length) throw unexpected(text, end, "nothing after the list");
   if (count !== undefined && Number(count) !== size) {
     throw new NotationError(at, `the list ends after ${size} numbers; expected ${count}`);
   }

@@ -49,7 +49,7 @@ export const STRING_LITERAL: ByteNotation = {
     const closing = call === "" || isBare ? "" : ")";
     if (text.slice(at) !== closing) {
       const end = text.startsWith(closing, at) ? at + closing.length : at;
-      throw unexpected(text, end, end === at && closing ? '")"' : "the end, after the quote");
+      throw unexpected(text, end, end === at && closing ? '")"' : "nothing after the quote");
     }
     return bytes.slice(0, size);
   },
@@ -71,7 +71,7 @@ function byteAt(text: string, at: number, opening: string): [byte: number, lengt
   if (opening === 'b"' && /^0./.test(octal ?? "")) {
     throw new NotationError(
       at,
-      `${whole} is octal in Python, but \\0 and digits in Rust; expected \\x and two hex digits`,
+      `${whole} is octal in Python, but \\0 plus digits in Rust; use \\x and two hex digits`,
     );
   }
   if (hex !== undefined) return [Number.parseInt(hex, 16), whole.length];

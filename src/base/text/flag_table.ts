@@ -70,7 +70,7 @@ export function readFlagTable(
       refuse(line, `a spreadsheet has replaced ${whose} with ${flags}; type them again, as text`);
     }
     if (flags.includes("\0"))
-      refuse(line, "the flags have a NUL, which no program can get; remove it");
+      refuse(line, "the flags contain a NUL, which can't be passed to a program; remove it");
     const isSuite = others.some((cell) => HASH.test(cell));
     const max = heading
       ? heading.titles.length + Number(heading.name < 0)
@@ -82,7 +82,7 @@ export function readFlagTable(
       refuse(line, "more cells than the Markdown table has columns; write \\| for a | in a cell");
     if (separator !== null && separator !== "\t" && hasMore) {
       const what = separator === "," ? "comma" : "semicolon";
-      refuse(line, `more cells than expected; put quotes around a cell that has a ${what}`);
+      refuse(line, `more cells than expected; quote any cell that contains a ${what}`);
     }
     return { line, cells: [flags, ...others], written: cells, isDivided: cells.length > 1 };
   });

@@ -16,12 +16,16 @@ export function markdownRows(
   const [rule, second] = lines.filter(({ content }) => isRule(content));
   const isFramed = lines.length > 0 && lines.every(({ content }) => /^\|.*\|$/.test(content));
   if (rule === undefined && !isFramed) return null;
-  if (second !== undefined) refuse(second.line, "a second Markdown table begins; expected one");
+  if (second !== undefined)
+    refuse(second.line, "found a second Markdown table; only one is allowed");
   const rows: Row[] = [];
   for (const [i, { line, content }] of lines.entries()) {
     if (!BAR.test(content)) {
       if (HAS_HASH.test(content) || /\t|^--?\w/.test(content))
-        refuse(line, "this line isn't in the Markdown table; make it a row, or write # before it");
+        refuse(
+          line,
+          "this line isn't in the Markdown table; make it a row, or comment it out with #",
+        );
       continue;
     }
     const cells = cellsOf(content);

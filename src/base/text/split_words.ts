@@ -1,7 +1,7 @@
 /** A quote in a line of flags is never closed. */
 export class OpenQuoteError extends Error {
   constructor(quote: string) {
-    super(`a quote has no end; expected another ${quote}`);
+    super(`missing closing quote (${quote})`);
     this.name = "OpenQuoteError";
   }
 }

@@ -84,8 +84,7 @@ export function columnsByValues(rows: readonly Row[]): TableColumns | null {
   const known = titled(cells);
   const flags = known.flags >= 0 ? known.flags : onlyOne(optionColumns(body));
   if (flags < 0) {
-    const why =
-      "can't tell which column has the program's flags; expected one with the title flags";
+    const why = "can't tell which column has the program's flags; give it the title flags";
     return { heading: null, body: rows, doubt: { line, why } };
   }
   const names = nameColumns(body).filter(
@@ -130,7 +129,7 @@ function withHashColumn(
   if (heading.hash >= 0 || candidates.length === 0) return null;
   if (candidates.length === 1) return { heading: { ...heading, hash: onlyOne(candidates) }, body };
   const listed = candidates.map((at) => JSON.stringify(titles[at])).join(" and ");
-  const why = `the columns ${listed} have hashes; give the expected ones the title sha256`;
+  const why = `columns ${listed} contain hashes; give the column of expected hashes the title sha256`;
   return { heading, body, doubt: { line, why } };
 }
 
