@@ -179,15 +179,15 @@ function describeFinding(
 ): string {
   switch (finding.kind) {
     case "ask":
-      return `send the hash of the state after ${step_name} ${finding.step} too (${finding.at_most} at most to go)`;
+      return `send the hash of the state after ${step_name} ${finding.step} too (at most ${finding.at_most} to go)`;
     case "agreement":
       return finding.is_complete
         ? `the states after all ${steps} ${step_name}s are correct`
-        : `the state after the last ${step_name} is correct, and so is every other that was sent`;
+        : `the state after the last ${step_name} is correct, as are all the others you sent`;
     case "divergence": {
-      const sentence = `the first state that is wrong is the one after ${step_name} ${finding.step}`;
+      const sentence = `the first wrong state is the one after ${step_name} ${finding.step}`;
       // Each question halves what is left, assuming that a wrong state stays wrong.
-      const first = finding.is_first ? sentence : `${sentence}, if a wrong state stays wrong`;
+      const first = finding.is_first ? sentence : `${sentence}, assuming a wrong state stays wrong`;
       if (finding.agrees_again === null) return first;
       const doubt = finding.is_first ? "" : `, so an earlier ${step_name} may be wrong too`;
       return `${first}; ${step_name} ${finding.agrees_again} is correct again${doubt}`;

@@ -241,7 +241,7 @@ export function digestsVerdict(
 ): string {
   const { lines, missing_from, missing_lines, extra_lines } = listing;
   if (first !== null) {
-    return `the first wrong line is line ${first.line}, of ${step_name} ${first.step}`;
+    return `the first wrong line is line ${first.line} (${step_name} ${first.step})`;
   }
   switch (verdict) {
     case "match":
@@ -252,7 +252,7 @@ export function digestsVerdict(
     case "partial":
       return `every line is correct, but ${missing_lines} of ${lines + missing_lines} are missing`;
     default:
-      return `all lines of the run are correct, but ${plural(extra_lines, "line")} too many ${extra_lines === 1 ? "follows" : "follow"}`;
+      return `all expected lines are correct, but ${plural(extra_lines, "extra line")} ${extra_lines === 1 ? "follows" : "follow"}`;
   }
 }
 
@@ -261,13 +261,13 @@ function partAdvice(scenario: Scenario, { verdict, part, listing }: DigestsRepor
   const { first_step, stride } = listing;
   if (verdict !== "partial" || first_step === null) return null;
   const meant = partQuery(scenario, { from: first_step, until: part.until, stride }).slice(1);
-  return `If you meant only this part, say so in the query: ${meant}`;
+  return `To check only this range, add this to the query: ${meant}`;
 }
 
 /** `50 lines, ticks 0 .. 980 of 0 .. 999, every 20th`. */
 function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): string {
   const { lines, first_step, last_step, stride, extra_lines } = listing;
-  if (first_step === null || last_step === null) return "no line of the run";
+  if (first_step === null || last_step === null) return "none for this run";
   const apart = stride === 1 ? "" : `, ${stride} apart`;
   const extra = extra_lines > 0 ? `; ${extra_lines} after the last ${step_name}` : "";
   return `${plural(lines, "line")}, ${step_name}s ${first_step} .. ${last_step} of 0 .. ${steps - 1}${apart}${extra}`;
@@ -295,11 +295,10 @@ export function describeDigestShift(
   { steps, cause }: { readonly steps: -1 | 1; readonly cause: ShiftCause },
   stepName: string,
 ): string {
-  const [other, is] = steps < 0 ? ["before", "behind"] : ["after", "ahead"];
-  const numbering = `number the lines from 0, not from 1`;
+  const [other, is] = steps < 0 ? ["previous", "behind"] : ["next", "ahead"];
   if (cause === "numbering") {
-    return `every line has the hash of the ${stepName} before: ${numbering}`;
+    return `every line has the previous ${stepName}'s hash; number the lines from 0, not 1`;
   }
-  const either = cause === "undecided" ? `, or ${numbering}` : "";
-  return `from there on every line has the hash of the ${stepName} ${other}: the program is one ${stepName} ${is}${either}`;
+  const either = cause === "undecided" ? ", or numbers its lines from 1, not 0" : "";
+  return `from there on, every line has the ${other} ${stepName}'s hash: the program is one ${stepName} ${is}${either}`;
 }

@@ -15,7 +15,7 @@ export function describeBugDivergence(
   const { step, is_lasting, cause, right, wrong, fields } = divergence;
   const at = `${lab.step_name} ${step}`;
   const when = cause.event === null ? "" : `, when ${describeEventBriefly(lab, cause.event)}`;
-  const head = `With this ${noun}, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;
+  const head = `With this ${noun}, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `diverges permanently in ${at}` : `first differs in ${at}`}${when}.`;
   if (right !== null || wrong !== null) return [head, describeEventDifference(lab, right, wrong)];
   return [head, ...fields.slice(0, 1).map((field) => describeFieldDifference(lab, field))];
 }
@@ -29,10 +29,10 @@ function describeEventDifference(
     (event) => event && describeEventBriefly(lab, event),
   );
   if (wrong === null) return `An event is missing: ${expected}.`;
-  if (right === null) return `It has an extra event: ${actual}.`;
+  if (right === null) return `There is an extra event: ${actual}.`;
   const member = expected === actual ? firstDifferingMember(right, wrong) : null;
   return member === null
-    ? `It has a wrong event: ${actual}; expected: ${expected}.`
+    ? `Then ${actual}; in a correct run, ${expected}.`
     : `Then ${actual}, with ${member.name} ${member.actual}, expected ${member.expected}.`;
 }
 
@@ -49,14 +49,14 @@ function describeFieldDifference(lab: Lab, field: DifferingField): string {
   return `Then ${fieldName(lab, field)} is ${field.actual ?? "missing"}, expected ${field.expected ?? "none"}.`;
 }
 
-/** `commit_index of node 1`, or the path of a field of the dump. */
+/** `node 1's commit_index`, or the path of a field of the dump. */
 export function fieldName({ scope }: Lab, { node, name }: DifferingField): string {
-  return node === null ? name : `${name} of ${scope.row_name} ${node}`;
+  return node === null ? name : `${scope.row_name} ${node}'s ${name}`;
 }
 
 /** Names the invariant that a bug breaks, and where. */
 export function describeHarm({ step_name }: Lab, harm: Harm, noun = "bug"): string {
   const { scenario, isHere, step, invariant, how } = harm;
   const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
-  return `In ${step_name} ${step}${run}, this ${noun} breaks the invariant ${invariant}: ${how}.`;
+  return `In ${step_name} ${step}${run}, this ${noun} violates the invariant ${invariant}: ${how}.`;
 }

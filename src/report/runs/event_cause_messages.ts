@@ -20,8 +20,8 @@ export function describeEventCause(
     return "the network decides whether, when and in which order messages arrive";
   const node = `${lab.scope.row_name} ${of["node"] ?? of["from"]}`;
   return by === "command"
-    ? `${node} takes up a command`
-    : `${node} acts by itself in its ${lab.step_name}`;
+    ? `${node} handles a command`
+    : `${node} runs its per-${lab.step_name} logic`;
 }
 
 /** Why a timer may run out in a wrong tick. Events show only when it does, and not where a program sets it. */
@@ -30,18 +30,18 @@ export function describeTimer(
   { kind, tick, cause, is_certain, constants }: TimerCause,
 ): string {
   const { step_name } = lab;
-  const doing = cause?.event ? `, when ${describeEventBriefly(lab, cause.event)}` : "";
-  const or = is_certain ? "" : ". Or a timer constant is wrong";
+  const doing = cause?.event ? ` (when ${describeEventBriefly(lab, cause.event)})` : "";
+  const or = is_certain ? "" : ", or a wrong timer constant";
   switch (kind) {
     case "kept":
-      return `that fits a missing reset in ${step_name} ${tick}${doing}${or}`;
+      return `this suggests a missing reset in ${step_name} ${tick}${doing}${or}`;
     case "set":
-      return `that fits an extra reset in ${step_name} ${tick}${doing}${or}`;
+      return `this suggests an extra reset in ${step_name} ${tick}${doing}${or}`;
     case "reckoned":
       if (constants) return describeConstants(constants);
-      return "that fits a wrongly calculated deadline";
+      return "this suggests a miscalculated deadline";
     case "compared":
-      return `it is one ${step_name} off, as with > instead of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
+      return `it is off by one ${step_name}, as if > and >= were mixed up${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }
 }
 
@@ -53,8 +53,9 @@ export function describeDeadline(
   const { step_name, scope } = lab;
   const when = cause.event && `, when ${describeEventBriefly(lab, cause.event)}`;
   const types = messageTypes(since);
-  const got = types.length === 0 ? "" : `; since then the ${scope.row_name} got ${joinList(types)}`;
-  return `${name}: a correct run last sets it in ${step_name} ${tick}${when ?? ""}${got}`;
+  const got =
+    types.length === 0 ? "" : ` (the ${scope.row_name} has since received ${joinList(types)})`;
+  return `${name}, which a correct run last sets in ${step_name} ${tick}${when ?? ""}${got}`;
 }
 
 export function messageTypes(causes: readonly EventCause[]): string[] {
@@ -75,7 +76,7 @@ export function describeClues(
     const names = places.map(({ name }) => name).join(" and ");
     return places
       .slice(0, 1)
-      .map(({ value }) => `you sent ${value}, the same as ${names} of ${whose}`);
+      .map(({ value }) => `you sent ${value}, which equals ${names} in ${whose}`);
   };
   return [
     ...clues.flatMap((clue) =>
@@ -99,11 +100,11 @@ export function describeFoundation({ step_name, scope }: Lab, defect: Foundation
   if (defect.kind === "generator") {
     const { does, drawings, right } = defect;
     return does === null
-      ? `the random numbers are wrong: ${right} of the first ${drawings} fit, no more than by chance`
+      ? `the random numbers are wrong: ${right} of the first ${drawings} match, no better than chance`
       : `the random numbers are wrong: splitmix64 ${does}`;
   }
   const { tick, first, second } = defect;
   const describe = ({ type, from, to, seq }: ArrivedMessage): string =>
-    `${type} of ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
+    `${type} from ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
   return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the correct order is by sender, then by seq`;
 }

@@ -20,7 +20,7 @@ export function describeEventBriefly({ events, scope }: LabVocabulary, event: An
   if (kind === "sent") return `${from} sends ${type} to ${to}`;
   if (kind === "delivered") return `${to} gets ${type} from ${from}`;
   if (kind === "lost") return `${from}'s ${type} to ${to} is lost`;
-  if (kind === "timer") return `${node}'s ${timer} timer runs out`;
+  if (kind === "timer") return `${node}'s ${timer} timer expires`;
   return kindOf(events, event as LabEvent).words(event as LabEvent);
 }
 

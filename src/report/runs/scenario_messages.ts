@@ -21,12 +21,12 @@ export function describeShownParameters(shown: readonly InferredParameter[]): st
 
 /** Says that the scenario of a dump is one of several. */
 export function describeAlsoFits(others: readonly string[]): string {
-  return `A bug reproduces this dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)} too.`;
+  return `A bug could also produce this dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)}.`;
 }
 
 /** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */
 export function describeAmbiguity(id: string): string {
-  return `it is correct in scenario ${id}, but a program with a known bug writes the same in another scenario`;
+  return `it is correct in scenario ${id}, but a known bug produces the same output in another scenario`;
 }
 
 /** For a guessed scenario: the other candidates, and the healed state if the dump matches it. */
@@ -40,8 +40,11 @@ export function describeHealedState(id: string, { procedure }: HealedState): str
   return `This is the correct state of every replica in scenario ${id} when ${procedure} returns, but not the final state`;
 }
 
-export function describeGuess({ id, others }: GuessedScenario): string {
-  const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
+export function describeGuess(
+  { id, others }: GuessedScenario,
+  advice = "this result doesn't apply",
+): string {
+  const guess = `Assuming scenario ${id}. If you ran a different one, ${advice}.`;
   return others.length === 0 ? guess : `${guess} ${describeAlsoFits(others)}`;
 }
 

@@ -6,9 +6,9 @@ import { eventAsRow } from "./event_messages.ts";
 /** Describes what a correct run does in a step, and which fields it changes. */
 export function stepSummaryLines(lab: Lab, account: StepSummary): string[] {
   const { step, events, events_total, changes, changes_total } = account;
-  const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
+  const quiet = `no message arrives and no timer expires${changes_total === 0 ? "" : `; only per-${lab.step_name} logic runs`}`;
   return [
-    `In ${lab.step_name} ${step} a correct run does this:`,
+    `In ${lab.step_name} ${step}, a correct run does this:`,
     ...events.map((event) => `  ${eventAsRow(lab, event)}`),
     ...(events_total === 0 ? [`  ${quiet}`] : []),
     ...more(events_total - events.length, "event"),
