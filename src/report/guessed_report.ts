@@ -44,7 +44,7 @@ function buildHealedFinding(
     detail: null,
     evidence: describeHealedState(scenario, healed),
     gives: null,
-    fix: `Use ${atHeal} to verify that state. If your run went on to the end, name only the scenario to see the cause.`,
+    fix: `Use ${atHeal} to verify that state. If your run continued to the end, specify only the scenario to see the cause.`,
     runbook: null,
     breaks: null,
     changes: [],
@@ -68,10 +68,11 @@ export function mayBeOtherRun({ guess, violations, diagnosis }: Report): boolean
 }
 
 /** Says that a mismatch rests on a guess, and how to name the scenario. */
-export function guessBlocks(report: Report): Block[] {
-  const { guess, scenario } = report;
+export function guessBlocks({ guess, scenario, lab, reproduce }: Report): Block[] {
   if (guess === undefined || scenario === null) return [];
-  const how = formatRequest(report, { scenario: "ID" });
-  const advice = `Name yours with ${how}, or give its parameters instead of an id.`;
-  return [block("guess", describeGuess({ id: scenario, ...guess }), advice)];
+  const advice =
+    reproduce.curl === null
+      ? `pass --lab ${lab} and either --scenario ID or its parameters`
+      : `POST to /v1/labs/${lab}/verify with either scenario=ID or its parameters`;
+  return [block("guess", describeGuess({ id: scenario, ...guess }, advice))];
 }

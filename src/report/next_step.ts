@@ -36,7 +36,7 @@ export const CHECK_COMMAND = textStep("Check that this is the command that wrote
 /** The step after a difference below the protocol, such as other random numbers. */
 export function suggestFoundation({ mayFollowCourse }: ReportSummary): SuggestedStep {
   const verb = mayFollowCourse ? `${IF_SPECIFICATION}, change` : "Fix";
-  return textStep(`${verb} this first: all other rules build on it.`);
+  return textStep(`${verb} this first: all other rules depend on it.`);
 }
 
 /** The step after a wrong state whose events are unknown; null after any other finding. */
@@ -44,8 +44,8 @@ export function suggestEvents({ divergence }: ReportSummary): SuggestedStep | nu
   const { events_link: link, has_own_log } = divergence?.state_only ?? {};
   if (!link) return null;
   const text = has_own_log
-    ? "Your event log isn't in Assay's form, so only --cross reads it. Print that form, and Assay names the first wrong event and its rule. Read how:"
-    : "Add --events to your program, about 40 lines, and Assay names the first wrong event and its rule. Read how:";
+    ? "Your event log isn't in Assay's format, so only --cross reads it. Switch to that format to see the first wrong event and its rule:"
+    : "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:";
   return { text, command: link };
 }
 
@@ -65,7 +65,7 @@ export function nextStepAfterMatch({
   const { bugs, sees } = unseen.forbidden ?? { bugs: unseen.bugs.length, sees: next.sees };
   if (sees === 0) return null;
   const verb = next.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
-  const text = `${verb} scenario ${next.scenario} too: it catches ${sees} of the ${plural(bugs, "known bug")} that ${scenario} lets pass.${describeNeededFlags(next)}`;
+  const text = `${verb} scenario ${next.scenario} too: it catches ${sees} of the ${plural(bugs, "known bug")} that ${scenario} misses.${describeNeededFlags(next)}`;
   return { ...textStep(text), scenario: next.scenario };
 }
 
@@ -78,7 +78,7 @@ function suggestDecidingScenario(diagnosis: DiagnosisDocument): SuggestedStep | 
 
 /** The web UI can't run a program, so it asks for the digests of a run. */
 export function suggestDigestsUpload(command: string, stepName: string): SuggestedStep {
-  const text = `Find the first wrong ${stepName}. Run this, and drop the file here:`;
+  const text = `To find the first wrong ${stepName}, run this and drop the file here:`;
   return { text, command: `${command} --digests > digests.txt` };
 }
 
@@ -104,7 +104,7 @@ export function formatAssayCommand(
 }
 
 export function suggestExplain(examined: ProgramUnderTest, run: Options = []): SuggestedStep {
-  const text = "Look for the cause, in a minute or two:";
+  const text = "Look for the cause (takes a minute or two):";
   return { text, command: formatAssayCommand("explain", examined, run) };
 }
 
@@ -171,7 +171,7 @@ export function summarizeRunLog(
   if (diagnosis === null || isExplained(summary)) return summary;
   if (summary.causes.length > 0) {
     // Only a complete search shows that one bug isn't enough.
-    const more = summary.untried === undefined ? " Another cause may then show." : "";
+    const more = summary.untried === undefined ? " That may reveal another cause." : "";
     return { ...summary, next: textStep(`${fixOf(summary)} and check again.${more}`) };
   }
   if (hasAssay) return { ...summary, next: suggestExplain(examined) };

@@ -186,7 +186,7 @@ export function parseFragment(fragment: string): PageState {
   const parseErrors: string[] = [];
   const tab = TABS.find((known) => known === name);
   if (tab === undefined && name !== "") {
-    parseErrors.push(`there is no page ${quoted(name)}; expected one of ${TABS.join(", ")}`);
+    parseErrors.push(`unknown page ${quoted(name)}; expected one of ${TABS.join(", ")}`);
   }
   const read = <T>(key: string, reader: (text: string) => T | null, expected: string): T | null => {
     const text = queryValues.get(key);
@@ -265,13 +265,13 @@ export function isSameRun(a: Subject | null, b: Subject | null): boolean {
 function describeTruncatedLink(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;
   const again = "Copy the whole link again, or drop the dump here";
-  if (dump === undefined) return `it was cut short before its dump. ${again}`;
+  if (dump === undefined) return `it was truncated before the dump. ${again}`;
   const [held, whole] = [Math.floor((dump.length * 3) / 4), wholeNumber(size)];
   if (whole === null) return `dump_bytes is ${quoted(size)}; expected a whole number`;
   if (held === whole) return null;
   return held < whole
-    ? `it was cut short, and holds only ${held} of the dump's ${whole} bytes. ${again}`
-    : `it was changed, and holds ${held} bytes for a dump of ${whole}. ${again}`;
+    ? `it was truncated, and contains only ${held} of the dump's ${whole} bytes. ${again}`
+    : `it was altered: its dump has ${held} bytes, expected ${whole}. ${again}`;
 }
 
 function findingText({ offset, field, expected, actual }: LinkedFinding): string {

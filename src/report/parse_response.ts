@@ -18,12 +18,12 @@ export function parseResponse<T>(schema: z.ZodType<T>, response: unknown): Parse
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (response as { schema_version?: unknown } | null)?.schema_version;
   if (Number.isInteger(version) && version !== SCHEMA_VERSION) {
-    const parseError = `its schema_version is ${version}; expected ${SCHEMA_VERSION}, that of this version`;
+    const parseError = `its schema_version is ${version}; expected ${SCHEMA_VERSION}`;
     return { isRead: false, parseError };
   }
   const [issue] = result.error.issues;
   const place = issue === undefined || issue.path.length === 0 ? "" : `${issue.path.join(".")}: `;
-  return { isRead: false, parseError: `${place}${issue?.message ?? "no answer"}` };
+  return { isRead: false, parseError: `${place}${issue?.message ?? "no response"}` };
 }
 
 const lenientSchemas = new WeakMap<z.core.$ZodType, z.core.$ZodType>();

@@ -253,10 +253,10 @@ function causesOfDump(report: Report): Cause[] {
     causes.length === 0 && report.verdict === "mismatch" && first.field_offset > 0;
   if (!isUnexplained || diagnosis?.unreadable === undefined) return causes;
   const unreadable = {
-    ...plainCause("unreadable", "The dump is written wrongly, or was damaged"),
+    ...plainCause("unreadable", "The dump is malformed or corrupted"),
     kind: "encoding" as const,
-    evidence: `It can't be read: ${diagnosis.unreadable}`,
-    fix: "Check the widths and the order of the fields at the first wrong byte.",
+    evidence: `It can't be parsed: ${diagnosis.unreadable}`,
+    fix: "Check the widths and order of the fields at the first wrong byte.",
   };
   return [unreadable];
 }

@@ -13,7 +13,7 @@ export interface DumpNames {
 }
 
 /** Follows every match whose scenario the user didn't name. */
-export const RECOGNISED_SCENARIO = "The scenario was recognised, so check that you ran it.";
+export const RECOGNISED_SCENARIO = "Assay inferred the scenario; check that it's the one you ran.";
 
 /** Follows every other verdict whose scenario the user didn't name. */
 export const GUESSED_SCENARIO = "The scenario is a guess.";
@@ -40,15 +40,15 @@ export function sentenceOf(report: Report, { actual: name, right }: DumpNames): 
   if (verdict === "truncated") {
     const missing = differences?.missing_bytes ?? 0;
     if (first.offset > 0 && report.files === undefined) {
-      const whose = report.scenario === null ? "the" : `scenario ${report.scenario}'s`;
-      return `${name} is the first ${first.offset} of ${size} of ${whose} expected dump: it was cut off${entrySuffix(report)}.`;
+      const where = report.scenario === null ? "" : ` in scenario ${report.scenario}`;
+      return `${name} is truncated: it matches the first ${first.offset} of the ${size} expected${where}${entrySuffix(report)}.`;
     }
     const begin = first.offset === 0 ? `${name} is empty` : `${name} ends before ${place}`;
-    return `${begin}: ${missing} of ${size} are missing, from ${describeField(first)} on.`;
+    return `${begin}: ${missing} of ${size} ${missing === 1 ? "is" : "are"} missing, starting at ${describeField(first)}.`;
   }
   if (verdict === "trailing-bytes") {
     const extra = differences?.extra_bytes ?? 0;
-    return `${name} has all ${size}, and ${plural(extra, "byte")} more after them, from ${place} on${entrySuffix(report)}.`;
+    return `${name} has all ${size}, plus ${plural(extra, "extra byte")} starting at ${place}${entrySuffix(report)}.`;
   }
   return `${name} first differs at ${place}: ${wrongFieldIn(report)?.text}.`;
 }
@@ -94,20 +94,20 @@ function mayCourseDiffer({ beyond_course, guess }: ViolationSource): boolean {
 /** One escaped line for each violated invariant, with its location and statement. */
 export function describeViolations(report: ViolationSource): string[] {
   return report.violations.map(({ invariant, statement, details, total, course_may_break }) => {
-    const more = total > 1 ? `, and ${total - 1} more` : "";
+    const more = total > 1 ? ` (and ${total - 1} more)` : "";
     const whose =
-      course_may_break && mayCourseDiffer(report) ? " The course's rules can break it." : "";
-    return visible(`${details[0] ?? ""}${more}. Rule ${invariant}: ${statement}${whose}`);
+      course_may_break && mayCourseDiffer(report)
+        ? " A program based on the course may violate it."
+        : "";
+    return visible(`${details[0] ?? ""}${more}. Invariant ${invariant}: ${statement}${whose}`);
   });
 }
 
 /** The headline above the broken rules. */
 export function describeImpossibleState(report: ViolationSource): string {
   const { violations } = report;
-  const rules = violations.length;
-  const where =
-    mayCourseDiffer(report) && violations.every((violation) => violation.course_may_break)
-      ? "by Assay's specification"
-      : "in a correct run";
-  return `This state is impossible ${where}: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;
+  const invariants = plural(violations.length, "invariant");
+  return mayCourseDiffer(report) && violations.every((violation) => violation.course_may_break)
+    ? `This state violates ${invariants} of Assay's specification`
+    : `No correct run reaches this state: it violates ${invariants}`;
 }

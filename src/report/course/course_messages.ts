@@ -4,10 +4,11 @@ import type { CourseDifference } from "../../labs/parts/course.ts";
 /** The sentences that tell the course's rules from those of Assay's specification. */
 
 export const FROM_SPECIFICATION =
-  "from Assay's specification, which settles what the course leaves open and departs from it in places";
+  "from Assay's specification, which fills gaps in the course and sometimes departs from it";
 
 /** The line on a mismatch that may be correct by the course. */
-export const BEYOND_COURSE = `A program written from the course may differ here: the expected output comes ${FROM_SPECIFICATION}.`;
+export const BEYOND_COURSE =
+  "This expected output comes from Assay's specification. A correct program based on the course may differ.";
 
 export const IF_SPECIFICATION = "If you follow Assay's specification";
 export const IF_COURSE = "If you follow the course, compare your ports with each other";
@@ -32,10 +33,10 @@ export function describeBeyondCourse(difference: CourseDifference | undefined): 
 }
 
 export const STANCE_CAVEAT =
-  "What the course says is model-labelled, from the few pages that we have seen.";
+  "The course's position is model-labelled, from the few pages we have seen.";
 
 export function describeCourseDifference(difference: CourseDifference): string {
-  return `This is a difference from Assay's specification: the course ${STANCE_WORDS[difference]}.`;
+  return `This differs from Assay's specification, but the course ${STANCE_WORDS[difference]}.`;
 }
 
 /** Completes "The course" for a known bug. */
@@ -44,5 +45,5 @@ export function describeStance(
   difference: CourseDifference | undefined,
 ): string {
   const isRefuted = course !== "forbidden" && difference === undefined;
-  return `${STANCE_WORDS[course]}${isRefuted ? ", but a published hash refutes it" : ""}`;
+  return `${STANCE_WORDS[course]}${isRefuted ? ", but a published hash rules it out" : ""}`;
 }

@@ -19,5 +19,6 @@ export function findNeededFlags(lab: Lab, id: string | undefined): NeededFlags {
 
 /** A sentence to append; empty without such flags. */
 export function describeNeededFlags({ needs_flags: flags }: NeededFlags): string {
-  return flags === undefined ? "" : ` It needs Assay's own ${joinList(flags)}.`;
+  if (flags === undefined) return "";
+  return ` It needs Assay's ${joinList(flags)} ${flags.length === 1 ? "flag" : "flags"}.`;
 }

@@ -1,3 +1,4 @@
+import { capitalise } from "../../base/text/sentences.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { CourseDifference } from "../../labs/parts/course.ts";
 import { examCommand, type ProgramUnderTest } from "../next_step.ts";
@@ -19,7 +20,7 @@ export function crossCommand(examined: ProgramUnderTest, programs = [examined.pr
 export function describeNextExams(examined: ProgramUnderTest, programs?: string[]): string[] {
   return [
     `${IF_COURSE}: ${crossCommand(examined, programs)}`,
-    `${IF_SPECIFICATION}, check against it: ${autoCommand(examined, programs)}`,
+    `${IF_SPECIFICATION}, run the ${AUTO} suite: ${autoCommand(examined, programs)}`,
   ];
 }
 
@@ -39,11 +40,11 @@ export function excuseBlock(
   examined: ProgramUnderTest,
   programs?: string[],
 ): Block {
-  const usual = isOnlyDigests ? "publishes no digests" : "doesn't have all of Assay's rules";
-  const why = difference ? RULE_STANCE_WORDS[difference] : usual;
+  const usual = isOnlyDigests ? "which publishes no digests" : "whose rules differ from Assay's";
+  const why = difference ? `which ${RULE_STANCE_WORDS[difference]}` : usual;
   const skip = isOnlyDigests ? `${describeSkippingDigests(examined)}, or ` : "";
-  const way = `If you follow it, ${skip}compare your ports with each other: ${crossCommand(examined, programs)}`;
-  return block("course", `${who} may be correct by the course, which ${why}. ${way}`);
+  const advice = `${capitalise(`${skip}compare your ports instead`)}: ${crossCommand(examined, programs)}`;
+  return block("course", `${who} may be correct if you followed the course, ${why}. ${advice}`);
 }
 
 function describeSkippingDigests({ program, required }: ProgramUnderTest): string {

@@ -88,7 +88,7 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
   if (lab === null) {
     return listText(
       lab,
-      `every lab: ${plural(bugs.length, "way")} a correct dump gets corrupted in transport`,
+      `every lab: ${plural(bugs.length, "way")} a correct dump can be corrupted in transit`,
       bugs,
     );
   }
@@ -136,7 +136,7 @@ export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
 }
 
 function describeCaughtBy({ suites }: Lab, bug: Bug): string {
-  if (!bug.is_observable) return "no scenario: it changes no dump and no digest";
+  if (!bug.is_observable) return "no scenario: it doesn't affect dumps or digests";
   return describeDetection(suites, bug);
 }
 

@@ -18,6 +18,7 @@ import { describeBugDivergence, describeHarm } from "../runs/effect_messages.ts"
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_messages.ts";
+import { describeFailures } from "./tried_messages.ts";
 
 /** The facts about a program that the wording of its diagnosis depends on. */
 export interface DiagnosedProgram extends CourseMarks {
@@ -53,7 +54,7 @@ export function diagnosisDocument(
 
 /** The evidence for a known bug that gives every state of a program, but not its events. */
 export const SIMILAR_BUG_EVIDENCE =
-  "reproduces your states, but not your messages. The real cause is similar, not the same";
+  "reproduces your program's states but not its messages, so the real cause is only similar";
 
 export function findingDocument(
   lab: Lab,
@@ -163,10 +164,10 @@ function describeFinding(
   if (support.kind === "runbook") {
     return {
       kind: null,
-      title: `What usually causes this: ${support.row.where}`,
+      title: `The usual cause for runbook row "${support.row.where}"`,
       explanation: support.row.culprit,
       fix: isNotADumpRow(support.row.id)
-        ? "Send the dump itself: check the file name."
+        ? "Check the file name, and send the dump itself."
         : `Find the first wrong ${lab.step_name}: run assay bisect, or POST /v1/labs/${lab.id}/bisect.`,
     };
   }
@@ -180,7 +181,7 @@ function describeFinding(
       kind: "transport",
       title: `A dump of ${other.name}`,
       explanation: `This is a dump of ${other.name}${scenario === null ? "" : `, probably of scenario ${scenario.id}`}, not of ${lab.name}.`,
-      fix: `Check it there: --lab ${other.id}${scenario === null ? "" : ` --scenario ${scenario.id}`}, or /v1/labs/${other.id}/verify.`,
+      fix: `Verify it with --lab ${other.id}${scenario === null ? "" : ` --scenario ${scenario.id}`}, or at /v1/labs/${other.id}/verify.`,
     };
   }
   if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
@@ -190,7 +191,7 @@ function describeFinding(
   if (matchingSteps.includes(-1) && asked > 1)
     return {
       ...text,
-      fix: `Nothing happens in your run. Check that it makes its ${lab.step_name}s, and that the first change of state takes place.`,
+      fix: `This is the initial state. Check that your program runs its ${lab.step_name}s and makes its first state change.`,
     };
   if (matchingSteps.some((step) => step === asked - 1 || step === asked + 1)) return text;
   return { ...text, fix: "Check whether your run ends there, or stops making progress." };
@@ -255,22 +256,22 @@ function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Part
         fix:
           key === null
             ? `Check the order in which your program appends to ${list} and writes it.`
-            : `Sort ${list} by ${key.name}, ${how}, before you write the dump. A hash map has an order of its own.`,
+            : `Sort ${list} by ${key.name}, ${how}, before you write the dump. Hash maps aren't sorted.`,
       };
     }
     case "impossible":
       return {
         kind: "encoding",
         title: `This ${shape.field} is impossible`,
-        explanation: `With ${shape.actual}, the dump can't be read. With ${shape.expected}, it can.`,
+        explanation: `The dump can't be parsed with the value ${shape.actual}, but can with ${shape.expected}.`,
         fix: `Check the line that writes ${shape.field}, and whether the file was changed afterwards.`,
       };
     case "damaged-byte": {
       const bits = shape.bits === 1 ? "one bit" : `${shape.bits} bits`;
       return {
-        title: "One damaged byte",
-        explanation: `Only one byte differs, at ${hexOffset(shape.offset)}, by ${bits}. That looks like damage on the way or overwritten memory, not like a wrong rule.`,
-        fix: "Run the program again, then under a memory checker. Compare the dump's hash where it is written and where it is sent.",
+        title: "One corrupted byte",
+        explanation: `The only difference is ${bits} at ${hexOffset(shape.offset)}. That suggests corruption in transit or in memory, rather than a logic bug.`,
+        fix: "Rerun the program, then try a memory checker. Compare the dump's hash before and after transfer.",
       };
     }
     case "other-parameter": {
@@ -278,21 +279,21 @@ function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Part
       const things = actual === 1 ? parameter.replace(/s$/, "") : parameter;
       return {
         title: `The program misreads ${flag}, or ran another scenario`,
-        explanation: `${actual} ${things}, but ${scenario ?? "this scenario"} has ${flag} ${expected}: is this another scenario's dump?`,
-        fix: `Name the scenario that the program ran, or check that it reads ${flag} ${expected}.`,
+        explanation: `The dump has ${actual} ${things}, but ${scenario === null ? "this scenario" : `scenario ${scenario}`} has ${flag} ${expected}.`,
+        fix: `Specify the scenario that the program ran, or check that it reads ${flag} ${expected}.`,
       };
     }
     case "whole-kind":
       return {
         title: "One kind of field is wrong everywhere",
-        explanation: `All ${shape.fields} fields ${shape.field_kind} are wrong, and nothing else is.`,
+        explanation: `All ${shape.fields} ${shape.field_kind} fields are wrong, and nothing else is.`,
         fix: `Check how ${shape.field_kind} is set and written.`,
       };
   }
 }
 
 export function describeDecidingScenario(scenario: string, needed: NeededFlags): string {
-  return `Run scenario ${scenario}: it tells the possible causes apart.${describeNeededFlags(needed)}`;
+  return `Run scenario ${scenario} to tell the possible causes apart.${describeNeededFlags(needed)}`;
 }
 
 function describeNext(lab: Lab, next: NextRun): string {
@@ -302,13 +303,13 @@ function describeNext(lab: Lab, next: NextRun): string {
     case "scenario":
       return describeDecidingScenario(next.id, findNeededFlags(lab, next.id));
     case "suite":
-      return `Run the suite ${next.id} with --digests and --events: it proves the cause or refutes it.`;
+      return `Run the ${next.id} suite with --digests and --events to prove or rule out this cause.`;
     case "events":
-      return "Assay saw no events in its own form, so another cause may reproduce the same states with other messages. Print them with --events to rule that out.";
+      return "Another cause could produce the same states with different messages. To rule that out, print them with --events, in Assay's format.";
     case "fresh":
       return next.runs < REQUIRED_PREDICTIONS.runs
-        ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} correct predictions in new scenarios prove the cause; so far there are ${next.runs}.`
-        : `All ${next.runs} predictions in new scenarios were correct, but your program fails only ${next.wrong} of them; a proof needs ${REQUIRED_PREDICTIONS.wrong}.`;
+        ? `Run assay explain to prove the cause, which takes ${REQUIRED_PREDICTIONS.runs} correct predictions in new scenarios (${next.runs} so far).`
+        : `All ${next.runs} predictions in new scenarios were correct, but your program fails only ${next.wrong} of those scenarios; a proof needs ${REQUIRED_PREDICTIONS.wrong}.`;
   }
 }
 
@@ -327,24 +328,24 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     case "empty-hash":
       return "this is the hash of 0 bytes: did the program run?";
     case "prefix":
-      return `your dump is the first ${support.size_bytes} of the expected dump's ${support.of_bytes} bytes`;
+      return `your dump matches the first ${support.size_bytes} of the ${support.of_bytes} expected bytes`;
     case "listed-hash": {
       const { id, title } = support.scenario;
-      return `it is correct for scenario ${id} of ${support.lab.id} (${title})`;
+      return `it is correct for ${support.lab.id} scenario ${id} (${title})`;
     }
     case "other-magic": {
       const { lab: other, scenario } = support;
       const like = scenario && `; the most similar scenario is ${scenario.id} (${scenario.title})`;
-      return `it begins like every dump of ${other.id}${like ?? ""}`;
+      return `it begins like a ${other.id} dump${like ?? ""}`;
     }
     case "other-scenarios": {
       const matches = support.matches.map(({ what, scenario }) => `${what}: ${scenario.flags}`);
       return `it is correct for ${matches.join("; and for ")}`;
     }
     case "other-steps":
-      return `it is the state ${describeSteps(support.matches, lab.step_name, support.total)} of the run`;
+      return `it is the correct state ${describeSteps(support.matches, lab.step_name, support.total)}`;
     case "final-dumps":
-      return `reproduces your final state in all ${support.scenarios} scenarios; its digests were not compared`;
+      return `reproduces your final state in all ${support.scenarios} scenarios; digests were not compared`;
     case "evidence":
       return describeExtent(support, lab.step_name);
     case "listing":
@@ -352,51 +353,51 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
         ? "reproduces every line of your output"
         : `reproduces your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "short-runs":
-      return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${support.wrong_runs} of them failing. Longer runs differ in something else too`;
+      return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${describeFailures(support.wrong_runs, support.runs)}. Longer runs have other differences too`;
     case "published":
       return support.missed.length === 0
-        ? `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${support.wrong_scenarios} of them failing`
-        : `reproduces your hashes in the published scenarios, except in ${joinList(support.missed)}`;
+        ? `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${describeFailures(support.wrong_scenarios, support.scenarios)}`
+        : `reproduces your hashes in all published scenarios except ${joinList(support.missed)}`;
     case "partial":
       return describeExplanation(support.explanation);
     case "shape":
       if (support.shape.kind === "other-order" && support.shape.isAll) {
-        return "with the order restored, it is the expected dump";
+        return "apart from the order, your dump is correct";
       }
-      return "the differences look like it, but nothing Assay tried fits";
+      return "Assay inferred this from the differences, but couldn't reproduce your dump";
     case "undone":
-      return "with that undone, your dump starts correctly";
+      return "your dump starts correctly once that is undone";
     case "runbook":
-      return "the first difference lies there; nothing Assay tried fits";
+      return "the first difference is there, but Assay couldn't reproduce your dump";
   }
 }
 
 type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
-/** `reproduces your final dumps in 6 scenarios, 5 of them failing`. A program may print more than was compared, such as another hash. */
+/** `reproduces your program's states in 6 scenarios, including 5 that fail`. A program may print more than was compared, such as another hash. */
 function describeExtent(
   { extent, observedCount, hasShorterRuns }: EvidenceSupport,
   stepName: string,
 ): string {
   const { scenarios, wrong_scenarios, whole, states, wrong_states } = extent;
   const dumps = scenarios === 1 ? "final dump" : "final dumps";
-  const what = `reproduces your ${whole + states > 0 ? "states" : dumps}`;
-  const failing = `${wrong_scenarios} of them failing`;
-  const unit = hasShorterRuns ? "runs" : "scenarios";
+  const what = `reproduces your program's ${whole + states > 0 ? "states" : dumps}`;
+  const failing = describeFailures(wrong_scenarios, scenarios);
+  const unit = hasShorterRuns ? "run" : "scenario";
   if (scenarios < observedCount)
-    return `${what} in the ${scenarios} of ${observedCount} ${unit} it was tried in, ${failing}`;
-  if (scenarios > 1) return `${what} in ${scenarios} ${unit}, ${failing}`;
+    return `${what} in the ${plural(scenarios, unit)} tried (out of ${observedCount}), ${failing}`;
+  if (scenarios > 1) return `${what} in ${plural(scenarios, unit)}, ${failing}`;
   return states > 1
-    ? `${what} after each of ${states} ${stepName}s, ${wrong_states} of them wrong`
+    ? `${what} after each of ${states} ${stepName}s, including ${plural(wrong_states, "wrong state")}`
     : what;
 }
 
 /** How far a bug explains a dump. */
 function describeExplanation({ differing, first }: PartialMatch): string {
-  if (first === null) return "reproduces all bytes of your dump, and writes more after them";
+  if (first === null) return "reproduces your whole dump, but writes more bytes after it";
   return differing === 1
-    ? `explains every wrong field but ${first}`
-    : `explains the first wrong field; ${differing} others stay wrong, first ${first}`;
+    ? `explains every wrong field except ${first}`
+    : `explains the first wrong field, but not ${differing} others, starting with ${first}`;
 }
 
 /**
@@ -416,14 +417,14 @@ function describeSteps(matchingSteps: readonly number[], name: string, total: nu
 
 const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {
   "every-bug": "known bugs",
-  pairs: "pairs of two bugs",
+  pairs: "pairs of bugs",
   states: "the other states of the run",
   "near-states": "the states just before and after it",
   "more-states": "some states of the run",
   "extra-step": "a run that is one step too long",
   "more-scenarios": "some other scenarios",
   "more-pairs": "some pairs of bugs",
-  "more-carriers": "some kinds of transport corruption",
+  "more-carriers": "some kinds of corruption in transit",
   "more-hashes": "some hashes",
   "every-change": "mutations",
   "more-changes": "some mutations",
@@ -433,22 +434,20 @@ const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {
   "more-events": "the events of some scenarios",
   "more-sets": "some combinations of mutations",
   "more-lines": "the later lines",
-  effects: "the effect and the harm of the cause",
+  effects: "the cause's effects",
 };
 
 const REASONS: Readonly<Record<SkipReason, string>> = {
-  "work-spent": "the limit of work was reached",
-  "bytes-spent": "the limit of bytes was reached",
+  "work-spent": "the work limit was reached",
+  "bytes-spent": "the byte limit was reached",
   "beyond-limit": "they need too much work or memory",
   "large-dump": "the dump is too large",
   "untriable-dump": "the dump is too large",
   "unkept-submission": "your dump is too large",
   "many-steps": "the run is too long",
   "large-run": "the run is too long",
-  "small-budget":
-    "this oracle allows little work for a diagnosis; assay verify and the web UI try more",
-  "not-closer":
-    "the search extends a set of changes only while it gets closer to your program's output",
+  "small-budget": "this oracle has a small diagnosis budget; assay verify and the web UI try more",
+  "not-closer": "the search adds changes only while they bring it closer to your program's output",
   ended: "it was stopped early",
 };
 

@@ -16,7 +16,7 @@ export function describeEntry(entry: WrongEntry, isReversed = false): string {
       return count === 1 ? `${name} is ${state}` : `${name} and ${count - 1} more are ${state}`;
     }
     case "repeated":
-      return `${name} is there ${isReversed ? "once, not " : ""}${count === 2 ? "twice" : `${count} times`}`;
+      return `${name} appears ${isReversed ? "once, not " : ""}${count === 2 ? "twice" : `${count} times`}`;
     case "moved":
       return `${name} comes ${isReversed ? "after" : "before"} ${noun} ${other_id}`;
     case "replaced":
@@ -43,7 +43,7 @@ export function describeLaterEntry({ first_divergence: first }: EntrySource): st
 /** The title, evidence and fix for entries that were lost or added while their count stayed. */
 export function describeMiscount({ kind, list }: WrongEntry) {
   return {
-    title: `The dump has ${kind === "missing" ? "fewer" : "more"} entries than it counts`,
+    title: `The dump has ${kind === "missing" ? "fewer" : "more"} entries than its count says`,
     evidence: `The count before ${list} is correct`,
     fix: `Check that the loop that writes ${list} visits each counted entry once.`,
   };

@@ -47,11 +47,11 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   const [named, specific] = [rows[0], rows.at(-1)];
   if (named === undefined || specific === undefined) return null;
   if (hasOnlyMoved(report))
-    return visible(`${nameOf(named)} has this offset, but the fields have moved`);
+    return visible(`${nameOf(named)} covers this offset, but the fields have shifted`);
   if (!mayAdvise(specific, options)) return visible(nameOf(named));
   if (specific === named) return visible(describeRow(named, report));
   const source =
-    specific.source === "published" ? `From the row for ${specific.where}` : "Assay's advice";
+    specific.source === "published" ? `From row "${specific.where}"` : "Assay's advice";
   return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
 }
 

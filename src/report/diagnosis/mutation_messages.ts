@@ -1,3 +1,4 @@
+import { joinList } from "../../base/text/lists.ts";
 import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
 import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
@@ -29,11 +30,10 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
   }
   const about = describeAffectedPart(lab, change);
   const [actual, expected] = rule.values ?? [];
-  const wrongValue =
-    actual === undefined ? null : `a value that should be ${expected} is ${actual}`;
+  const wrongValue = actual === undefined ? null : `a value is ${actual} instead of ${expected}`;
   return {
     title,
-    sentence: `The mistake is in ${about}${wrongValue === null ? "" : `: ${wrongValue}`}.`,
+    sentence: `The cause is in ${about}${wrongValue === null ? "" : `: ${wrongValue}`}.`,
     detail: wrongValue && `in ${about}, ${wrongValue}`,
     fix: fixOf(change, change.word),
   };
@@ -57,10 +57,8 @@ export function describeEquivalentMutations(
   ].filter((about) => about !== describeAffectedPart(lab, mainMutation));
   if (others.length === 0) return words;
   const named = others.slice(0, MAX_OTHER_PLACES).map((about) => `in ${about}`);
-  const places = [...named, ...(others.length > MAX_OTHER_PLACES ? ["elsewhere"] : [])].join(
-    ", or ",
-  );
-  const sentence = `${words.sentence} The mistake may also be ${places}: the suites can't tell these apart.`;
+  const places = others.length > MAX_OTHER_PLACES ? [...named, "elsewhere"] : named;
+  const sentence = `${words.sentence} The cause may also be ${joinList(places, "or")}; the suites can't tell these apart.`;
   return { ...words, sentence };
 }
 

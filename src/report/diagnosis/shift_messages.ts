@@ -57,8 +57,8 @@ export function describeShiftCause(shift: Shift) {
     "or",
   );
   const evidence = [
-    "The fields after that place have moved",
-    ...(places.length > 1 ? [`It may be ${fitting}`] : []),
+    "The later fields are shifted",
+    ...(places.length > 1 ? [`The shift may start ${fitting}`] : []),
     ...(has_wrong_values ? ["Some values differ too"] : []),
   ];
   return {
@@ -67,7 +67,7 @@ export function describeShiftCause(shift: Shift) {
         ? "The dump has bytes that the specification doesn't list"
         : `The dump lacks ${lost.length === 0 ? "some bytes" : joinList(lost, "or")}`,
     evidence: evidence.join(". "),
-    fix: "Write exactly the specification's fields, in their widths and without padding.",
+    fix: "Write exactly the specified fields and widths, without padding.",
   };
 }
 

@@ -4,14 +4,14 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import type { DiagnosisDocument, PredictionsDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
-/** `58 known bugs: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
+/** `58 known causes: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
 export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): string {
   const { findings, tried, shared, foretold, left_out } = diagnosis;
   const pairs = findings.filter(
     (finding) => isReproducing(finding) && finding.with !== null,
   ).length;
   const all = [
-    { fit: shared.bugs, of: tried.bugs, words: ["known bug"] },
+    { fit: shared.bugs, of: tried.bugs, words: ["known cause"] },
     { fit: shared.changes, of: tried.changes, words: ["mutation"] },
     { fit: pairs, of: tried.pairs, words: ["pair of bugs", "pairs of bugs"] },
     { fit: 0, of: tried.scenarios, words: ["other scenario"] },
@@ -31,9 +31,16 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
   ].join("; ");
 }
 
-/** `it predicted your program's output in 200 new scenarios, 141 of them failing`. A wrong prediction would exclude the cause. */
+/** `it predicted your program's output in 200 new scenarios, including 141 that fail`. A wrong prediction would exclude the cause. */
 export function describePredictions({ runs, wrong }: PredictionsDocument): string {
-  return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
+  return `it predicted your program's output in ${plural(runs, "new scenario")}, ${describeFailures(wrong, runs)}`;
+}
+
+/** Says how many of `total` scenarios or runs fail: `including 5 that fail`. */
+export function describeFailures(failing: number, total: number): string {
+  if (failing === 0) return "with no failures";
+  if (failing === total) return total === 1 ? "which fails" : "all of which fail";
+  return `including ${plural(failing, "that fails", "that fail")}`;
 }
 
 export function describeSkippedCandidates({ left_out }: DiagnosisDocument): string {

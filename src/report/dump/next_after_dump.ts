@@ -43,7 +43,7 @@ export function suggestAfterDump(
   const isLabDump = files === undefined || provenance !== "given";
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isLabDump && isUnexplained)
-    return textStep("Write the dump alone: all other output belongs on standard error.");
+    return textStep("Write only the dump to stdout, and all other output to stderr.");
   if (!isFromBuiltInLab(report)) {
     const mayLocate =
       divergence === null && report.expected.size_bytes !== null && !reader.bisected;

@@ -14,7 +14,7 @@ export function describeSizes({ expected, actual }: Report): string | null {
 export function describeOtherLeader({ first_divergence: first }: Report): string | null {
   if (first?.other_leader === undefined) return null;
   const { actual, expected } = first.other_leader;
-  return `The dump differs only in which node leads: node ${actual}, expected node ${expected}. Any change of order or timing can elect another node.`;
+  return `Only the leader differs: it is node ${actual}, expected node ${expected}. Any change in order or timing can elect a different node.`;
 }
 
 export const ONLY_A_HASH = "A hash can't show the first wrong field, but the dump itself would.";

@@ -23,7 +23,7 @@ export function flagsOf({ reproduce }: Report): string | null {
 export function describePlaceholder(courseCommand: string | undefined): string | null {
   return courseCommand === undefined
     ? null
-    : `${YOUR_PROGRAM} includes any subcommand, such as ./${courseCommand}. Quote it unless it starts the command.`;
+    : `Include any subcommand in ${YOUR_PROGRAM} (./${courseCommand}), and quote it unless it starts the command.`;
 }
 
 /**
