@@ -1,4 +1,6 @@
-/** Decodes base64 (RFC 4648, section 4), with or without padding and line breaks. Returns null for any other text. */
+/**
+ * Decodes base64 (RFC 4648, section 4), with or without padding and line breaks; null if invalid.
+ */
 export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> | null {
   let characters: string;
   try {

@@ -1,4 +1,7 @@
-/** An immutable set of the integers 0 .. `max`. It takes one bit for each, where a Set takes about 40 bytes for each member. */
+/**
+ * An immutable set of integers in 0 .. `max`. It uses one bit per integer, whereas a Set needs
+ * about 40 bytes per member.
+ */
 export class BitSet {
   private readonly bits: Uint8Array;
 

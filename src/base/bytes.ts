@@ -5,7 +5,10 @@ interface NodeGlobals {
   readonly Buffer?: { readonly compare: (a: Uint8Array, b: Uint8Array) => number };
 }
 
-/** Node's `memcmp`; null in other runtimes. On blocks of BLOCK bytes, it is several times as fast as a loop. */
+/**
+ * Node's `memcmp`; null in other runtimes. On blocks of BLOCK bytes, it is several times as fast as
+ * a loop.
+ */
 const nativeCompare = (globalThis as NodeGlobals).Buffer?.compare ?? null;
 const BLOCK = 1 << 16;
 
@@ -13,7 +16,7 @@ export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
   return new DataView(buffer, byteOffset, length);
 }
 
-/** How many bytes are equal from `i` in one view and `j` in the other; at most `max`. */
+/** Counts the equal bytes starting at `i` in `a` and `j` in `b`, up to `max`. */
 export function equalAfter(a: DataView, i: number, b: DataView, j: number, max: number): number {
   let size = max < BLOCK ? 0 : equalBlockBytes(a, i, b, j, max);
   size += 4 * equalWords(a, i + size, b, j + size, 4, (max - size) >> 2);
@@ -39,7 +42,7 @@ function equalBlockBytes(a: DataView, i: number, b: DataView, j: number, max: nu
   return size;
 }
 
-/** V8 makes this loop three times as fast if it is alone in its function. */
+/** Counts equal 4-byte words. V8 runs this loop three times as fast in a function of its own. */
 function equalWords(
   a: DataView,
   i: number,
@@ -54,7 +57,7 @@ function equalWords(
   return count;
 }
 
-/** The first index at which two byte sequences differ. If one is a prefix of the other, the length of the shorter. */
+/** Finds the first index at which `a` and `b` differ, or the shorter length if one is a prefix. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
   if (common >= MIN_WORDWISE_BYTES) return equalAfter(viewOf(a), 0, viewOf(b), 0, common);
@@ -67,7 +70,10 @@ export function areEqual(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && firstDifference(a, b) === a.length;
 }
 
-/** Compares two ranges in place. For short ranges, creating subarrays would take longer than the comparison. */
+/**
+ * Compares two ranges in place. For short ranges, creating subarrays would take longer than the
+ * comparison.
+ */
 export function areEqualSpans(
   a: Uint8Array,
   start: number,
@@ -90,7 +96,9 @@ export function countDifferences(a: Uint8Array, b: Uint8Array): number {
   return count;
 }
 
-/** Compares byte by byte: negative if `a` comes first. A prefix comes before the longer sequence. */
+/**
+ * Compares lexicographically: negative if `a` comes first. A prefix precedes the longer sequence.
+ */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const at = firstDifference(a, b);
   if (at === a.length || at === b.length) return a.length - b.length;

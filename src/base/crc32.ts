@@ -4,7 +4,9 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return rest;
 });
 
-/** The checksum of zip and gzip. Browsers have no API for it, and DecompressionStream doesn't expose its own. */
+/**
+ * Computes the zip and gzip checksum. Browsers have no API for it, not even in DecompressionStream.
+ */
 export function crc32(bytes: Uint8Array): number {
   let crc = -1;
   for (let i = 0; i < bytes.length; i++) {

@@ -9,21 +9,22 @@ import {
   zlibInflateReset,
 } from "pako";
 
-/** zlib chooses the format by this number. */
+/** zlib's `windowBits` parameter also selects the format. */
 const WINDOW_BITS = { gzip: 31, deflate: 15, "deflate-raw": -15 };
 
 export type Compression = keyof typeof WINDOW_BITS;
 
-/** Output limit of one step. */
 const MAX_OUTPUT_BYTES = 64 * 1024;
-/** Input limit of one step. It is needed because empty blocks take time but produce no output. */
+/** Input per step is limited too, because empty blocks take time but produce no output. */
 const MAX_INPUT_BYTES = 16 * 1024;
 
 /**
- * Decompresses in short steps, and only as far as the caller reads. Import it on first use: few requests need it.
+ * Decompresses in short steps, and only as far as the caller reads. Import it lazily: few requests
+ * need it.
  *
- * DecompressionStream won't do. In workerd it unpacks all its input at once, and each runtime has its own rule for bytes after the end.
- * The rule here is that of `gzip -t`: gzip may have several members, and then zeros. Any other byte after the end is damage.
+ * DecompressionStream is unsuitable: in workerd it unpacks all input at once, and runtimes disagree
+ * about trailing bytes. This class follows `gzip -t`: a gzip file may have several members,
+ * followed by zeros. Any other trailing byte is corruption.
  */
 export class Decompressor {
   private readonly stream = new ZStream();
@@ -36,7 +37,7 @@ export class Decompressor {
     zlibInflateInit2(this.stream, WINDOW_BITS[method]);
   }
 
-  /** Whether the input may end here. */
+  /** Whether the input so far is a complete stream. */
   get isComplete(): boolean {
     return this.state === "end" || this.state === "padding";
   }
@@ -46,7 +47,10 @@ export class Decompressor {
     return this.state === "damaged";
   }
 
-  /** Takes the next input, and yields the output of each step. A chunk may be empty, and the next one overwrites it. */
+  /**
+   * Takes more input, and yields each step's output. A chunk may be empty, and the next one
+   * overwrites it.
+   */
   *push(input: Uint8Array): Generator<Uint8Array> {
     const { stream } = this;
     stream.input = input;
@@ -73,7 +77,7 @@ export class Decompressor {
   private inflate(): void {
     const status = zlibInflate(this.stream, Z_NO_FLUSH);
     if (status === Z_STREAM_END) this.state = "end";
-    // Z_BUF_ERROR only asks for more input.
+    // Z_BUF_ERROR only means that more input is needed.
     else if (status !== Z_OK && status !== Z_BUF_ERROR) this.state = "damaged";
   }
 

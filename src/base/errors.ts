@@ -1,6 +1,6 @@
 /**
- * Every error code with its HTTP status and the command line's exit code. 4xx is a client error, 500 a server error. A mismatch
- * between two dumps is a result, not an error.
+ * Every error code, with its HTTP status and CLI exit code. A mismatch between two dumps is a
+ * result, not an error.
  */
 export const PROBLEMS = {
   "invalid-parameters": { status: 400, exit: 2, title: "The parameters are not valid" },
@@ -71,7 +71,10 @@ export class Problem extends Error {
   }
 }
 
-/** Advice on staying within a limit. `parameter` is set if changing one parameter is enough. */
+/**
+ * Advice on staying within a limit. `expected` completes "use …". `parameter` is set if changing
+ * one parameter is enough.
+ */
 export interface Remedy {
   readonly expected: string;
   readonly parameter?: string;

@@ -1,4 +1,7 @@
-/** Maximum input size for building a string with `+=`, which retains an object per part until the string is read. */
+/**
+ * The largest input to encode with `+=`, which retains one object per part until the string is
+ * read.
+ */
 export const HEX_CHUNK_BYTES = 1024;
 
 const DECODER = new TextDecoder();
@@ -10,7 +13,7 @@ export function encodeWithTable(bytes: Uint8Array, table: readonly string[]): st
     for (const byte of bytes) text += table[byte];
     return text;
   }
-  // Byte 0 has the table's longest entry.
+  // Size the buffer by byte 0, whose entry must be the table's longest.
   const codes = new Uint8Array(bytes.length * (table[0] as string).length);
   let size = 0;
   for (let at = 0; at < bytes.length; at++) {
@@ -22,18 +25,17 @@ export function encodeWithTable(bytes: Uint8Array, table: readonly string[]): st
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
-/** Bytes as lower-case hex digits without separators. */
+/** Encodes bytes as lower-case hex digits without separators. */
 export function hex(bytes: Uint8Array): string {
   return encodeWithTable(bytes, HEX);
 }
 
-/** Decodes hex digits without separators. */
 export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
   const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
   return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));
 }
 
-/** An offset in bytes the way the runbook writes it: `0x2d`. */
+/** Formats a byte offset as the runbooks do: `0x2d`. */
 export function hexOffset(offset: number): string {
   return `0x${offset.toString(16).padStart(2, "0")}`;
 }

@@ -1,6 +1,5 @@
 import { enlarged } from "./memory.ts";
 
-/** A growable array of 32-bit integers. */
 export class IntList {
   size = 0;
   private buffer = new Int32Array(16);

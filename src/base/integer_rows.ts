@@ -1,13 +1,15 @@
 import { enlarged, releaseLarge } from "./memory.ts";
 
 const INITIAL_ROWS = 64;
-/** A large table grows by chunks of 2^16 rows, because a copy would need its memory twice. */
+/**
+ * A large table grows in chunks of 2^16 rows, because copying it would briefly double its memory.
+ */
 const CHUNK_BITS = 16;
 const CHUNK_ROWS = 1 << CHUNK_BITS;
 
 /**
- * A growable table of 32-bit integers. It is stored outside the JavaScript heap, because the heap can grow to several times its live
- * size before garbage is collected.
+ * A growable table of 32-bit integers. It is stored outside the JavaScript heap, because the heap
+ * can grow to several times its live size before garbage is collected.
  */
 export class IntegerRows {
   size = 0;

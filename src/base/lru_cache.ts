@@ -1,4 +1,4 @@
-/** Keeps values up to a number of bytes, and drops the least recently used ones first. */
+/** A cache with a size limit in bytes. Evicts the least recently used values first. */
 export class LruCache<Value, Key = string> {
   /** Ordered from least to most recently used. */
   private readonly entries = new Map<Key, { readonly value: Value; readonly bytes: number }>();
@@ -9,12 +9,15 @@ export class LruCache<Value, Key = string> {
     this.maxBytes = maxBytes;
   }
 
-  /** Doesn't count as a use. */
+  /** Returns a value without marking it as used. */
   peek(key: Key): Value | undefined {
     return this.entries.get(key)?.value;
   }
 
-  /** Stores a value as the most recently used, and evicts entries until the cache fits. A value that can't fit isn't stored. */
+  /**
+   * Stores a value as the most recently used, and evicts entries until the cache fits. A value that
+   * can't fit isn't stored.
+   */
   use(key: Key, value: Value, bytes: number): void {
     this.drop(key);
     if (bytes > this.maxBytes) return;

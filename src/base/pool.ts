@@ -1,4 +1,7 @@
-/** Only the first items are deduplicated: a reader either reuses a few items or creates a new one each time. */
+/**
+ * Only this many items are deduplicated, because callers either reuse a few items or create a new
+ * one each time.
+ */
 const MAX_SHARED = 1024;
 
 /** Assigns an index to each item, so that a table of integers can refer to it. */
@@ -17,7 +20,10 @@ export class Pool<T> {
     return this.items[number] as T;
   }
 
-  /** Returns a function that removes the items added after this call, except for the pool's first MAX_SHARED items. */
+  /**
+   * Returns a function that removes the items added after this call, except those among the first
+   * MAX_SHARED.
+   */
   mark(): () => void {
     const size = Math.max(this.items.length, MAX_SHARED);
     return () => this.items.splice(size);

@@ -4,17 +4,23 @@ import { finished, type Work, type YieldCounter } from "./work.ts";
 export interface RunContext {
   /** The work budget of a diagnosis; LIMITS.diagnosis_work by default. */
   readonly diagnosis_work?: number | undefined;
-  /** Whether the work shares a Worker's memory and time with other requests. Lower limits apply then. */
+  /** Whether the work shares a Worker with other requests, in which case lower limits apply. */
   readonly isServed?: true;
-  /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
+  /** Reads a file from the cause index (precomputed diagnoses); null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching mutations; 1 by default. */
   readonly budgetFactor?: number;
-  /** Counts the work since the last pause across all runs. A request may need thousands of runs, each too short to trigger a pause. */
+  /**
+   * Counts work since the last pause. It is shared by all runs, because a request may need
+   * thousands that are each too short to trigger a pause.
+   */
   readonly counter: YieldCounter;
   /** Awaited before the work begins. */
   begin?(): Promise<void>;
-  /** Awaited before work that may take seconds. Check caches again afterwards: another request may have computed the same result. */
+  /**
+   * Awaited before work that may take seconds. Check caches again afterwards: another request may
+   * have computed the same result.
+   */
   queue?(): Promise<void>;
   /** Awaited between two time slices. Throws to abort the work. */
   pause(): Promise<void>;
@@ -22,10 +28,13 @@ export interface RunContext {
   giveWay?(): Promise<void>;
 }
 
-/** Thrown by `pause` if the user wants the results so far. */
+/** Thrown by `pause` if the user interrupts the work to get the results so far. */
 export class InterruptedError extends Error {}
 
-/** Adapts a context for work that needs little memory. Such work yields to other requests, but never waits for them to finish. */
+/**
+ * Adapts a context for work that needs little memory. Such work yields to other requests, but never
+ * waits for them to finish.
+ */
 export function lightRunContext(runContext: RunContext | undefined): RunContext | undefined {
   return runContext?.giveWay === undefined
     ? runContext

@@ -1,4 +1,7 @@
-/** Binary search: the first of 0 .. `count` - 1 for which `holds` is true; `count` if there is none. */
+/**
+ * Finds the first index below `count` where `holds` is true, or else `count`. Once true, `holds`
+ * must stay true.
+ */
 export function binarySearch(count: number, holds: (index: number) => boolean): number {
   let [low, high] = [0, count];
   while (low < high) {

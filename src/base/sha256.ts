@@ -1,7 +1,7 @@
 import { hex } from "./hex.ts";
 import { utf8Bytes } from "./utf8_bytes.ts";
 
-/** The part of Node's `crypto` module that is used here. Other runtimes may have it in part. */
+/** The part of Node's `crypto` module used here. Other runtimes may lack `hash`. */
 interface NodeCrypto {
   readonly hash?: (algorithm: "sha256", data: Uint8Array, encoding: "hex") => string;
 }
@@ -14,25 +14,23 @@ interface Globals {
 const { process, navigator } = globalThis as Globals;
 
 /**
- * Node's synchronous hash; null where WebCrypto is used. In Node, WebCrypto passes every state to another thread, which takes
- * longer than hashing a small one. In workerd, WebCrypto is the faster one for small states.
+ * Node's synchronous hash; null if WebCrypto is used. In Node, WebCrypto hands the data to another
+ * thread, which takes longer than hashing a small state. In workerd, WebCrypto is faster.
  */
 const hashSync =
   navigator?.userAgent === "Cloudflare-Workers"
     ? null
     : (process?.getBuiltinModule?.("node:crypto")?.hash ?? null);
 
-/** The SHA-256 of `bytes`: 32 bytes. */
 export async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
   return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>));
 }
 
-/** The SHA-256 of `bytes`: 64 lower-case hex digits. */
+/** Returns the SHA-256 as 64 lower-case hex digits. */
 export async function sha256Hex(bytes: Uint8Array): Promise<string> {
   return hashSync === null ? hex(await sha256(bytes)) : hashSync("sha256", bytes, "hex");
 }
 
-/** The SHA-256 of a text in UTF-8: 64 lower-case hex digits. */
 export function textSha256(text: string): Promise<string> {
   return sha256Hex(utf8Bytes(text));
 }

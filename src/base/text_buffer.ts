@@ -1,13 +1,16 @@
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
-/** UTF-8 needs at most this many bytes for a UTF-16 unit. */
+/** The most UTF-8 bytes that one UTF-16 unit needs. */
 const MAX_BYTES = 3;
 const SPACE = 0x20;
 const DIGITS = ENCODER.encode("0123456789abcdef");
 
-/** Builds text from many short strings. Faster than concatenation, whose result must be flattened before it is written. */
+/**
+ * Builds text from many short strings. Faster than concatenation, whose result must be flattened
+ * before it is written.
+ */
 export class TextBuffer {
-  /** In bytes. */
+  /** The size of the buffered text, in UTF-8 bytes. */
   length = 0;
   private bytes = new Uint8Array(1 << 17);
 

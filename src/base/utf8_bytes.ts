@@ -1,8 +1,11 @@
-/** UTF-8 encoding and validation (RFC 3629, section 4), and the corruption of a dump that is decoded as UTF-8. */
+/**
+ * UTF-8 encoding and validation (RFC 3629, section 4), and the corruption caused by decoding a dump
+ * as UTF-8.
+ */
 
 const ENCODER = new TextEncoder();
 
-/** The size of the valid sequence at `index`; 0 if there is none. */
+/** Returns the length of the valid UTF-8 sequence at `index`, or 0 if there is none. */
 export function sequenceBytes(bytes: Uint8Array, index: number): number {
   const lead = bytes[index] as number;
   if (lead < 0x80) return 1;
@@ -16,7 +19,7 @@ export function sequenceBytes(bytes: Uint8Array, index: number): number {
   return size;
 }
 
-/** The valid range of the second byte. It excludes overlong forms, surrogates and everything above U+10FFFF. */
+/** Returns the second byte's valid range, excluding overlong forms and invalid code points. */
 function secondByte(lead: number): readonly [lowest: number, highest: number] {
   switch (lead) {
     case 0xe0:
@@ -32,12 +35,11 @@ function secondByte(lead: number): readonly [lowest: number, highest: number] {
   }
 }
 
-/** The bytes of a text in UTF-8. A lone surrogate becomes U+FFFD. */
+/** Encodes a string as UTF-8. A lone surrogate becomes U+FFFD. */
 export function utf8Bytes(text: string): Uint8Array {
   return ENCODER.encode(text);
 }
 
-/** The size of a string in UTF-8 bytes. */
 export function utf8Length(text: string): number {
   return ENCODER.encode(text).length;
 }
@@ -60,7 +62,9 @@ export function replaceInvalidBytes(bytes: Uint8Array): Uint8Array {
   return result.slice(0, length);
 }
 
-/** Replaces every incomplete sequence by a single U+FFFD, as Rust, Python and the WHATWG decoder do. */
+/**
+ * Replaces every incomplete sequence by a single U+FFFD, as Rust, Python and the WHATWG decoder do.
+ */
 export function replaceInvalidSequences(bytes: Uint8Array): Uint8Array {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(bytes);
   return utf8Bytes(text);

@@ -14,7 +14,7 @@ import {
 /** A data URL, or the prefix that distinguishes base64 from hex digits and file names. */
 export const BASE64_PREFIX = /^\s*(data:[^,\s]*;base64,|base64:)/;
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-/** From this length on, a text counts as base64 even with a few invalid characters. */
+/** From this length on, text is detected as base64 even if a few characters are invalid. */
 const MIN_LENIENT_LENGTH = 16;
 
 /** Base64 of either alphabet (RFC 4648), with or without padding and line breaks. */
@@ -63,7 +63,10 @@ function inPlainAlphabet(digits: string): string {
   return digits.replaceAll("-", "+").replaceAll("_", "/");
 }
 
-/** Encoders fill the last digit with zeros. Other bits there would be dropped, so different texts would give the same bytes. */
+/**
+ * Whether the digits end on a whole byte, with zeros in the spare bits. Other bits would be
+ * dropped, so different strings would decode to the same bytes.
+ */
 function endsOnByte(digits: string): boolean {
   const spareBits = (6 * digits.length) % 8;
   const last = DIGITS.indexOf(inPlainAlphabet(digits.slice(-1)));

@@ -6,7 +6,10 @@ export const TEXT_ENCODING = "text encoding";
 
 /** A file's decoded content. Formats read this, so they needn't handle encodings. */
 export interface Content {
-  /** Text is UTF-8 without a byte order mark. Only UTF-16 is converted; other text is unchanged, even if it is invalid UTF-8. */
+  /**
+   * Text is UTF-8 without a byte order mark. Only UTF-16 is converted; other text is unchanged,
+   * even if it is invalid UTF-8.
+   */
   readonly bytes: Uint8Array;
   /** null for a binary file. */
   readonly encoding: "UTF-8" | "UTF-16LE" | "UTF-16BE" | null;
@@ -17,12 +20,15 @@ export interface Content {
   readonly fileOffset: (offset: number) => number;
 }
 
-/** Both are text, or both are binary. */
+/** The two compared files. Either both are text, or both are binary. */
 export type Contents = readonly [expected: Content, actual: Content];
 
 type Files = readonly [Uint8Array, Uint8Array];
 
-/** Decodes two files as text, or leaves both binary. `areTexts` is the user's choice, and overrides detection. */
+/**
+ * Decodes two files as text, or leaves both binary. `areTexts` is the user's choice, and overrides
+ * detection.
+ */
 export function contentsOf(files: Files, areTexts?: boolean): Contents {
   const binary = (bytes: Uint8Array): Content => ({
     bytes,
@@ -45,7 +51,7 @@ function decodeTexts(files: Files, forceText: boolean): Contents | null {
   );
   if (!a || !b) return null;
   if (forceText || a.encoding === "UTF-8" || b.encoding === "UTF-8") return [a, b];
-  // Dumps of small numbers look like UTF-16 too, but have no byte order mark.
+  // Require byte order marks, because dumps of small numbers also look like UTF-16.
   if (!a.hasMark || !b.hasMark) return null;
   // If the texts differ only in byte order, a binary comparison is more useful.
   return a.encoding !== b.encoding && areEqual(a.bytes, b.bytes) ? null : [a, b];
@@ -67,7 +73,9 @@ function utf8Content(bytes: Uint8Array): Content {
   };
 }
 
-/** Only valid UTF-16 is read, so different files never give the same text. */
+/**
+ * Decodes UTF-16 text. Returns null if it is invalid, so that different files never decode alike.
+ */
 function decodeUtf16(bytes: Uint8Array): Content | null {
   const name = encodingOf(bytes);
   if (name === "utf-8") return null;
@@ -98,12 +106,18 @@ function decodeUtf16(bytes: Uint8Array): Content | null {
 }
 
 const [LINE_FEED, END_OF_DOS_FILE, ESCAPE] = [0x0a, 0x1a, 0x1b];
-/** Bell, backspace, the end of a DOS file, and the separators of fields and records. */
+/** Control bytes that text occasionally has, such as bell, backspace and record separators. */
 const RARE_CONTROL_BYTES = new Set([0x07, 0x08, END_OF_DOS_FILE, ESCAPE, 0x1c, 0x1d, 0x1e, 0x1f]);
-/** Text has no other control characters in its first CLEAN_BYTES. After that, one per CLEAN_BYTES is allowed: a crash may leave some. */
+/**
+ * Any other control byte in the first CLEAN_BYTES makes a file binary. After that, one per
+ * CLEAN_BYTES is allowed, since a crash may leave some in a log.
+ */
 const CLEAN_BYTES = 8000;
 
-/** Whether the bytes are text in UTF-8 or a single-byte encoding. Logs with ANSI colours count as text. */
+/**
+ * Whether the bytes are text in UTF-8 or a single-byte encoding. Logs with ANSI colours count as
+ * text.
+ */
 export function isText(bytes: Uint8Array): boolean {
   let [seldom, foreign] = [0, 0];
   const view = viewOf(bytes);
@@ -115,7 +129,8 @@ export function isText(bytes: Uint8Array): boolean {
     else if (at < CLEAN_BYTES || ++foreign * CLEAN_BYTES > bytes.length) return false;
   }
   if (seldom === 0) return true;
-  // These bytes are also tags in short binary messages, but those don't end with a line feed.
+  // Rare control bytes also occur as tags in short binary messages, so a short file with them must
+  // end with a line feed to count as text.
   const last = bytes.at(bytes.at(-1) === END_OF_DOS_FILE ? -2 : -1);
   return (last === LINE_FEED || bytes.length > CLEAN_BYTES) && 2 * (seldom + 1) < bytes.length;
 }
@@ -127,7 +142,10 @@ function nextControl(view: DataView, from: number): number {
   return at;
 }
 
-/** Skips 4-byte words without control characters. Subtracting 0x20 sets a clear high bit only if a byte is below 0x20. */
+/**
+ * Skips 4-byte words without control characters. Subtracting 0x20 sets a clear high bit only if a
+ * byte is below 0x20.
+ */
 function skipPrintableWords(view: DataView, from: number, end: number): number {
   let at = from;
   for (; at + 4 <= end; at += 4) {

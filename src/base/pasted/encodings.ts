@@ -1,9 +1,12 @@
-/** The ways of writing bytes as text that `--as` takes. Their readers load on demand. */
+/** The text encodings of bytes that `--as` accepts. Their decoders load on demand. */
 export const ENCODINGS = ["hex", "base64", "numbers"] as const;
 
 export type Encoding = (typeof ENCODINGS)[number];
 
-/** Splits a value of `--as`: an encoding, a format, or both, as in `hex,cbor`. The format isn't checked. */
+/**
+ * Splits an `--as` value into an encoding and a format, as in `hex,cbor`. Either may be absent. The
+ * format isn't validated.
+ */
 export function splitAs(as: string | undefined): {
   readonly encoding: Encoding | undefined;
   readonly format: string | undefined;

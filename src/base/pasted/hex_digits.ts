@@ -16,7 +16,9 @@ const NODE_BUFFER = /^\s*<Buffer\b/;
 const SEPARATORS = /[\s,:]*/y;
 const GROUP = /(0x|\\x)?([0-9a-f]+)/iy;
 
-/** Hex digits in groups of whole bytes: `0a0408`, `0A 04`, `0a:04`, `0A-04`, `0xa, 0x4`, `\x0a\x04`, `<Buffer 0a 04>`. */
+/**
+ * Hex digits in groups of whole bytes: `0a0408`, `0A 04`, `0a:04`, `0A-04`, `0xa, 0x4`, `\x0a\x04`.
+ */
 export const HEX_DIGITS: ByteNotation = {
   name: "hex",
   encodings: ["hex"],
@@ -31,7 +33,8 @@ export const HEX_DIGITS: ByteNotation = {
       (matchesFraction(digits, /\d/g, 1, 3) &&
         matchesFraction(digits, /[0-9a-f]/gi, isOneWord(head) ? 9 : 8, 12));
     if (named === "base64" && isOneWord(head)) return isEvident && digits.length >= 6;
-    // A short text of odd length, such as `faded`, is a word rather than hex with a missing digit.
+    // Treat a short string of odd length, such as `faded`, as a word rather than hex with a missing
+    // digit.
     const isWord = digits.length % 2 === 1 && digits.length < 8;
     return isEvident || (/^[0-9a-f]+$/i.test(digits) && !isWord);
   },

@@ -1,7 +1,10 @@
 import { bytesOfHex, hexOffset } from "../hex.ts";
 import { type ByteNotation, matchAt, NotationError, SPACE, skip, unexpected } from "./notation.ts";
 
-/** How the first row of a hex dump begins. Plain groups of hex digits must not match, even if the first group is zero. */
+/**
+ * Patterns for a hex dump's first row. They must not match plain hex groups, even if the first is
+ * zero.
+ */
 const FIRST_ROWS = [
   // xxd
   /^[0-9a-f]{4,16}: +[0-9a-f]{2}/i,
@@ -13,7 +16,10 @@ const FIRST_ROWS = [
   /^0{8}( [0-9a-f]{2})+( \||\s+00000010\s)/i,
 ];
 
-/** Rows with an offset, bytes in hex, and mostly the same bytes as characters. A `*` stands for repeats of the row above. */
+/**
+ * Rows with an offset, hex bytes and usually a character column. A `*` means that the row above
+ * repeats.
+ */
 export const HEX_DUMP: ByteNotation = {
   name: "hex listing",
   encodings: ["hex"],
@@ -27,13 +33,13 @@ export const HEX_DUMP: ByteNotation = {
 const OFFSET = /([0-9a-f]{4,16})(:?)(?=\s|$)/iy;
 const GROUP = /( +)((?:[0-9a-f]{2}){1,256})(?=\s|$)/iy;
 const REST_OF_ROW = /[^\r\n]*/y;
-/** Applies to all hex dumps except xxd's, whose width is configurable. */
+/** The row width of every hex dump tool except xxd, where it is configurable. */
 const ROW_BYTES = 16;
 
 function readHexDump(text: string, maxBytes: number): Uint8Array {
   let bytes = new Uint8Array(text.length >> 1);
   let [size, lastRow] = [0, 0];
-  /** The position of a `*` whose repeats end at the next offset. */
+  /** The position of a pending `*`. Its row repeats up to the next offset. */
   let star: number | null = null;
   for (let at = skip(SPACE, text, 0); at < text.length; at = skip(SPACE, text, at)) {
     if (text[at] === "*") {
@@ -43,7 +49,7 @@ function readHexDump(text: string, maxBytes: number): Uint8Array {
     const [label, digits = "", colon] = matchAt(OFFSET, text, at) ?? [];
     if (label === undefined) throw unexpected(text, at, "the offset of a row");
     const row = readRow(text, at + label.length, colon === ":");
-    // Only od has offsets of seven digits before single bytes, and those are octal.
+    // Seven-digit offsets before single bytes come only from od, which prints them in octal.
     const offset = Number.parseInt(digits, label.length === 7 ? 8 : 16);
     const gap = offset - size;
     const isRepeated = star !== null && gap > 0 && gap % lastRow === 0;
@@ -76,7 +82,10 @@ function readHexDump(text: string, maxBytes: number): Uint8Array {
   return bytes.slice(0, size);
 }
 
-/** Reads a row after its offset. The character column may look like hex too, so only the gap before it shows where the bytes end. */
+/**
+ * Reads a row after its offset. The character column may look like hex too, so only the gap before
+ * it shows where the bytes end.
+ */
 function readRow(text: string, from: number, isXxd: boolean) {
   let [digits, at, widest] = ["", from, 0];
   while (isXxd || digits.length < 2 * ROW_BYTES) {

@@ -1,18 +1,21 @@
 import type { Encoding } from "./encodings.ts";
 
-/** One way in which programs print bytes. */
+/** A notation in which programs print bytes, such as hex or base64. */
 export interface ByteNotation {
   /** The name in reports. */
   readonly name: string;
   /** The values of `--as` that select this notation, best match first. */
   readonly encodings: readonly [Encoding, ...Encoding[]];
-  /** Whether a text seems to use this notation, even if it has errors. `named` is the encoding that the user chose. */
+  /** Whether `text` seems to use this notation, even with errors. `named` comes from `--as`. */
   fits(text: string, named?: Encoding): boolean;
-  /** Throws a {@link NotationError}. `maxBytes` limits hex dumps, the only notation that can expand to more bytes than characters. */
+  /**
+   * Decodes `text`, or throws a {@link NotationError}. `maxBytes` limits hex dumps, the only
+   * notation that can expand to more bytes than characters.
+   */
   read(text: string, maxBytes: number): Uint8Array;
 }
 
-/** A text can't be decoded. `at` is the index of the error in the text. */
+/** A decoding error. `at` is its index in the text. */
 export class NotationError extends Error {
   readonly at: number;
 
@@ -25,16 +28,14 @@ export class NotationError extends Error {
 /** How many leading characters are used to detect the notation. */
 const HEAD_CHARACTERS = 1024;
 
-/** An ellipsis, which marks omitted bytes. */
 const ELLIPSIS = /\.{2,}|…/;
 
-/** The beginning of a text, up to the first ellipsis. */
+/** Returns the start of `text`, up to the first ellipsis or HEAD_CHARACTERS. */
 export function beforeEllipsis(text: string): string {
   const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(ELLIPSIS);
   return head.trimEnd();
 }
 
-/** Creates the error for an unexpected character at `at`. */
 export function unexpected(text: string, at: number, expected: string): NotationError {
   const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
   if (rest.search(ELLIPSIS) === 0 || rest.search(ELLIPSIS) === 1) {
@@ -46,13 +47,12 @@ export function unexpected(text: string, at: number, expected: string): Notation
   return new NotationError(at, `${actual}; expected ${expected}`);
 }
 
-/** The match of a sticky pattern at an index. */
 export function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;
   return pattern.exec(text);
 }
 
-/** The index after what a sticky pattern matches at `at`. */
+/** Returns the index after a sticky pattern's match at `at`, or `at` if it doesn't match. */
 export function skip(pattern: RegExp, text: string, at: number): number {
   return at + (matchAt(pattern, text, at)?.[0].length ?? 0);
 }
@@ -64,7 +64,9 @@ export function blankOut(text: string, pattern: RegExp): string {
   return text.replace(pattern, (match) => " ".repeat(match.length));
 }
 
-/** Blanks the quotes around a text, with the `b` that Python prints before the result of `b64encode`. */
+/**
+ * Removes enclosing quotes and Python's `b` prefix, preserving the offsets of the remaining text.
+ */
 export function blankQuotes(text: string): string {
   const [opening = "", quote] = /^\s*b?(["'`])/.exec(text) ?? [];
   const end = text.trimEnd().length - 1;
@@ -75,7 +77,7 @@ export function blankQuotes(text: string): string {
 /** Shorter lines are taken as a list of words or numbers, rather than as one wrapped word. */
 const MIN_WRAPPED_WIDTH = 16;
 
-/** Whether a text is one word, which may be broken into rows of one width. */
+/** Whether `text` is a single word, possibly wrapped into rows of equal width. */
 export function isOneWord(text: string): boolean {
   const [first = "", ...rest] = beforeEllipsis(text).split(/\s+/);
   const isFull = (row: string) => row.length === first.length;
@@ -84,7 +86,7 @@ export function isOneWord(text: string): boolean {
   );
 }
 
-/** Whether a global pattern matches at least the fraction `parts / whole` of a text's characters. */
+/** Whether a global pattern matches at least `parts / whole` of the characters in `text`. */
 export function matchesFraction(
   text: string,
   pattern: RegExp,

@@ -26,11 +26,17 @@ const OPENING = new RegExp(
   `^\\s*(?:(?:${TYPES.map(({ source }) => source).join("|")})\\s*)?(?<bracket>[[{(])`,
 );
 const CLOSING: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" };
-/** Java casts its bytes, Python's `hex` quotes them, and Rust may name their type. */
+/**
+ * Matches one number, allowing for Java's casts, the quotes from Python's `hex`, and Rust's type
+ * suffixes.
+ */
 const NUMBER = /(?:\(byte\) ?|'(?=0x))?(-?)(0x)?([0-9a-f]+)(?:_?[ui]8|')?(?!\w|\.\d)/iy;
 const SEPARATOR = /\s*,?\s*/y;
 
-/** Whether a text is decimal numbers without brackets. Ambiguous texts such as `10 20` and `100` need `--as numbers`. */
+/**
+ * Whether `head` is decimal numbers without brackets. Ambiguous input such as `10 20` or `100`
+ * needs `--as numbers`.
+ */
 function isBareList(head: string, named?: Encoding): boolean {
   const numbers = head.split(/[\s,]+/).filter((number) => number !== "");
   if (!numbers.every((number) => /^(0|-?[1-9]\d{0,2})$/.test(number))) return false;
@@ -38,7 +44,7 @@ function isBareList(head: string, named?: Encoding): boolean {
   return numbers.length > 1 && numbers.some((number) => !/^\d\d$/.test(number));
 }
 
-/** The text after the opening bracket; null if the text isn't a list of numbers. */
+/** Returns the text after the opening bracket; null if it isn't a list of numbers. */
 function listBodyOf(text: string): string | null {
   const [opening] = OPENING.exec(text) ?? [];
   if (opening === undefined) return null;
@@ -51,7 +57,10 @@ function mayBeHex(inside: string): boolean {
   return !/-|\w{3}/.test(beforeEllipsis(inside));
 }
 
-/** Decimal numbers from -128 to 255, or hex ones with `0x`: `[10 4]`, `[10, -4]`, `[]byte{0xa, 0x4}`, `10, 4`. */
+/**
+ * Decimal numbers from -128 to 255, or hex ones with `0x`: `[10 4]`, `[10, -4]`,
+ * `[]byte{0xa, 0x4}`, `10, 4`.
+ */
 export const NUMBERS: ByteNotation = {
   name: "numbers",
   encodings: ["numbers"],
@@ -70,7 +79,10 @@ export const PREFIXED_NUMBERS: ByteNotation = {
   fits: (text) => /^(\(byte\) ?|')?0x/i.test(listBodyOf(text) ?? ""),
 };
 
-/** `[a, 4]`, `[0a 04]`. A list with neither a letter nor a leading zero is decimal, unless the user names hex. */
+/**
+ * Hex numbers without a prefix: `[a, 4]`, `[0a 04]`. A list with no letter or leading zero is read
+ * as decimal, unless the user passes `--as hex`.
+ */
 export const HEX_NUMBERS: ByteNotation = {
   name: "hex numbers",
   encodings: ["hex", "numbers"],

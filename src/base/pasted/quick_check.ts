@@ -2,11 +2,13 @@ import { LIMITS } from "../limits.ts";
 import { encodingOf } from "../text/input_text.ts";
 import { isText } from "./contents.ts";
 
-/** A quick check of the first bytes of two files, so that the decoders load only for texts that may be printed bytes. */
+/**
+ * A quick check of two files' first bytes, so that the decoders load only if they may be needed.
+ */
 
 const HEAD_BYTES = 256;
 
-/** How the notations begin: hex digits, base64, a hex dump, a list or a literal. */
+/** Patterns for the start of each notation: hex digits, base64, a hex dump, a list or a literal. */
 const BEGINNINGS = [
   /^[\da-fx\\,: -]+([\r\n]|$)/i,
   /^[\w+/-]{3,}=*([\r\n]|$)/,
@@ -15,7 +17,7 @@ const BEGINNINGS = [
   /^(\[\d*\]\w+\{|<Buffer |Uint8Array\(|(bytearray\()?b["'])/,
 ];
 
-/** Texts that could be decoded, but are nearly always ordinary text. */
+/** Input that could be decoded, but is nearly always ordinary text. */
 const ORDINARY_TEXTS = [
   // A word
   /^[a-z_-]{1,32}\d*$/i,
@@ -26,7 +28,9 @@ const ORDINARY_TEXTS = [
 ];
 const HASH = /^([0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})(?=\s|$)/i;
 
-/** If `areTexts` is false, one of the files may be binary. */
+/**
+ * Whether the files may be bytes printed as text. If `areTexts` is false, binary files are skipped.
+ */
 export function mayBePasted(files: readonly Uint8Array[], areTexts: boolean): boolean {
   if (files.some(({ length }) => length > LIMITS.hinted_text_bytes)) return false;
   const texts = areTexts ? files : files.filter(isText);

@@ -9,7 +9,7 @@ import { type ByteNotation, NotationError } from "./notation.ts";
 import { HEX_NUMBERS, NUMBERS, PREFIXED_NUMBERS } from "./number_list.ts";
 import { STRING_LITERAL } from "./string_literal.ts";
 
-/** Bytes that were printed as text, as people paste them into bug reports. */
+/** Decodes bytes that were printed as text, as people paste them into bug reports. */
 
 /** In order of priority: the first notation that fits is used. */
 const NOTATIONS: readonly ByteNotation[] = [
@@ -29,12 +29,14 @@ const DEFAULT_NOTATIONS: Readonly<Record<Encoding, ByteNotation>> = {
   numbers: NUMBERS,
 };
 
-/** Detects the notation of a single text; null if none fits. */
 export function detectNotation(text: string, named?: Encoding): ByteNotation | null {
   return NOTATIONS.find((notation) => notation.fits(text, named)) ?? null;
 }
 
-/** Detects the notation of each compared text. If the user named an encoding, at least one text must use it; the other may differ. */
+/**
+ * Detects each compared file's notation. If the user specified an encoding, at least one file must
+ * use it; the other may differ.
+ */
 export function detectNotations(
   texts: readonly (string | null)[],
   named?: Encoding,
@@ -53,7 +55,10 @@ export function detectNotations(
   );
 }
 
-/** Ambiguous texts: detected as `first`, but read as `second` if the other text clearly uses that notation. */
+/**
+ * Input detected as `first` is read as `second` instead, if the other file uses `second` and `fits`
+ * holds.
+ */
 const AMBIGUOUS_NOTATIONS: readonly {
   first: ByteNotation;
   second: ByteNotation;
@@ -68,7 +73,7 @@ const AMBIGUOUS_NOTATIONS: readonly {
     fits: (text, other) =>
       /^[-\d]/.test(other) && /[\s,]/.test(text) && !/[^\d\s,]|\b0|\d{3}/.test(text),
   },
-  // `AAAA` beside `AAAQ`. In hex, the same bytes would be longer by half.
+  // `AAAA` beside `AAAQ`. Equal lengths suggest base64, since hex would be 50% longer.
   {
     first: HEX_DIGITS,
     second: BASE64,
@@ -80,7 +85,10 @@ const AMBIGUOUS_NOTATIONS: readonly {
   },
 ];
 
-/** Two texts of the same shape were probably printed the same way, so read both in the same base. */
+/**
+ * Reads two similar-looking files in the same notation, since they were probably printed the same
+ * way.
+ */
 function resolveAmbiguity(
   texts: readonly (string | null)[],
   notations: readonly (ByteNotation | null)[],
@@ -98,14 +106,14 @@ function resolveAmbiguity(
   });
 }
 
-/** Where and why a text can't be decoded. Lines and columns count from 1. */
+/** Where and why decoding failed. Lines and columns count from 1. */
 export interface PasteError {
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-/** Decodes a text. A hex dump may repeat its rows up to `maxBytes`. */
+/** Decodes `text`. A hex dump's repeated rows may expand to at most `maxBytes`. */
 export function readPasted(
   text: string,
   notation: ByteNotation,
@@ -121,14 +129,17 @@ export function readPasted(
   }
 }
 
-/** The text of a file, however it was saved; null if the file is binary or empty. */
+/** Decodes a file as UTF-8 or UTF-16; null if it is binary, empty or invalid. */
 export function textIn(bytes: Uint8Array): string | null {
   if (bytes.length === 0 || contentsOf([bytes, bytes])[0].encoding === null) return null;
   const { text, isUnicode } = new InputText(bytes);
   return isUnicode ? text : null;
 }
 
-/** Rewrites a text as one line that decodes to the same `bytes` under the same `--as`, and can't be mistaken for a flag or file name. */
+/**
+ * Rewrites `text` as one line that decodes to the same `bytes` under the same `--as`, and can't be
+ * mistaken for a flag or file name.
+ */
 export function inOneLine(text: string, notation: ByteNotation, bytes: Uint8Array): string {
   const line = text.trim().replace(/\s+/g, " ");
   if (notation === BASE64)

@@ -13,7 +13,10 @@ const OPENING = /(b?)(["'])/y;
 const ESCAPE = /\\(?:x([0-9a-fA-F]{2})|([0-3][0-7]{2}|[0-7]{1,2}(?![0-7]))|([abfnrtv\\'"]))/y;
 const CONTROLS: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13 };
 
-/** Characters and escapes, as Python prints bytes: `b'\n\x04'`, `bytearray(b'\n')`. Also without the `b`, or without quotes. */
+/**
+ * A Python-style bytes literal: `b'\n\x04'`, `bytearray(b'\n')`. The `b` and the quotes are
+ * optional.
+ */
 export const STRING_LITERAL: ByteNotation = {
   name: "string literal",
   encodings: ["numbers", "hex"],
@@ -24,7 +27,8 @@ export const STRING_LITERAL: ByteNotation = {
     // Python also prints hex and base64 as `b'…'`.
     if (/^b["']/.test(head)) return hasEscape || (named !== "hex" && named !== "base64");
     if (/^["']/.test(head)) return hasEscape;
-    // With `\x` before every byte, or only before the first as in PostgreSQL, the text counts as hex digits.
+    // With `\x` before every byte, or only before the first as in PostgreSQL, the text counts as
+    // hex digits.
     const isHex = /^((\\x[0-9a-f]{1,2}[\s,]*)+(\\x?)?|\\x[0-9a-f]+)$/i.test(beforeEllipsis(text));
     return /^[ -~]*\\x[0-9a-f]{2}/i.test(head) && !isHex;
   },
@@ -36,7 +40,7 @@ export const STRING_LITERAL: ByteNotation = {
     let at = skip(SPACE, text, call.length);
     const isBare = matchAt(OPENING, text, at) === null;
     if (isBare) at = skip(SPACE, text, 0);
-    // Long literals are printed in parts, one on each line.
+    // A long literal may be split into adjacent quoted parts.
     do {
       const [opening = "", , quote] = isBare ? [] : (matchAt(OPENING, text, at) ?? []);
       for (at += opening.length; text[at] !== quote; size++) {

@@ -1,8 +1,14 @@
 const DECODER = new TextDecoder("latin1");
-/** A reusable array for each short length. For short strings, both TextDecoder and concatenation are slower. */
+/**
+ * A reusable array for each short length. For short strings, both TextDecoder and concatenation are
+ * slower.
+ */
 const CODES = Array.from({ length: 32 }, (_, length) => Array.from({ length }, () => 0));
 
-/** Decodes one character per byte, so that string indexes are byte offsets. Only ASCII characters are meaningful. */
+/**
+ * Decodes one character per byte, so that string indexes are byte offsets. Only ASCII characters
+ * are meaningful.
+ */
 export function byteString(bytes: Uint8Array, start: number, end: number): string {
   const codes = CODES[end - start];
   if (codes === undefined) return DECODER.decode(bytes.subarray(start, end));
@@ -10,7 +16,9 @@ export function byteString(bytes: Uint8Array, start: number, end: number): strin
   return String.fromCharCode(...codes);
 }
 
-/** Each byte as the character with its code. TextDecoder's "latin1" is Windows-1252, which has other characters from 80 to 9F. */
+/**
+ * Decodes true Latin-1. TextDecoder's "latin1" is Windows-1252, which differs from 0x80 to 0x9F.
+ */
 export function latin1Text(bytes: Uint8Array): string {
   return DECODER.decode(bytes).replace(/[\u0100-\uffff]/g, (_, at) =>
     String.fromCharCode(bytes[at] as number),

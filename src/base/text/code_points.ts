@@ -1,6 +1,6 @@
 /**
- * Compares texts by code point, which is also the order of their UTF-8 bytes. UTF-16 puts code points above 0xffff before some
- * others.
+ * Compares strings by code point, which is also their UTF-8 byte order. JavaScript's default UTF-16
+ * order differs for code points above 0xffff.
  */
 export function byCodePoints(a: string, b: string): number {
   let at = 0;

@@ -1,8 +1,11 @@
-/** Recognises crashes in a program's error output. Many runtimes end with an ordinary exit code, so only this text shows them. */
+/**
+ * Recognises crashes in a program's stderr. Many runtimes crash with an ordinary exit code, so
+ * stderr is the only evidence.
+ */
 
 /**
- * The lines that announce each kind of crash. They are also POSIX extended expressions: post_dumps.sh searches long error output
- * with the same ones.
+ * Patterns for the lines that announce each kind of crash. They must also be valid POSIX extended
+ * regular expressions, because post_dumps.sh uses them to search long stderr output.
  */
 export const CRASH_LINES = {
   sanitizer: [
@@ -37,24 +40,24 @@ export const CRASH_PATTERNS: ReadonlyMap<CrashKind, RegExp> = new Map(
   ]),
 );
 
-/** The gravest kind of crash that the error output reports; null if there is none. */
+/** Returns the most serious kind of crash that `stderr` reports; null if there is none. */
 export function crashIn(stderr: string): CrashKind | null {
   if (stderr === "") return null;
   for (const [kind, pattern] of CRASH_PATTERNS) if (pattern.test(stderr)) return kind;
   return null;
 }
 
-/** How runtimes begin the line with the reason for a crash; a stack trace follows. */
+/** Matches the line in which a runtime gives the reason for a crash, before the stack trace. */
 const CRASH_REASON =
   /^(panic: |fatal error: |thread '.*' (\(\d+\) )?panicked at |Exception in thread |SUMMARY: )/;
-/** The reason for an exception, where it isn't in the line that announces it. */
+/** Matches an exception's message, if it is on a separate line from the announcement. */
 const EXCEPTION_REASON = /^ *what\(\): |^[\w.]*(Error|Exception)( \[\w+\])?(:|$)/;
 /** These lines announce a crash, but say nothing about it. */
 const BARE_ANNOUNCEMENT = /^(Traceback|stack traceback|goroutine) /;
 
 /**
- * The reason why a program ended, in one line: the runtime's reason if there is one, else the last line. Empty if it printed
- * nothing.
+ * Summarizes `stderr` in one line: the runtime's reason for a crash, or else the last line. Empty
+ * if nothing was printed.
  */
 export function errorSummary(stderr: string): string {
   const lines = stderr

@@ -1,25 +1,25 @@
 import { firstDifference } from "../bytes.ts";
 import { losslessText } from "./lossless_text.ts";
 
-/** Longer texts are cut. */
 export const MAX_EXCERPT_BYTES = 4096;
 /** Bytes of context shown before the first difference. */
 export const EQUAL_BYTES_SHOWN = 64;
 
-/** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
+/** Finds the start of the UTF-8 character that contains `offset`, at most three bytes earlier. */
 export function characterStart(bytes: Uint8Array, offset: number): number {
   let at = offset;
   while (at > Math.max(0, offset - 3) && ((bytes[at] ?? 0) & 0xc0) === 0x80) at--;
   return at;
 }
 
-/** Decodes the bytes starting at `from`, up to SHOWN_BYTES. `…` marks omitted text. */
+/** Decodes up to MAX_EXCERPT_BYTES, starting at `from`. `…` marks omitted text. */
 export function excerpt(bytes: Uint8Array, from = 0): string {
   const start = from === 0 ? 0 : characterStart(bytes, from);
   for (let size = MAX_EXCERPT_BYTES; ; size >>>= 1) {
     const end = start + size < bytes.length ? characterStart(bytes, start + size) : bytes.length;
     const text = losslessText(bytes.subarray(start, end));
-    // A byte that isn't UTF-8 takes several characters.
+    // Invalid bytes expand to several characters each, so retry with fewer bytes if the text is too
+    // long.
     if (text.length > MAX_EXCERPT_BYTES) continue;
     return `${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}`;
   }
@@ -29,7 +29,10 @@ function isLong(bytes: Uint8Array): boolean {
   return bytes.length > MAX_EXCERPT_BYTES || losslessText(bytes).length > MAX_EXCERPT_BYTES;
 }
 
-/** Returns excerpts of two texts around their first difference, and the length of their common prefix in bytes. */
+/**
+ * Returns excerpts of two texts around their first difference, and the length of their common
+ * prefix in bytes.
+ */
 export function excerpts(
   a: Uint8Array,
   b: Uint8Array,

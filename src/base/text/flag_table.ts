@@ -11,11 +11,11 @@ import {
 
 /** A row in a table of command-line flags. It defines a case or a scenario. */
 export interface FlagRow {
-  /** The number of its line, from 1. */
+  /** The line number, counting from 1. */
   readonly line: number;
   /** Flags and name, or the four columns of a suite: flags, size, hash, name. */
   readonly cells: readonly string[];
-  /** All cells, in the order of the file. */
+  /** All cells, in file order. */
   readonly written: readonly string[];
   /** Whether the line has several cells. If not, it may use a separator that wasn't recognised. */
   readonly isDivided: boolean;
@@ -25,9 +25,9 @@ export interface FlagTable {
   readonly rows: readonly FlagRow[];
   readonly heading: TableHeading | null;
   readonly doubt: TableColumns["doubt"];
-  /** A bar stands for Markdown. */
+  /** `|` means a Markdown table. */
   readonly separator: Separator | "|";
-  /** Whether a literal reading would differ. */
+  /** Whether parsing with `isLiteral` could give a different result. */
   readonly isInferred: boolean;
 }
 
@@ -37,9 +37,10 @@ type Separator = "\t" | ";" | ",";
 const SEPARATOR = /^sep=([,;\t])\r?\n/i;
 
 /**
- * Parses a tab-separated table, a Markdown table, or a spreadsheet export with commas or semicolons, quoted cells, a title and a
- * heading. Skips empty lines and `#` comments. Calls `refuse` with the number of an invalid line and the reason.
- * A literal reading knows no Markdown or backticks, and finds columns only by their titles.
+ * Parses a tab-separated table, a Markdown table or a spreadsheet export (commas or semicolons,
+ * quoted cells, a title and a heading). Skips empty lines and `#` comments. Calls `refuse` with an
+ * invalid line's number and the reason. With `isLiteral`, Markdown and backticks aren't recognised,
+ * and columns are found only by their titles.
  */
 export function readFlagTable(
   rawText: string,
@@ -60,7 +61,8 @@ export function readFlagTable(
   const inferred = isLiteral ? null : columnsByValues(all);
   const { heading, body, doubt } = inferred ?? columnsByTitles(all);
   const headingOrder = heading && columnOrder(heading);
-  // Names may be aligned with several tabs, so their column index can differ from the heading's.
+  // If the columns are just flags and name, ignore the heading's indexes: names may be aligned with
+  // several tabs.
   const order = separator === "\t" && headingOrder?.join() === "0,1" ? null : headingOrder;
   const rows = body.map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
@@ -90,7 +92,7 @@ export function readFlagTable(
   return { rows, heading, doubt, separator: markdown ? "|" : (separator ?? "\t"), isInferred };
 }
 
-/** A further line for a table, with its separator and its order of columns. */
+/** Formats a new row for a table, using the table's separator and column order. */
 export function lineFor({ heading, separator }: FlagTable, flags: string, name: string): string {
   const cells = (heading?.titles ?? []).map(() => "");
   const isPlain = separator === "\t" || separator === "|";
@@ -99,14 +101,15 @@ export function lineFor({ heading, separator }: FlagTable, flags: string, name: 
   return separator === "|" ? markdownLine(cells) : cells.join(separator);
 }
 
-/** The column indexes in the order of {@link FlagRow.cells}. */
+/** Lists the column indexes in the order of {@link FlagRow.cells}. */
 function columnOrder({ flags, name, size, hash }: TableHeading): number[] {
   return hash < 0 ? [flags, name] : [flags, size, hash, name];
 }
 
 /**
- * Detects the column separator; null if unsure. Flags may contain commas and semicolons, so these count only in a heading, next to a
- * quoted cell or a hash, or (semicolons only) before a line's last word.
+ * Detects the column separator; null if unsure. Flags may contain commas and semicolons, so these
+ * count only in a heading, next to a quoted cell or a hash, or (semicolons only) before a line's
+ * last word.
  */
 function separatorOf(text: string): Separator | null {
   const lines = text.split("\n").filter((line) => !/^\s*("?#|$)/.test(line));
@@ -126,11 +129,15 @@ function separatorOf(text: string): Separator | null {
 
 const HASH = /^[0-9a-f]{64}$/i;
 
-/** A quoted cell up to the next separator. It may have line ends. */
+/**
+ * The start of a pattern for a quoted cell, which may span lines. The caller completes the
+ * lookahead.
+ */
 const QUOTED = String.raw`[^\S\n\t]*"((?:[^"]|"")*)"[^\S\n\t]*(?=`;
 /**
- * Flags that a spreadsheet has put in quotes: they have an option among several words, doubled quotes or a line end. In a table with
- * tabs, other quotes keep a word together, unless a second cell of the row is quoted too.
+ * Matches flags that a spreadsheet has quoted: several words with an option, doubled quotes or a
+ * line break. In a tab-separated table, any other quotes are shell quoting, unless the row has a
+ * second quoted cell.
  */
 const QUOTED_FLAGS = /^\s*-.* | --\w|""|\n/s;
 

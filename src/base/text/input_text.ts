@@ -8,8 +8,8 @@ export type TextEncoding = "utf-8" | "utf-16le" | "utf-16be";
 export const ENCODING_BYTES = 2;
 
 /**
- * Detects UTF-16 by its byte-order mark or, without one, by a first ASCII character, half of which is zero. Every text that
- * we accept begins with one of these.
+ * Detects UTF-16 by its byte order mark, or else by a leading ASCII character, one of whose two
+ * bytes is zero. All valid input starts with one or the other.
  */
 export function encodingOf([first, second]: Uint8Array): TextEncoding {
   if ((first === 0xff && second === 0xfe) || (isAscii(first) && second === 0)) return "utf-16le";
@@ -25,20 +25,26 @@ const BYTE_ORDER_MARK = "\ufeff";
 
 /** A line that is neither empty nor a comment. */
 export interface TextLine {
-  /** From 1; empty lines and comments count too. */
+  /** Counts from 1, including empty lines and comments. */
   readonly number: number;
-  /** Where the line begins, in bytes of the original text. */
+  /** The line's byte offset in the original input. */
   readonly offset: number;
   /** Without surrounding white space. */
   readonly text: string;
 }
 
-/** Text that a user has sent or saved. Ignores the byte-order marks, CRs and white space that editors and spreadsheets add. */
+/**
+ * Text that a user has sent or saved. Ignores the byte-order marks, CRs and white space that
+ * editors and spreadsheets add.
+ */
 export class InputText {
-  /** Whether the text is valid UTF-8 or UTF-16. Anything else is read as windows-1252, which includes ASCII. */
+  /**
+   * Whether the text is valid UTF-8 or UTF-16. Anything else is read as windows-1252, which
+   * includes ASCII.
+   */
   readonly isUnicode: boolean;
   private readonly encoding: TextEncoding;
-  /** Including the byte-order mark. */
+  /** The decoded text, including any byte order mark. */
   private readonly whole: string;
 
   constructor(bytes: Uint8Array) {
@@ -55,7 +61,7 @@ export class InputText {
     return this.whole.startsWith(BYTE_ORDER_MARK) ? this.whole.slice(1) : this.whole;
   }
 
-  /** The lines except empty ones and comments, which begin with `#`. */
+  /** Yields the lines, skipping empty ones and `#` comments. */
   *lines(): Generator<TextLine> {
     const isWide = this.encoding !== "utf-8";
     const sizeOf = (text: string): number => (isWide ? 2 * text.length : utf8Length(text));
@@ -70,7 +76,6 @@ export class InputText {
   }
 }
 
-/** The text; null if the bytes are invalid in that encoding. */
 function tryDecode(bytes: Uint8Array, encoding: TextEncoding): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -79,7 +84,7 @@ function tryDecode(bytes: Uint8Array, encoding: TextEncoding): string | null {
   }
 }
 
-/** The length of a text in UTF-16 units. */
+/** Counts the UTF-16 units in UTF-8 encoded text. */
 export function utf16Length(utf8: Uint8Array): number {
   let units = 0;
   for (const byte of utf8) {
@@ -88,22 +93,19 @@ export function utf16Length(utf8: Uint8Array): number {
   return units;
 }
 
-/** Whether a text begins with the three bytes of a byte order mark, which editors on Windows may write. */
 export function hasUtf8Bom(bytes: Uint8Array): boolean {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 
-/** Whether a value is an object other than null or an array. */
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 const LINE_FEED = 0x0a;
 
-/** Counts the line feeds in a range of bytes. */
 export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
   let [lines, at] = [0, from];
-  // Four bytes at a time: `indexOf` would take longer for short lines.
+  // Count long ranges four bytes at a time, which beats `indexOf` if lines are short.
   if (Math.min(until, bytes.length) - from >= 1024) {
     at += (Math.min(until, bytes.length) - from) & ~3;
     lines = countLineFeeds(viewOf(bytes), from, at);
@@ -115,7 +117,8 @@ export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): n
 function countLineFeeds(view: DataView, from: number, until: number): number {
   let count = 0;
   for (let at = from; at < until; at += 4) {
-    // XOR turns each line feed into a zero byte. `feeds` has the high bit set in exactly those bytes.
+    // XOR turns each line feed into a zero byte. `feeds` has the high bit set in exactly those
+    // bytes.
     const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
     const feeds = ~(((word & 0x7f7f7f7f) + 0x7f7f7f7f) | word) & 0x80808080;
     count += Math.imul(feeds >>> 7, 0x01010101) >>> 24;

@@ -1,4 +1,7 @@
-/** Splits a line at semicolons or commas, as spreadsheets write them, or else at white space. Drops trailing empty cells. */
+/**
+ * Splits a line at semicolons or commas, as spreadsheets write them, or else at white space. Drops
+ * trailing empty cells.
+ */
 export function splitLineCells(line: string): string[] {
   const separator = line.includes(";") ? ";" : line.includes(",") ? "," : null;
   const cells = separator === null ? line.trim().split(/\s+/) : line.split(separator);
@@ -10,7 +13,10 @@ export function splitLineCells(line: string): string[] {
 export const CASE_HEADING =
   /^(names?|ids?|cases?|(case|test) (name|id)|test cases?|scenarios?|titles?|tests?|labels?)$/i;
 
-/** The part after `#` of a spreadsheet's formula error. Spreadsheets take a cell that begins with `-` or `=` for a formula. */
+/**
+ * Matches what follows `#` in a spreadsheet's formula error. Such errors occur because spreadsheets
+ * treat a cell that starts with `-` or `=` as a formula.
+ */
 export const FORMULA_ERROR_SUFFIX = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/0|BEZUG|WERT)!|N/A)`;
 /** `#NAME?`, `#REF!` or `Err:508`. */
 export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_ERROR_SUFFIX}|Err:\d+)$`, "u");

@@ -3,7 +3,7 @@ import { latin1Text } from "./byte_characters.ts";
 /** Caps the buffer for an unfinished line. Valid lines are shorter. */
 const MAX_CHARACTERS = 8_192;
 
-/** Splits a program's output, which comes in chunks of any size, into lines without their LF. Uses bounded memory. */
+/** Splits a program's streamed output into lines without their LF, using bounded memory. */
 export class LineSplitter {
   /** The number of complete lines so far. */
   count = 0;
@@ -21,7 +21,7 @@ export class LineSplitter {
     for (const line of lines) this.take(line, this.count++);
   }
 
-  /** Whether the last line so far has ended. */
+  /** Whether the output so far ends with a complete line. */
   get isEnded(): boolean {
     return this.rest === "";
   }

@@ -1,14 +1,21 @@
 import { sequenceBytes, utf8Bytes } from "../utf8_bytes.ts";
 
 const DECODER = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
-/** A byte that isn't UTF-8. `\xff` wouldn't do: programs print that too, and quoting doubles its backslash. */
+/**
+ * Matches the marker for an invalid UTF-8 byte. `\xff` would be ambiguous: programs print that too,
+ * and quoting doubles its backslash.
+ */
 const BYTE = /‹0x([89a-f][\da-f])›/g;
 
 const marked = (byte: number): string => `‹0x${byte.toString(16)}›`;
 
-/** The text of some bytes, with `‹0xff›` for a byte that isn't UTF-8. Different bytes give different texts. */
+/**
+ * Decodes UTF-8, writing an invalid byte as `‹0xff›`. Different bytes always give different
+ * strings.
+ */
 export function losslessText(bytes: Uint8Array): string {
-  // If the text itself has such a mark, the mark's first character is written as bytes.
+  // Escape markers that occur in the input itself, by writing their first character as byte
+  // markers.
   const read = (from: number, until: number) =>
     DECODER.decode(bytes.subarray(from, until)).replace(
       BYTE,

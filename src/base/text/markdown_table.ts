@@ -1,10 +1,11 @@
 import { HAS_HASH, type Row } from "./table_columns.ts";
 
-/** Reads and writes the rows of a Markdown table. */
-
 const BAR = /(?<!\\)\|/;
 
-/** The rows of the table; null if the text has none. Skips prose around it, but refuses a line that may be a case. */
+/**
+ * Parses a Markdown table; null if there is none. Skips surrounding prose, but rejects a line
+ * outside the table that looks like a case.
+ */
 export function markdownRows(
   text: string,
   refuse: (line: number, why: string) => never,

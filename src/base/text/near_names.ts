@@ -1,6 +1,6 @@
 const MAX_SUGGESTIONS = 3;
 
-/** Up to three of `names` that are likely meant by `text`, nearest first: they contain it, or few letters differ. */
+/** Finds up to three names that contain `text` or differ from it by few letters, nearest first. */
 function nearNames(text: string, names: readonly string[]): string[] {
   const wanted = text.toLowerCase();
   if (wanted === "") return [];
@@ -15,7 +15,9 @@ function nearNames(text: string, names: readonly string[]): string[] {
     .map(({ name }) => name);
 }
 
-/** The hint after an unknown word: `did you mean A or B?`, or `otherwise` if no name is similar. `prefix` begins each name. */
+/**
+ * Returns `did you mean A or B?`, or `otherwise` if no name is similar. Each name gets `prefix`.
+ */
 export function didYouMean(
   text: string,
   names: readonly string[],
@@ -26,7 +28,9 @@ export function didYouMean(
   return near.length > 0 ? `did you mean ${near.join(" or ")}?` : otherwise;
 }
 
-/** How many letters to insert, delete, replace or swap with the next one to turn one text into the other. */
+/**
+ * Counts the insertions, deletions, substitutions and adjacent swaps that turn `from` into `to`.
+ */
 export function editDistance(from: string, to: string): number {
   let before: number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, i) => i);

@@ -7,17 +7,20 @@ import { InputText } from "./input_text.ts";
 /** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
 const MAX_BYTES = 4_096;
 
-/** As much of a file as a hash or a file name may take, as text. */
+/** Decodes the start of a file: enough for a hash or a file name. */
 export function beginningOf(file: Uint8Array): string {
   return new InputText(file.subarray(0, MAX_BYTES)).text;
 }
 
-/** The hash in a file that has nothing else; null for any other file. */
+/** Extracts the hash from a file that has only a hash or a hash tool's output; otherwise null. */
 export function hashInFile(file: Uint8Array): string | null {
   return file.length > MAX_BYTES ? null : hashInText(beginningOf(file));
 }
 
-/** Like {@link hashInFile}, for a custom lab. If its program prints checksums, a hash may be the dump itself. */
+/**
+ * Like {@link hashInFile}, for a custom lab. Returns null if the expected dump contains checksums,
+ * since the file may then be a real dump.
+ */
 export function hashInsteadOf(
   expected: { readonly dump: Uint8Array; readonly isHash?: true },
   file: Uint8Array,
@@ -27,15 +30,15 @@ export function hashInsteadOf(
   return !expected.isHash && /[0-9a-f]{16}/i.test(beginningOf(expected.dump)) ? null : hash;
 }
 
-/** A dump of 32 bytes, printed in hex, looks like a hash. */
+/** Whether an apparent hash is really a 32-byte dump, printed in hex. */
 export function isDumpInHex(hash: string, dump: Uint8Array): boolean {
   return hash.length === 2 * dump.length && hash === hex(dump);
 }
 
-/** A name with an extension or a folder, or `-` for standard input. */
+/** Matches a file name with an extension or folder, or `-` for stdin. */
 const FILE_NAME = /^(-|[\w.~/:\\-]{0,200}[./\\][a-z][\w-]{0,50})$/i;
 
-/** A sentence for a body that looks like a file name; null for any other. */
+/** Returns advice if a request body looks like a file name; otherwise null. */
 export function describeFileName(body: Uint8Array): string | null {
   const text = beginningOf(body);
   if (!FILE_NAME.test(text)) return null;

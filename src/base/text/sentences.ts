@@ -7,7 +7,9 @@ export function withoutFullStop(sentence: string): string {
   return sentence.replace(/\.$/, "");
 }
 
-/** Adds a full stop to an error message, unless it ends with a question such as "did you mean B?". */
+/**
+ * Adds a full stop to an error message, unless it ends with a question such as "did you mean B?".
+ */
 export function asSentence(message: string): string {
   return message.endsWith("?") ? message : `${message}.`;
 }

@@ -1,4 +1,3 @@
-/** A quote in a line of flags is never closed. */
 export class OpenQuoteError extends Error {
   constructor(quote: string) {
     super(`missing closing quote (${quote})`);
@@ -6,13 +5,17 @@ export class OpenQuoteError extends Error {
   }
 }
 
-/** A quoted string, ordinary text, or one character. A backslash doesn't escape letters or digits, so `\d` and `C:\saves` stay intact. */
+/**
+ * A quoted string, ordinary text, or one character. A backslash doesn't escape letters or digits,
+ * so `\d` and `C:\saves` stay intact.
+ */
 const TOKEN =
   /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>[\w,:./-]+|.)/gs;
 
 /**
- * Splits flags into words. Quotes and backslashes keep a word together as in a shell, but nothing is expanded: `$`, `*` and `>` are
- * text. So is `#`, unless the line `hasComments`. Throws an OpenQuoteError.
+ * Splits flags into words. Quotes and backslashes work as in a shell, but nothing is expanded: `$`,
+ * `*` and `>` are literal. So is `#`, unless `hasComments` is set. Throws OpenQuoteError for an
+ * unclosed quote.
  */
 export function splitWords(line: string, { hasComments = false } = {}): string[] {
   const words: string[] = [];
@@ -35,7 +38,10 @@ export function splitWords(line: string, { hasComments = false } = {}): string[]
 /** Characters that need no quoting in a shell. */
 const PLAIN = /[\w@%+=:,./ \t-]|[^\0-\x7f\s]/;
 
-/** The first character that a shell might expand, execute or split differently from {@link splitWords}; null if there is none. */
+/**
+ * Finds the first character that a shell might expand, execute or split differently from
+ * {@link splitWords}; null if there is none.
+ */
 export function shellSyntaxIn(line: string): string | null {
   for (const { groups } of line.matchAll(TOKEN)) {
     const { double, escaped, bare } = groups ?? {};

@@ -10,11 +10,11 @@ const CARRIAGE_RETURN = 0x0d;
 const SPACES: readonly (number | undefined)[] = [0x20, 0x09, CARRIAGE_RETURN];
 
 /**
- * Splits streamed text into lines. Each line is passed on as UTF-8 and is valid only during the call. Accepts the same encodings and
- * skips the same lines as `InputText`. Buffers only one line.
+ * Splits streamed text into lines. Each line is passed on as UTF-8 and is valid only during the
+ * call. Accepts the same encodings and skips the same lines as `InputText`. Buffers only one line.
  */
 export class SubmittedLines {
-  /** The current line's number, from 1, and the byte at which it begins in the original text. */
+  /** The current line's number (from 1), and its byte offset in the original input. */
   number = 1;
   offset = 0;
   /** Lines passed on so far, including the current one. */
@@ -25,12 +25,15 @@ export class SubmittedLines {
   private readonly pending: Uint8Array;
   private readonly isExact: boolean;
   private length = 0;
-  /** The first bytes, until there are enough to detect the encoding; then null. */
+  /** Buffers the first bytes until the encoding can be detected; null after that. */
   private head: Uint8Array | null = new Uint8Array(0);
   /** Null unless the text is UTF-16. */
   private decoder: InstanceType<typeof TextDecoder> | null = null;
 
-  /** `isExact` is for text written by programs only: lines are passed on unchanged and must end with LF alone. */
+  /**
+   * Set `isExact` for raw program output: lines are passed on unchanged, and must end with LF
+   * alone.
+   */
   constructor(
     maxBytes: number,
     expected: string,
@@ -58,7 +61,7 @@ export class SubmittedLines {
     if (content !== null) await this.take(content);
   }
 
-  /** An error that names the current line. `what` says what is wrong with it. */
+  /** Creates an error for the current line. `what` completes "line N …". */
   malformed(what: string, expected = this.expected): Problem {
     const detail = `line ${this.number} ${what}; expected ${expected}`;
     return new Problem("invalid-body", [{ offset: this.offset, detail }]);
@@ -99,7 +102,10 @@ export class SubmittedLines {
     this.length += bytes.length;
   }
 
-  /** The current line without surrounding white space; null if it is empty or a comment. */
+  /**
+   * Returns the current line, trimmed unless `isExact`; null if it is skipped as empty or a
+   * comment.
+   */
   private currentLine(): Uint8Array | null {
     const line = this.pending.subarray(0, this.length);
     if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
@@ -132,7 +138,6 @@ function isIgnorable(content: Uint8Array): boolean {
   );
 }
 
-/** A line without surrounding white space and byte-order mark. */
 function trimmed(line: Uint8Array): Uint8Array {
   const hasMark = hasUtf8Bom(line);
   let [start, end] = [hasMark ? 3 : 0, line.length];

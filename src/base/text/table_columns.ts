@@ -1,16 +1,23 @@
 import { SHA256_DIGITS } from "../hash_text.ts";
 import { CASE_HEADING } from "./line_cells.ts";
 
-/** Finds the columns of a table of flags, by their titles or by their values. */
+/**
+ * Works out which columns of a table hold the flags, name, size and hash. Known titles decide
+ * first. Other columns are identified by their values: options, hashes or single words. If that is
+ * ambiguous, the result has a `doubt`.
+ */
 
 export interface Row {
   readonly line: number;
   readonly cells: readonly string[];
-  /** Whether the format marks the row as the heading. Markdown does so even if a table has no titles. */
+  /**
+   * Whether the format marks this row as the heading. Markdown does so even if the row holds a
+   * case.
+   */
   readonly isHeading?: boolean;
 }
 
-/** The titles of all columns, and the indexes of the known ones; -1 for a missing one. Titles may be empty. */
+/** All column titles (possibly empty), and the index of each known column; -1 if it is missing. */
 export interface TableHeading extends Readonly<Record<keyof typeof COLUMNS, number>> {
   readonly titles: readonly string[];
 }
@@ -19,11 +26,11 @@ export interface TableColumns {
   /** null if the flags come first, and no column has a title. */
   readonly heading: TableHeading | null;
   readonly body: readonly Row[];
-  /** Why the table may mean something else. */
+  /** Set if the columns are ambiguous: the line, and an error message. */
   readonly doubt?: { readonly line: number; readonly why: string };
 }
 
-/** Names of columns in headings. */
+/** Patterns for the known column titles. */
 const COLUMNS = {
   flags: /^(flags?|arguments?|args?|options?|param(eter)?s?|command( ?line)?)$/i,
   name: CASE_HEADING,
@@ -31,9 +38,12 @@ const COLUMNS = {
   hash: /^(sha-?256|hash)$/i,
 };
 
-/** Also matches a hash that is mistyped, shortened with dots, or among other text, so that it isn't taken for a remark. */
+/**
+ * Matches a hash even if mistyped, abbreviated with dots or among other text, so that it isn't
+ * mistaken for a remark.
+ */
 export const HAS_HASH = /[0-9a-f]{60}|^[0-9a-f]{6,}(…|\.\.\.)[0-9a-f]*$/i;
-/** Under such a title, fewer digits are meant as a hash too. */
+/** In a column with such a title, even 8 hex digits count as a hash. */
 const ANNOUNCES_HASH = /sha-?256|expected|golden/i;
 const HAS_OPTION = /(^|\s)--?[a-z]/i;
 
@@ -57,7 +67,7 @@ export function isKnownHeading(cells: readonly string[]): boolean {
   return flags >= 0 && (name >= 0 || hash >= 0) && !cells.some((cell) => SHA256_DIGITS.test(cell));
 }
 
-/** Whether a row is a title, the only kind of row allowed above the heading. */
+/** Whether a row is the table's caption: one filled cell. Only captions may precede the heading. */
 function isTitle({ cells, isHeading }: Row): boolean {
   const filled = cells.filter(Boolean);
   return !isHeading && filled.length === 1 && !filled.some((cell) => cell.startsWith("-"));
@@ -71,7 +81,9 @@ export function columnsByTitles(rows: readonly Row[]): TableColumns {
     : { heading: null, body: rows };
 }
 
-/** Finds the columns that no title names. null if the values add nothing to {@link columnsByTitles}. */
+/**
+ * Identifies columns by their values. Returns null if that adds nothing to {@link columnsByTitles}.
+ */
 export function columnsByValues(rows: readonly Row[]): TableColumns | null {
   const at = rows.findIndex((row) => !isTitle(row));
   const [first, body] = [rows[at], rows.slice(at + 1)];
@@ -95,7 +107,10 @@ export function columnsByValues(rows: readonly Row[]): TableColumns | null {
   return withHashColumn(heading, body, line) ?? { heading, body };
 }
 
-/** Whether the cells in a heading's place have a hash, or flags where the other rows do. A title may mention an option too. */
+/**
+ * Whether a heading row is really a case: it has a hash, or flags in the same column as the other
+ * rows. Next to a known title, flags must contain a digit, since a title may mention an option.
+ */
 function isCase(cells: readonly string[], body: readonly Row[]): boolean {
   const { flags, name, hash } = titled(cells);
   const hasTitle = Math.max(flags, name, hash) >= 0;
@@ -116,7 +131,10 @@ function headsHashes(cells: readonly string[], body: readonly Row[]): boolean {
   );
 }
 
-/** null if the hashes have a known title, or if no column with a title has any. */
+/**
+ * Identifies the hash column by its values. Returns null if its title is already known, or if no
+ * titled column has hashes.
+ */
 function withHashColumn(
   heading: TableHeading,
   body: readonly Row[],
@@ -133,7 +151,10 @@ function withHashColumn(
   return { heading, body, doubt: { line, why } };
 }
 
-/** Reads rows whose flags don't come first, if each column can have only one meaning. */
+/**
+ * Identifies the columns of a table that has no heading and doesn't start with flags, if they are
+ * unambiguous.
+ */
 function columnsWithoutHeading(body: readonly Row[], line: number): TableColumns | null {
   const [options, hashes, names] = [optionColumns(body), hashColumns(body), nameColumns(body)];
   if (options.length === 0 || body.some(({ cells }) => HAS_OPTION.test(cells[0] ?? "")))
@@ -173,7 +194,7 @@ function columnsWhere(
   return Array.from({ length }, (_, at) => at).filter((at) => fits(column(at), at));
 }
 
-/** -1 unless there is exactly one column. */
+/** Returns -1 unless exactly one column is listed. */
 function onlyOne([first = -1, ...others]: readonly number[]): number {
   return others.length === 0 ? first : -1;
 }
