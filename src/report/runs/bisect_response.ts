@@ -31,8 +31,6 @@ import { describeVersions } from "../text_parts/versions_messages.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 
-/** The requests and responses of a bisection. */
-
 export const bisectRequestSchema = z
   .strictObject({
     digests: z
@@ -111,7 +109,7 @@ export const bisectResponseSchema = z
 
 export type BisectResponse = z.infer<typeof bisectResponseSchema>;
 
-/** Builds the response to one round of a bisection. `origin` is the oracle's address. */
+/** Builds the response to one round of a bisection. `origin` is the oracle's URL. */
 export function bisectResponse(
   { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
   versions: Versions,
@@ -186,7 +184,7 @@ function describeFinding(
         : `the state after the last ${step_name} is correct, as are all the others you sent`;
     case "divergence": {
       const sentence = `the first wrong state is the one after ${step_name} ${finding.step}`;
-      // Each question halves what is left, assuming that a wrong state stays wrong.
+      // Unless all earlier steps were checked, bisection assumes that a wrong state stays wrong.
       const first = finding.is_first ? sentence : `${sentence}, assuming a wrong state stays wrong`;
       if (finding.agrees_again === null) return first;
       const doubt = finding.is_first ? "" : `, so an earlier ${step_name} may be wrong too`;

@@ -21,8 +21,8 @@ import {
 import { arrowOf, numberedSteps, type Plot, xOf, yOf } from "./plot.ts";
 
 /*
- * A space-time diagram as SVG. Each node is a horizontal line, time runs from left to right, and each message is an arrow from its
- * sender to its receiver. All coordinates are whole pixels.
+ * Draws a space-time diagram as SVG. Each node is a horizontal line (a lane), time runs left to
+ * right, and each message is an arrow from sender to receiver. All coordinates are whole pixels.
  */
 
 const LEFT = 92;
@@ -35,23 +35,25 @@ const LANE_GAP = 74;
 const AXIS_GAP = 26;
 const AXIS_TO_LANE = 40;
 const BELOW_LANES = 68;
-/** How far below the last lane the marked step is named. */
+/** The distance from the last lane to the marked step's label. */
 const MARK_LABEL = 60;
 const MIN_WIDTH = 760;
-/** Pixels per step for windows of up to `steps` steps. The last is for all larger ones. */
+/** Pixels per step, for windows of up to `steps` steps. */
 const PITCHES = [
   { steps: 24, pitch: 40 },
   { steps: 60, pitch: 28 },
   { steps: 120, pitch: 20 },
   { steps: Number.POSITIVE_INFINITY, pitch: 14 },
 ] as const;
-/** An upper limit for the width of a label's character. */
+/** An upper bound on a label character's width. */
 const CHARACTER_WIDTH = 7;
 const SWATCH = 30;
 const ITEM_GAP = 20;
 /** The sideways offset between arrows that would overlap. */
 const PARALLEL_OFFSET = 4;
-/** The offsets of the label rows below a lane. A proposal's label goes in the first row with space. */
+/**
+ * The offsets of the label rows below a lane. A proposal's label goes in the first row with space.
+ */
 const PAYLOAD_ROWS = [31, 45] as const;
 /** A message type with more than this many messages per step gets thinner arrows. */
 const DENSE_MESSAGES_PER_STEP = 2;
@@ -66,7 +68,7 @@ interface LegendItem {
   readonly text: string;
 }
 
-/** Draws a window of a run. The step `mark` is marked if it is in the window. The text ends with a newline. */
+/** Draws a window of a run, highlighting the step `mark` if it is visible. Ends with a newline. */
 export function diagram(scenario: Scenario, window: TraceWindow, mark: number | null): string {
   const { lab } = scenario;
   const { from, until, states, messages, events } = window;
@@ -132,7 +134,7 @@ function markOf(frame: Frame, mark: number, stepName: string): string[] {
   ];
 }
 
-/** Each node's line, with a segment for each state. */
+/** Draws each node's lane, with one segment per state. */
 function lanes(frame: Frame, { lab }: Scenario): string[] {
   const { states, from, until } = frame.window;
   const { columns, state } = lab.scope;
@@ -226,7 +228,7 @@ function timerNames(events: readonly LocalEvent[]): string[] {
   return [...new Set(names)].sort();
 }
 
-/** Timers are drawn above the lane, and lab-specific events below it. */
+/** Draws a timer above the lane, or a lab-specific event below it. */
 function shapeOf(
   { events }: Lab,
   event: LocalEvent,
@@ -275,7 +277,7 @@ function labels(frame: Frame, { lab }: Scenario): string[] {
   return lines;
 }
 
-/** Explains only what the window shows. */
+/** Lists the legend items for the symbols that appear in the window. */
 function legendOf({ lab }: Scenario, window: TraceWindow, mark: number | null): LegendItem[] {
   const { columns, state, message_types } = lab.scope;
   const column = columns.findIndex(({ name }) => name === state);
@@ -318,7 +320,7 @@ function legendOf({ lab }: Scenario, window: TraceWindow, mark: number | null): 
   return items;
 }
 
-/** The marks for the legend, without duplicates and with the filled ones first. */
+/** Lists the distinct event markers for the legend, filled ones first. */
 function legendMarks({ events: kinds }: Lab, { events }: TraceWindow): EventMark[] {
   const marks = new Map<string, EventMark>();
   for (const event of events) {
@@ -329,7 +331,6 @@ function legendMarks({ events: kinds }: Lab, { events }: TraceWindow): EventMark
   return [...marks.values()].sort((a, b) => Number(b.isFilled) - Number(a.isFilled));
 }
 
-/** Lays out the legend, wrapping it to `width`. */
 function layOutLegend(
   items: readonly LegendItem[],
   width: number,

@@ -118,14 +118,15 @@ export const digestsReportSchema = z
 
 export type DigestsReport = z.infer<typeof digestsReportSchema>;
 
-/** Builds the report on a program's digests. `origin` is the oracle's address; null for a local run. */
+/** Builds the report on a program's digests. `origin` is the oracle's URL; null for a local run. */
 export function digestsReport(
   { scenario, part, comparison, is_exact, account, diagnosis }: DigestsFindings,
   versions: Versions,
   origin: string | null,
 ): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
-  // However a run went before, the course fixes how it ends after a heal.
+  // If the last state is wrong, ask whether the course specifies that state: it does after a heal,
+  // whatever happened earlier.
   const endsWrong = divergence?.last_differing_step === scenario.steps - 1;
   const marks = divergence
     ? courseMarkOfState(scenario, endsWrong ? scenario.steps - 1 : divergence.step)
@@ -156,7 +157,7 @@ export function digestsReport(
   };
 }
 
-/** The query parameters for a step range, each with a leading `&`; empty for the whole run. */
+/** Formats a step range as query parameters, each with a leading `&`. Empty for the whole run. */
 export function partQuery(
   { steps }: Pick<Scenario, "steps">,
   { from, until, stride }: StepRange,
@@ -168,7 +169,9 @@ export function partQuery(
   ].join("");
 }
 
-/** A shell filter that selects this range of digests, because programs always print all of them. */
+/**
+ * Builds a shell filter that selects a range of digests, because programs always print them all.
+ */
 export function partFilter(
   { steps }: Pick<Scenario, "steps">,
   { from, until, stride }: StepRange,
@@ -198,7 +201,6 @@ export function renderDigestsReport(
   );
 }
 
-/** The paragraphs below the verdict. */
 export function digestsBlocks(
   scenario: Scenario,
   report: DigestsReport,
@@ -225,7 +227,7 @@ export function digestsBlocks(
   ];
 }
 
-/** Renders the report for a recorded lab, which has digests but no simulation. */
+/** Renders the report for a custom lab, which has recorded digests but no simulation. */
 export function recordedDigestsText(report: DigestsReport): string {
   const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
@@ -264,7 +266,7 @@ function partAdvice(scenario: Scenario, { verdict, part, listing }: DigestsRepor
   return `To check only this range, add this to the query: ${meant}`;
 }
 
-/** `50 lines, ticks 0 .. 980 of 0 .. 999, every 20th`. */
+/** Says which steps the digests cover: `50 lines, ticks 0 .. 980 of 0 .. 999, 20 apart`. */
 function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): string {
   const { lines, first_step, last_step, stride, extra_lines } = listing;
   if (first_step === null || last_step === null) return "none for this run";
@@ -273,7 +275,6 @@ function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): 
   return `${plural(lines, "line")}, ${step_name}s ${first_step} .. ${last_step} of 0 .. ${steps - 1}${apart}${extra}`;
 }
 
-/** The blocks that describe the first wrong line. */
 function placeBlocks(
   { step_name }: Pick<Lab, "step_name">,
   { listing, first_divergence: first }: DigestsReport,

@@ -5,7 +5,10 @@ import type { DifferingField } from "../../diagnose/events/step_difference.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { describeEventBriefly } from "./event_messages.ts";
 
-/** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
+/**
+ * Says where a run with the bug diverges from the correct run, and how. Returns one sentence per
+ * line.
+ */
 export function describeBugDivergence(
   lab: Lab,
   divergence: BugDivergence,
@@ -36,7 +39,7 @@ function describeEventDifference(
     : `Then ${actual}, with ${member.name} ${member.actual}, expected ${member.expected}.`;
 }
 
-/** The first value in which two events of the same form differ; null if there is none. */
+/** Finds the first field in which two events differ, using `seq` only as a last resort. */
 export function firstDifferingMember(right: EventRecord, wrong: EventRecord) {
   const members = differingMembers(right, wrong);
   const first = members.find(({ member }) => member !== "seq") ?? members[0];
@@ -49,12 +52,11 @@ function describeFieldDifference(lab: Lab, field: DifferingField): string {
   return `Then ${fieldName(lab, field)} is ${field.actual ?? "missing"}, expected ${field.expected ?? "none"}.`;
 }
 
-/** `node 1's commit_index`, or the path of a field of the dump. */
+/** Names a field: `node 1's commit_index`, or its path in the dump if it belongs to no node. */
 export function fieldName({ scope }: Lab, { node, name }: DifferingField): string {
   return node === null ? name : `${scope.row_name} ${node}'s ${name}`;
 }
 
-/** Names the invariant that a bug breaks, and where. */
 export function describeHarm({ step_name }: Lab, harm: Harm, noun = "bug"): string {
   const { scenario, isHere, step, invariant, how } = harm;
   const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;

@@ -24,7 +24,10 @@ export function describeEventCause(
     : `${node} runs its per-${lab.step_name} logic`;
 }
 
-/** Why a timer may run out in a wrong tick. Events show only when it does, and not where a program sets it. */
+/**
+ * Suggests why a timer expires in the wrong tick. This is inferred: events show when a timer
+ * expires, but not when it is set.
+ */
 export function describeTimer(
   lab: LabVocabulary,
   { kind, tick, cause, is_certain, constants }: TimerCause,
@@ -45,7 +48,7 @@ export function describeTimer(
   }
 }
 
-/** Where a correct run last sets a deadline, and what has arrived since. */
+/** Says where a correct run last sets a deadline, and which messages have arrived since. */
 export function describeDeadline(
   lab: LabVocabulary,
   { name, tick, cause, since }: Deadline,
@@ -63,7 +66,10 @@ export function messageTypes(causes: readonly EventCause[]): string[] {
   return [...new Set(messages.map(({ event }) => String(event?.["type"])))];
 }
 
-/** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */
+/**
+ * Lists clues about a wrong value, as sentences without a full stop. `when` says which of the
+ * node's states was compared, such as `before tick 5`.
+ */
 export function describeClues(
   { scope }: LabVocabulary,
   { cause, members }: { cause: EventCause; members: readonly { member: string }[] },

@@ -7,12 +7,14 @@ import {
 import type { Lab } from "../../labs/lab.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
 
-/** Describes events for the terminal, the API and the web UI. They come from a simulation or from a program's event log. */
+/**
+ * Describes events, simulated or from a program's log, for the terminal, the API and the web UI.
+ */
 
 type LabVocabulary = Pick<Lab, "events" | "scope" | "messages">;
 type AnyEvent = EventRecord | LoggedEvent;
 
-/** What happens, as a clause: `node 1 sends RequestVote to node 0`. */
+/** Describes an event as a clause: `node 1 sends RequestVote to node 0`. */
 export function describeEventBriefly({ events, scope }: LabVocabulary, event: AnyEvent): string {
   const record = event as EventRecord;
   const { kind, type, timer } = record;
@@ -24,7 +26,10 @@ export function describeEventBriefly({ events, scope }: LabVocabulary, event: An
   return kindOf(events, event as LabEvent).words(event as LabEvent);
 }
 
-/** The event's sentence: `Node 0 gets RequestVote from node 1, which asks for a vote in term 1.` */
+/**
+ * Describes an event as a sentence: `Node 0 gets RequestVote from node 1, which asks for a vote in
+ * term 1.`
+ */
 export function describeEvent(lab: LabVocabulary, event: AnyEvent): string {
   const { kind, type, contents } = event as EventRecord;
   const clause = capitalise(describeEventBriefly(lab, event));
@@ -33,7 +38,7 @@ export function describeEvent(lab: LabVocabulary, event: AnyEvent): string {
   return `${clause}${kind === "sent" ? " and" : ", which"} ${fillTemplate(form.says, contents)}.`;
 }
 
-/** The event with all its values, for comparing it with another one. */
+/** Formats an event with all its values, so that two events can be compared. */
 export function eventAsRow(lab: LabVocabulary, event: AnyEvent): string {
   const { kind, from, to, type, contents, seq, sent } = event as EventRecord;
   if (!MESSAGE_EVENT_KINDS.includes(kind)) return describeEventBriefly(lab, event);
@@ -44,7 +49,10 @@ export function eventAsRow(lab: LabVocabulary, event: AnyEvent): string {
 const VALUE = /\{([\w.]+)\}/g;
 const CHOICE = /\{([\w.]+)\?((?:[^{}|]|\{[\w.]+\})*)\|((?:[^{}|]|\{[\w.]+\})*)\}/g;
 
-/** Fills a template of {@link MessageForm.says}. The values come last, so that a program's own text is never read as a template. */
+/**
+ * Fills in a {@link MessageForm.says} template. Values are substituted last, so that text from a
+ * program is never interpreted as a template.
+ */
 function fillTemplate(template: string, contents: unknown): string {
   const at = (path: string) =>
     path.split(".").reduce((value, name) => (value as EventRecord | undefined)?.[name], contents);

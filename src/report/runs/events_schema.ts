@@ -9,7 +9,6 @@ const node = u32;
 
 const schemas = new WeakMap<Lab, z.ZodType>();
 
-/** The schema of one line of a lab's event log; cached per lab. */
 export function eventLineSchema(lab: Lab): z.ZodType {
   const known = schemas.get(lab);
   if (known !== undefined) return known;

@@ -2,11 +2,11 @@ import type { MessageArrival } from "../../labs/parts/events.ts";
 
 /** The geometry of a run's diagram: a line for each node, with time from left to right. */
 
-/** The minimum distance between the numbers of steps, in pixels. */
+/** The minimum distance between axis labels, in pixels. */
 const AXIS_LABEL = 56;
 const STRIDES = [1, 2, 5, 10, 20, 50, 100] as const;
 
-/** The steps from <= step < until, and their scale. */
+/** A window of steps (`from` <= step < `until`) and its position and scale. */
 export interface Plot {
   readonly from: number;
   readonly until: number;
@@ -14,14 +14,16 @@ export interface Plot {
   /** The vertical positions of the first and the last line. */
   readonly top: number;
   readonly bottom: number;
-  /** Pixels per step, and between lines. */
+  /** `pitch` is pixels per step, and `gap` pixels between lines. */
   readonly pitch: number;
   readonly gap: number;
-  /** The gap between the receiver's line and an arrow's tip or a lost message's cross, in pixels. */
+  /**
+   * The gap between the receiver's line and an arrow's tip or a lost message's cross, in pixels.
+   */
   readonly short: Readonly<Record<Flight["kind"], number>>;
 }
 
-/** The middle of a step, which may be outside the window. */
+/** Returns the x coordinate of a step's centre, which may be outside the window. */
 export function xOf({ left, from, pitch }: Plot, step: number): number {
   return left + (step - from) * pitch + pitch / 2;
 }
@@ -30,7 +32,7 @@ export function yOf({ top, gap }: Plot, node: number): number {
   return top + node * gap;
 }
 
-/** The steps that get a number. */
+/** Lists the steps that get an axis label. */
 export function numberedSteps({ from, until, pitch }: Plot): number[] {
   const stride = STRIDES.find((steps) => steps * pitch >= AXIS_LABEL) ?? 100;
   const first = Math.ceil(from / stride) * stride;
@@ -40,11 +42,15 @@ export function numberedSteps({ from, until, pitch }: Plot): number[] {
 
 type Flight = Pick<MessageArrival, "from" | "to" | "sent" | "tick" | "kind">;
 
-/** The start of a message's arrow, and its tip or cross. `shift` moves it sideways, in pixels, if it would cover another one. */
+/**
+ * Computes the endpoints of a message's arrow. `shift` moves it sideways by that many pixels, to
+ * avoid covering another arrow.
+ */
 export function arrowOf(plot: Plot, message: Flight, shift: number) {
   const [x1, y1] = [xOf(plot, message.sent) + shift, yOf(plot, message.from)];
   const [dx, dy] = [xOf(plot, message.tick) + shift - x1, yOf(plot, message.to) - y1];
-  // Approximates the length within 7%. Square roots may differ between JavaScript engines, and the output must not.
+  // Approximates the length within 7%. Square roots may differ between JavaScript engines, and the
+  // output must not.
   const [across, down] = [Math.max(dx, -dx), Math.max(dy, -dy)];
   const length = Math.max(1, Math.max(across, down) + (3 * Math.min(across, down)) / 8);
   const part = 1 - Math.min(plot.short[message.kind], length / 2) / length;

@@ -9,7 +9,7 @@ import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
 import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
-/** `5 nodes and at least 30 proposals` */
+/** Describes parameters inferred from a dump: `5 nodes and at least 30 proposals`. */
 export function describeShownParameters(shown: readonly InferredParameter[]): string {
   return shown
     .map(({ name, value, is_lower_bound }) => {
@@ -19,17 +19,16 @@ export function describeShownParameters(shown: readonly InferredParameter[]): st
     .join(" and ");
 }
 
-/** Says that the scenario of a dump is one of several. */
 export function describeAlsoFits(others: readonly string[]): string {
   return `A bug could also produce this dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)}.`;
 }
 
-/** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */
+/** Explains why Assay won't assume scenario `id`, even though the dump or hash is correct there. */
 export function describeAmbiguity(id: string): string {
   return `it is correct in scenario ${id}, but a known bug produces the same output in another scenario`;
 }
 
-/** For a guessed scenario: the other candidates, and the healed state if the dump matches it. */
+/** A guessed scenario's alternatives and, if the dump matches it, the state right after a heal. */
 export type ScenarioGuess = NonNullable<Report["guess"]> & Pick<Recognition, "healed">;
 
 export function guessOf({ others = [], healed }: Recognition): ScenarioGuess {
@@ -48,7 +47,10 @@ export function describeGuess(
   return others.length === 0 ? guess : `${guess} ${describeAlsoFits(others)}`;
 }
 
-/** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
+/**
+ * Formats a run's flags, with placeholders for values that the dump doesn't reveal:
+ * `--seed SEED --nodes 5`.
+ */
 export function formatRecognisedFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): string {
   return Object.entries(lab.parameters)
     .filter(([, { required }]) => required)
@@ -62,15 +64,15 @@ export function formatRecognisedFlags({ lab, shown }: Pick<Recognition, "lab" | 
 }
 
 /**
- * Whether a known cause explains the submission in the guessed scenario. If the dump violates no invariant, a mutation isn't enough,
- * because some mutations give the same dump as another seed.
+ * Whether a known cause explains the submission in the guessed scenario. A mutation counts only if
+ * the dump violates an invariant, because some mutations produce the same dump as another seed.
  */
 export function isGuessExplained(report: Report): boolean {
   const { violations, alignment, differences, diagnosis } = report;
-  // The fields have moved, but they have this scenario's values.
+  // The fields are shifted, but their values match this scenario.
   if (report.first_divergence?.shift?.has_wrong_values === false) return true;
   const isImpossible = violations.length > 0;
-  // A single byte that differs is damage, and so is one kind of edit that explains the broken rules.
+  // One differing byte suggests corruption, as does a violated invariant with very few edits.
   if (differences?.bytes === 1) return true;
   if (isImpossible && alignment !== null && alignment.patterns_total + alignment.edits_total <= 2) {
     return true;
@@ -89,14 +91,14 @@ const REPORTED_CUTS = 2;
 /** Steps are listed up to this number, and only counted above it. */
 const REPORTED_STEPS = 3;
 
-/** A parameter that lists steps: `3 requests in ticks 400 and 720`. */
+/** Describes a parameter that lists steps: `3 requests in ticks 400 and 720`. */
 function describeTimes(name: string, stepName: string, steps: readonly number[]): string {
   const distinct = [...new Set(steps)].sort((a, b) => a - b);
   const when = distinct.length > REPORTED_STEPS ? "" : ` in ${nounWithIds(stepName, distinct)}`;
   return `${plural(steps.length, name)}${when}`;
 }
 
-/** The parameters of a run: `seed 2024, 5 nodes, 900 rounds, 30 proposals, node 0 is cut off from all others in ticks 300 to 599`. */
+/** Describes a run's parameters and network cuts in prose: `seed 2024, 5 nodes, 900 rounds, …`. */
 export function describeRun(scenario: Scenario): string {
   const { lab, query, parameters, steps } = scenario;
   const cuts = lab.cuts?.cutsIn(scenario) ?? [];

@@ -25,7 +25,6 @@ function more(count: number, noun: string): string[] {
   return count === 0 ? [] : [`  and ${plural(count, `more ${noun}`)}`];
 }
 
-/** Names a response's lab and scenario. */
 export function describeSubject({
   lab,
   scenario,
@@ -36,7 +35,6 @@ export function describeSubject({
   return `${lab} ${scenario === null ? "(unpublished scenario)" : `scenario ${scenario}`}`;
 }
 
-/** The members that identify a response's scenario. */
 export function subjectDocument({ lab, listed, parameters }: Scenario) {
   return { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
 }

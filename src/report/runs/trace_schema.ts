@@ -5,7 +5,7 @@ import { type EventMember, isMessage, type RunEvent } from "../../labs/parts/eve
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { stepSchema as step } from "../schema.ts";
 
-/** The schemas of single steps of a run. */
+/** Schemas for the events, state and changes of one step in a run. */
 
 const node = z.int().min(0);
 
@@ -32,14 +32,13 @@ const labEventSchema = z
 
 const eventSchema = z.union([messageSchema, timerSchema, labEventSchema]).meta({ id: "RunEvent" });
 
-/** The events of one lab: each of its kinds with the members that it declares. */
+/** Builds the schema for all of a lab's events: messages, timers and lab-specific kinds. */
 function eventSchemaOf(lab: Lab): z.ZodType {
   return z
     .discriminatedUnion("kind", [messageSchema, timerSchema, ...ownEventSchemas(lab, step, node)])
     .meta({ id: `RunEvent_${lab.id}` });
 }
 
-/** The schemas of the events that a lab declares. */
 export function ownEventSchemas({ events }: Lab, tick: z.ZodType, node: z.ZodType) {
   return events.map(({ kind, description, members }) => {
     const fieldSchemas = Object.fromEntries(
@@ -82,7 +81,6 @@ export const stepSummarySchema = z
   })
   .meta({ id: "Account", description: "What a correct run does in one step" });
 
-/** Converts a step's summary to JSON. */
 export function stepSummaryDocument(account: StepSummary): z.infer<typeof stepSummarySchema> {
   const { events, changes, ...totals } = account;
   return { ...totals, events: events.map(eventDocument), changes: [...changes] };
@@ -94,7 +92,6 @@ function eventDocument(event: RunEvent): z.infer<typeof eventSchema> {
 
 const traceLineSchemas = new WeakMap<Lab, z.ZodType>();
 
-/** The schema of a line of a lab's trace; made once for each lab. */
 export function traceLineSchema(lab: Lab): z.ZodType {
   const known = traceLineSchemas.get(lab);
   if (known !== undefined) return known;

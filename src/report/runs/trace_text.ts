@@ -2,12 +2,12 @@ import type { Lab, ScopeValue } from "../../labs/lab.ts";
 import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
 import { eventAsRow } from "./event_messages.ts";
 
-/** A line of the trace as JSON: the schema is traceLineSchema(lab). */
+/** Serializes a trace line as JSON that matches `traceLineSchema(lab)`. */
 export function traceLineAsJson(
   { scope }: Lab,
   { step, rows, changed, events }: TraceLine,
 ): string {
-  // A row is as long as the columns that were asked for, the scope's own first.
+  // A row has only the requested columns, which are always a prefix of all columns.
   const columns = tracedColumns(scope, "all");
   const nodes = rows.map((row, node) => ({
     node,
@@ -16,30 +16,30 @@ export function traceLineAsJson(
   return JSON.stringify({ step, nodes, changed, ...(events && { events }) });
 }
 
-/** Rows (one node in one step) formatted per chunk. With 64 nodes and all fields, a row has 1500 bytes. */
+/**
+ * Rows (one node in one step) formatted per chunk. With 64 nodes and all fields, a row has 1500
+ * bytes.
+ */
 const ROWS_PER_SLICE = 500;
 
-/** The lines of a trace, in chunks. */
 function* splitIntoChunks(lines: readonly TraceLine[]): Generator<readonly TraceLine[]> {
   const count = Math.max(1, Math.floor(ROWS_PER_SLICE / (lines[0]?.rows.length || 1)));
   for (let i = 0; i < lines.length; i += count) yield lines.slice(i, i + count);
 }
 
-/** A trace as lines of JSON, in chunks. */
 export function* traceAsNdjson(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
   for (const chunk of splitIntoChunks(lines)) {
     yield chunk.map((line) => `${traceLineAsJson(lab, line)}\n`).join("");
   }
 }
 
-/** {@link renderTraceChunks} as one string. */
 export function traceAsText(lab: Lab, lines: readonly TraceLine[]): string {
   return [...renderTraceChunks(lab, lines)].join("");
 }
 
 /**
- * Renders a trace as a table with a row for each step and node. `*` marks the nodes that changed, and each step is followed by its
- * events. Ends with a newline.
+ * Renders a trace as a table with a row for each step and node. `*` marks the nodes that changed,
+ * and each step is followed by its events. Ends with a newline.
  */
 export function* renderTraceChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
   const { scope, step_name } = lab;
@@ -53,7 +53,8 @@ export function* renderTraceChunks(lab: Lab, lines: readonly TraceLine[]): Gener
     { name: " ", type: "text" },
   ]);
   const values = new Columns(columns);
-  // An unchanged row is the same array as in the line before, so it isn't measured or formatted again.
+  // An unchanged row is the same array as in the previous step, so it needn't be measured or
+  // formatted again.
   const measured: Row[] = [];
   for (const chunk of splitIntoChunks(lines)) {
     for (const { step, rows } of chunk) {

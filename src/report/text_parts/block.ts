@@ -3,17 +3,20 @@ import { linkToRule } from "../diagnosis/specification_address.ts";
 import { labelled, type Paint, paragraphs, UNPAINTED } from "./labelled.ts";
 import { visible } from "./visible.ts";
 
-/** A part of a report: a label and its lines. Text, Markdown, HTML and the web UI all draw these. */
+/** A label and its lines: the unit that text, Markdown, HTML and the web UI all render. */
 export interface Block {
   readonly label: string;
   readonly lines: readonly string[];
-  /** The rule of Assay's specification that these lines cite. An oracle's log links to it, as its reader has no checkout. */
+  /**
+   * The specification rule that these lines cite. An oracle's log links to it, since the reader may
+   * have no checkout.
+   */
   readonly cites?: RuleId | null | undefined;
   /** Shown only with `--details`. */
   readonly isDetail?: boolean;
-  /** A short form of detail blocks, so `--details` leaves it out. */
+  /** Omitted with `--details`, where detail blocks replace it. */
   readonly isSummary?: boolean;
-  /** Whether a blank line precedes it even directly below the verdict. */
+  /** Whether a blank line precedes the block even when it directly follows the verdict. */
   readonly standsApart?: boolean;
   /** The index of a line to colour, and its tone. */
   readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
@@ -21,12 +24,15 @@ export interface Block {
 
 export interface RenderOptions {
   readonly paint?: Paint;
-  /** The address of the oracle, for links to the rules that blocks cite. */
+  /** The oracle's URL, for links to cited rules. */
   readonly origin?: string | undefined;
   readonly isDetailed?: boolean | undefined;
-  /** Whether a case stands beside a lead. Its bytes and most advice of the runbook then need `--details`. */
+  /**
+   * Whether the log leads with a finding. If so, a case's bytes and most runbook advice need
+   * `--details`.
+   */
   readonly isBesideLead?: boolean;
-  /** Whether a case leaves out its cause, because the log has that elsewhere. */
+  /** Whether to omit a case's cause, because the log shows it elsewhere. */
   readonly hidesCause?: boolean;
 }
 
@@ -39,7 +45,7 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
   return blocks.map((source) => (isDetail ? { ...source, isDetail } : source));
 }
 
-/** A list that is cut to `max` lines, except with `--details`. */
+/** Builds a list that is truncated to `max` lines, except with `--details`. */
 export function truncatedBlocks(label: string, lines: readonly string[], max: number): Block[] {
   const hidden = lines.length - max;
   if (hidden <= 0) return [{ label, lines }];
@@ -50,7 +56,6 @@ export function truncatedBlocks(label: string, lines: readonly string[], max: nu
   ];
 }
 
-/** The blocks of a short report, or of one with details. */
 export function selectBlocks(blocks: readonly Block[], isDetailed = false): Block[] {
   return blocks.filter(
     (candidate) =>
@@ -58,7 +63,10 @@ export function selectBlocks(blocks: readonly Block[], isDetailed = false): Bloc
   );
 }
 
-/** Blocks as lines of text. They may quote a user's program, so control characters are made visible. */
+/**
+ * Renders blocks as lines of text. They may quote a program's output, so control characters are
+ * escaped.
+ */
 export function renderBlocks(
   blocks: readonly Block[],
   { paint = UNPAINTED, isDetailed, origin }: RenderOptions = {},
@@ -71,7 +79,7 @@ export function renderBlocks(
   });
 }
 
-/** Groups of blocks as the indented paragraphs below a verdict. */
+/** Renders groups of blocks as indented paragraphs below a verdict. */
 export function renderParagraphs(
   groups: readonly (readonly Block[])[],
   renderOptions: RenderOptions = {},

@@ -1,7 +1,10 @@
-/** Prints the answer, and fails if its status is an error. */
+/** A curl command that prints the response, and fails on an HTTP error status. */
 export const CURL = "curl -sS --fail-with-body";
 
-/** The command that posts a file and prints the report. It fails unless the file is correct, since users paste it into scripts. `url` has a query. */
+/**
+ * Formats a command that posts a file and prints the report. It fails on a mismatch, since users
+ * paste it into scripts. `url` must already have a query string.
+ */
 export function postCommand(file: string, url: string): string {
   return `${CURL} --data-binary @${file} '${url}&format=text&fail=1'`;
 }

@@ -3,13 +3,16 @@ import type { Report } from "../schema.ts";
 import { postCommand } from "./curl_command.ts";
 import { parameterOptions, programLines } from "./local_commands.ts";
 
-/** The commands that check a dump of a built-in lab again. A report keeps their parts, from which printers build other forms. */
+/**
+ * Builds the commands that recheck a built-in lab's dump. A report also stores their arguments, so
+ * that renderers can build variations.
+ */
 
 type Reproduce = Report["reproduce"];
 export type CommandArguments = NonNullable<Reproduce["arguments"]>;
 type Query = CommandArguments["query"];
 
-/** The parameters that select a dump: its scenario's id, or its parameters if no suite has it, and the step. */
+/** Builds the query for a dump: the scenario's id (or its parameters, if unlisted) and the step. */
 export function selectDump({ listed, query, after }: Scenario): Query {
   return {
     ...(listed === null ? Object.fromEntries(query) : { scenario: listed.id }),
@@ -23,12 +26,11 @@ export function formatQuery(query: Query): string {
     .join("&");
 }
 
-/** A program's arguments for these parameters. */
 export function listFlags({ parameters }: Lab, query: Scenario["query"]): string[] {
   return query.flatMap(([name, text]) => [parameters[name]?.flag ?? `--${name}`, text]);
 }
 
-/** Posts a file, or stdin for `-`. */
+/** `file` may be `-` for stdin. */
 export function curlVerifyCommand(
   origin: string,
   lab: string,
@@ -38,7 +40,6 @@ export function curlVerifyCommand(
   return postCommand(file, `${origin}/v1/labs/${lab}/verify?${formatQuery(query)}`);
 }
 
-/** Checks a file, or stdin for `-`. */
 export function localVerifyCommand(
   assay: string,
   lab: string,
@@ -52,7 +53,9 @@ function formatOptions(lab: string, query: Query): string {
   return parameterOptions(Object.entries({ lab, ...query }));
 }
 
-/** The commands use curl for an oracle at `origin`, and otherwise `assay`. */
+/**
+ * Builds a report's `reproduce` field, using curl for an oracle at `origin`, and otherwise `assay`.
+ */
 export function buildDumpCommands(
   scenario: Scenario,
   origin: string | null,

@@ -1,14 +1,17 @@
 import { isTextType } from "../../dumps/layout/value.ts";
 import { visible } from "./visible.ts";
 
-/** Formats a field's value for display. Text is quoted, and a missing or incomplete value is described. */
+/**
+ * Formats a field's value for display. Text is quoted, and a missing or incomplete value is
+ * described.
+ */
 export function formatFieldValue(
   type: string | null,
   value: string | number | null,
   hexBytes: string,
 ): string {
   if (hexBytes === "" && value === null) return "missing (the dump has ended)";
-  // Plain bytes have no size to fall short of.
+  // A `hex` field has no fixed size, so it can't be incomplete.
   if (value === null) return type === "hex" ? hexBytes : "incomplete";
   const isText = type === null || isTextType(type);
   return isText ? `"${visible(String(value))}"` : String(value);
@@ -18,17 +21,20 @@ export function formatFieldValue(
 export const formatExpectedValue: typeof formatFieldValue = (type, value, hexBytes) =>
   hexBytes === "" && value === null ? "nothing" : formatFieldValue(type, value, hexBytes);
 
-/** How many characters of a long value are shown, and how many of them precede the first difference. */
+/**
+ * How many characters of a long value are shown, and how many of those precede the first
+ * difference.
+ */
 const MAX_SHOWN_LENGTH = 60;
 const CONTEXT_LENGTH = 8;
 
-/** `is 0, expected 1`. Long values are cut to the part that differs. */
+/** Formats `is 0, expected 1`. Long values are truncated to the part that differs. */
 export function describePair(actual: string, expected: string, verb = "is"): string {
   const [actualText, expectedText] = partsThatDiffer(actual, expected, MAX_SHOWN_LENGTH);
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
-/** Two values, cut around their first difference if one has more than `max` characters. */
+/** Truncates two values around their first difference, if either has more than `max` characters. */
 export function partsThatDiffer(a: string, b: string, max: number): [string, string] {
   const [first, second] = [[...a], [...b]];
   const differing = first.findIndex((character, i) => character !== second[i]);

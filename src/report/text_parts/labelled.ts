@@ -11,7 +11,7 @@ export function indented(lines: readonly string[]): string[] {
   return lines.map((line) => (line === "" ? "" : `  ${line}`));
 }
 
-/** Joins blocks of lines with blank lines between them. Empty blocks are left out. Ends with a newline unless it is empty. */
+/** Joins the non-empty groups of lines with blank lines. A non-empty result ends with a newline. */
 export function paragraphs(blocks: readonly (readonly string[])[]): string {
   const shown = blocks.filter((block) => block.length > 0);
   return shown.map((block) => `${block.join("\n")}\n`).join("\n");
@@ -22,7 +22,7 @@ export type Paint = (tone: "good" | "bad" | "cause" | "mark", text: string) => s
 
 export const UNPAINTED: Paint = (_, text) => text;
 
-/** Wraps a line between words. In a list item, the next lines are indented like its text. */
+/** Wraps a line between words. A list item gets a hanging indent. */
 export function wrapped(line: string, width: number): string[] {
   const indent = " ".repeat(/^\s*([-*]\s+|\d+\.\s+)?/.exec(line)?.[0].length ?? 0);
   const lines: string[] = [];
@@ -37,7 +37,6 @@ export function wrapped(line: string, width: number): string[] {
   return [...lines, text];
 }
 
-/** Rows of cells as lines whose columns are aligned. */
 export function columnLines(rows: readonly (readonly string[])[]): string[] {
   const widths: number[] = [];
   for (const row of rows) {

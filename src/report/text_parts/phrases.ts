@@ -1,4 +1,7 @@
-/** Phrases that labs, layouts and formats share. They aren't in difference_messages.ts, because the Worker starts without that file. */
+/**
+ * Phrases shared by labs, layouts and formats. They aren't in difference_messages.ts, which the
+ * Worker doesn't load at startup.
+ */
 
 export const IN_ANOTHER_ORDER = "in another order";
 export const NOT_EXPECTED = "there, but not expected";

@@ -1,13 +1,13 @@
-/** Characters that are invisible or mislead: controls, bidi marks, lone surrogates. */
+/** Invisible or misleading characters, such as controls, bidi marks and lone surrogates. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Noncharacter_Code_Point}]/gu;
 
 /**
- * Escapes text so that terminals and CI logs show it literally, on one line. Invisible characters become `\xNN` or `\u{N}`, as in a
- * dump's text.
+ * Escapes text so that terminals and CI logs show it literally, on one line. Invisible characters
+ * become `\xNN` or `\u{N}`, as in a dump's text.
  *
- * GitHub's runner treats a line as a command if it starts with `::` after white space or contains `##[` (actions/runner,
- * ActionCommand.cs: TryParseV2, TryParse). Other CI systems use `##vso[` and `##teamcity[`. One character of each marker is escaped
- * too.
+ * GitHub's runner treats a line as a command if it starts with `::` after white space or contains
+ * `##[` (actions/runner, ActionCommand.cs: TryParseV2, TryParse). Other CI systems use `##vso[` and
+ * `##teamcity[`. One character of each marker is escaped too.
  */
 export function visible(text: string): string {
   return text
@@ -20,7 +20,10 @@ export function visible(text: string): string {
     .replace(/##(?=\w*\[)/g, "#\\x23");
 }
 
-/** Escapes invisible characters in JSON as `\uNNNN`, without changing its meaning. Line feeds between values stay. */
+/**
+ * Escapes invisible characters in JSON as `\uNNNN`, without changing its meaning. Line feeds
+ * between values stay.
+ */
 export function visibleJson(json: string): string {
   return json.replace(INVISIBLE, (character) => {
     if (character === "\n") return character;
@@ -29,7 +32,7 @@ export function visibleJson(json: string): string {
   });
 }
 
-/** The first `length` UTF-16 units of a text, followed by `...` if it is longer. */
+/** Truncates a string to `length` UTF-16 units, and appends `...` if it was longer. */
 export function shorten(text: string, length: number): string {
   if (text.length <= length) return text;
   // Don't cut a surrogate pair.
