@@ -6,29 +6,34 @@ import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { Report } from "../schema.ts";
 
-/** Decides for every command whether a failing program may be correct by the course. A command only says what it has seen. */
+/**
+ * Decides whether a failing program may be correct under the course's rules. Commands only supply
+ * their observations, so they all decide alike.
+ */
 
-/** Another rule can end in the correct state of another run by chance. */
+/**
+ * Causes that don't rule out the course: its rules may produce another step's or scenario's correct
+ * state by chance.
+ */
 export const OTHER_RUNS = [WRONG_STEP_ID, "wrong-scenario"];
 
-/** A command reports these facts about a failing program. */
+/** What a command observed about a failing program. */
 export interface CourseFacts extends CourseMarks {
-  /** The reports on its dumps and hashes. */
   readonly reports?: readonly (Report | null | undefined)[];
-  /** Its first wrong states and events. */
+  /** The program's first wrong states and events. */
   readonly divergences?: readonly (RunDivergence | undefined)[];
-  /** The number of runs that it fails. */
   readonly failures?: number | undefined;
   readonly hasCrashed?: boolean;
-  /** Whether it printed a hash that isn't its dump's. */
+  /** Whether the printed hash differs from the hash of the program's dump. */
   readonly hasOtherHash?: boolean;
-  /** Whether it has a finding that no rules excuse, such as nondeterminism (answer/leads.ts). */
+  /** Whether a finding is wrong under any rules, such as nondeterminism (answer/leads.ts). */
   readonly hasInexcusableFinding?: boolean;
 }
 
 /**
- * Whether the program may be correct by the course, so that no report may say that it has a bug. It can't be if the course fixes the
- * expected output, if it does something that no rules excuse, or if a bug that the course forbids was found.
+ * Whether the program may be correct under the course's rules, in which case no report may claim a
+ * bug. False if the course specifies the expected output, if the behaviour is wrong under any
+ * rules, or if a bug that the course forbids was found.
  */
 export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): boolean {
   if (!facts.beyond_course || isWrongByAnyRules(facts) || findCourseHarm(facts, causes))
@@ -36,7 +41,7 @@ export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): b
   const [first] = causes;
   if (first === undefined || first.difference || OTHER_RUNS.includes(first.id)) return true;
   if (isEncodingOrTransport({ causes })) return false;
-  // So many pairs are tried that one may fit a small dump by chance.
+  // A pair of bugs proves nothing: so many pairs are tried that one may fit a small dump by chance.
   const isPair = first.findings.some(
     ({ with: other, gives }) => other !== null && gives !== "output",
   );
@@ -57,7 +62,7 @@ function isWrongDump(report: Report): boolean {
   return hasNotConverged || isMalformed(report) || findCourseViolation(report) !== undefined;
 }
 
-/** Whether the bytes show that no rule of the protocol gives this dump. */
+/** Whether the dump's structure is wrong in a way that different protocol rules can't explain. */
 export function isMalformed({ verdict, first_divergence: first, diagnosis }: Report): boolean {
   if (first === null) return false;
   return (
@@ -71,14 +76,18 @@ export function isMalformed({ verdict, first_divergence: first, diagnosis }: Rep
 
 export type ReportedViolation = Report["violations"][number];
 
-/** The first invariant that a dump breaks and that the course's rules keep too. */
+/** Finds the first violated invariant that also holds under the course's rules. */
 export function findCourseViolation({
   violations,
 }: Pick<Report, "violations">): ReportedViolation | undefined {
   return violations.find(({ course_may_break }) => !course_may_break);
 }
 
-/** A hash shows no invariant, but a cause that reproduces several failures doesn't fit them by chance, so its harm counts. */
+/**
+ * Returns the invariant violation that the likeliest cause produces in simulation, if the course
+ * forbids it too. This stands in for checking a dump when only hashes are known. The cause must
+ * reproduce several failures, or it might fit by chance.
+ */
 export function findCourseHarm(
   { failures = 0 }: CourseFacts,
   [first]: readonly Cause[],
@@ -87,7 +96,10 @@ export function findCourseHarm(
   return isReproducing(first) && failures > 1 ? first.harm : undefined;
 }
 
-/** Records the answer of {@link mayFollowCourse} in a summary and its causes, whose wording depends on it. */
+/**
+ * Stores the result of {@link mayFollowCourse} in a summary and its causes, whose wording depends
+ * on it.
+ */
 export function withCourseVerdict<Summary extends { readonly causes: readonly Cause[] }>(
   summary: Summary,
   facts: CourseFacts,

@@ -3,13 +3,16 @@ import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 
-/** A program from the course lacks Assay's own flags, so a report names those of a scenario that it suggests. */
+/**
+ * Programs based on the course lack Assay's own flags, so reports say which of them a suggested
+ * scenario needs.
+ */
 
 export interface NeededFlags {
   readonly needs_flags?: string[] | undefined;
 }
 
-/** The member of a report for the scenario with this id; none if the published flags suffice. */
+/** Builds the `needs_flags` field for a scenario. Empty if the published flags suffice. */
 export function findNeededFlags(lab: Lab, id: string | undefined): NeededFlags {
   const listed =
     id === undefined ? id : offeredScenarios(lab).find((scenario) => scenario.id === id);
@@ -17,7 +20,6 @@ export function findNeededFlags(lab: Lab, id: string | undefined): NeededFlags {
   return names.length === 0 ? {} : { needs_flags: names.map((name) => `--${name}`) };
 }
 
-/** A sentence to append; empty without such flags. */
 export function describeNeededFlags({ needs_flags: flags }: NeededFlags): string {
   if (flags === undefined) return "";
   return ` It needs Assay's ${joinList(flags)} ${flags.length === 1 ? "flag" : "flags"}.`;

@@ -5,18 +5,21 @@ import { examCommand, type ProgramUnderTest } from "../next_step.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_messages.ts";
 
-/** The command for the suite `auto`. Without a program, the results came over HTTP. */
+/**
+ * Formats the command that runs the auto suite. An empty `program` means the curl job, which gets a
+ * setting instead.
+ */
 export function autoCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
   return examined.program === "" ? `SUITE=${AUTO}` : examCommand(examined, programs, AUTO);
 }
 
-/** The command that compares ports with each other. Placeholders stand for those that Assay doesn't know. */
+/** Formats the --cross command, with placeholders for ports that Assay doesn't know. */
 export function crossCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
   const ports = programs[0] === "" ? ["./ONE_PORT"] : programs;
   return `${examCommand(examined, ports.length > 1 ? ports : [...ports, "./OTHER_PORT"], AUTO)} --cross`;
 }
 
-/** The two exams that go beyond the published hashes, each with its command. */
+/** Suggests the two exams that go beyond the published hashes: --cross and the auto suite. */
 export function describeNextExams(examined: ProgramUnderTest, programs?: string[]): string[] {
   return [
     `${IF_COURSE}: ${crossCommand(examined, programs)}`,
@@ -24,17 +27,17 @@ export function describeNextExams(examined: ProgramUnderTest, programs?: string[
   ];
 }
 
-/** Why failing programs may be correct by the course. */
+/** Why failing programs may be correct under the course's rules. */
 export interface Excuse {
   /** The programs, as the subject of a sentence. */
   readonly who: string;
-  /** What the course says about their cause. */
+  /** The course's stance on the programs' cause. */
   readonly difference: CourseDifference | undefined;
-  /** Whether all their final states are correct. */
+  /** Whether only digests are wrong, and all final states are correct. */
   readonly isOnlyDigests?: boolean;
 }
 
-/** The one line of a log about the course. `programs` are all that were examined. */
+/** Builds a log's `course` line. `programs` lists every program in the exam. */
 export function excuseBlock(
   { who, difference, isOnlyDigests }: Excuse,
   examined: ProgramUnderTest,

@@ -19,13 +19,12 @@ import {
 import { courseDifferenceSchema } from "../schema.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 
-/** The `alias_of` member of an entry in a list of suites. */
 export const ALIAS_OF = z
   .string()
   .optional()
   .describe("The suite's current id, if this id is an old alias. The suite is listed under both");
 
-/** A known bug, in the JSON of the API and the command line. */
+/** A known bug in API and CLI JSON output. */
 export const bugDocumentSchema = z.strictObject({
   id: z.string(),
   kind: z.enum(["protocol", "encoding", "transport"]),
@@ -81,9 +80,10 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
   };
 }
 
-/** Known bugs for a terminal. `lab` is null for bugs of the transport, which every lab has. */
-
-/** A line for each bug: its id, its title, and the first suite and scenarios that show it. */
+/**
+ * Renders one line per bug: its id, its title, and the first suite that catches it. `lab` is null
+ * for transport bugs, which all labs share.
+ */
 export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
   if (lab === null) {
     return listText(
@@ -113,7 +113,7 @@ function listText(lab: Lab | null, title: string, bugs: readonly Bug[]): string 
   return `${title}\n${lines.join("\n")}\n`;
 }
 
-/** Everything about one bug. `assay` begins the command that tries it. */
+/** Renders one bug in full. `assay` is the command that starts Assay, for the `try it` line. */
 export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
   const difference = lab ? differenceOf(lab, bug) : undefined;
@@ -140,7 +140,7 @@ function describeCaughtBy({ suites }: Lab, bug: Bug): string {
   return describeDetection(suites, bug);
 }
 
-/** The command that examines a mutant with this bug, using a suite that catches it. */
+/** Formats the command that examines a mutant with this bug, in a suite that catches it. */
 function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
   const suite = nameOfSuiteDetecting(suites, bug);
   if (suite === null) return [];

@@ -20,13 +20,12 @@ import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_messages.ts";
 import { describeFailures } from "./tried_messages.ts";
 
-/** The facts about a program that the wording of its diagnosis depends on. */
+/** Facts about a program that affect the wording of its diagnosis. */
 export interface DiagnosedProgram extends CourseMarks {
   /** The command line that wrote the submission. */
   readonly program?: string;
 }
 
-/** Converts a diagnosis to a report's JSON. */
 export function diagnosisDocument(
   lab: Lab,
   diagnosis: Diagnosis,
@@ -52,7 +51,7 @@ export function diagnosisDocument(
   };
 }
 
-/** The evidence for a known bug that gives every state of a program, but not its events. */
+/** The evidence for a known bug that reproduces all of a program's states, but not its events. */
 export const SIMILAR_BUG_EVIDENCE =
   "reproduces your program's states but not its messages, so the real cause is only similar";
 
@@ -99,7 +98,7 @@ export function effectsDocument(
   { beyond_course }: CourseMarks,
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
-  // Beyond the course, the report may go on to say that the program is correct.
+  // Say "change", not "bug", for a mutation or if the course's rules may allow the output.
   const noun = bugs.length === 0 || beyond_course || differenceOf(lab, ...bugs) ? "change" : "bug";
   const sentences = describeBugDivergence(lab, departure, scenario, noun);
   return {
@@ -314,8 +313,8 @@ function describeNext(lab: Lab, next: NextRun): string {
 }
 
 /**
- * The evidence for a finding. For a simulated bug or mutation it begins with a verb: `reproduces your dump exactly`.
- * Otherwise it is a sentence without a full stop.
+ * Describes a finding's evidence, without a full stop. For a simulated cause, it starts with a verb
+ * (`reproduces your dump exactly`); otherwise it is a complete sentence.
  */
 function describeSupport(lab: Lab, support: FindingEvidence): string {
   switch (support.kind) {
@@ -374,7 +373,10 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
 
 type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
-/** `reproduces your program's states in 6 scenarios, including 5 that fail`. A program may print more than was compared, such as another hash. */
+/**
+ * Says what a cause reproduces: `reproduces your program's states in 6 scenarios, …`. It avoids the
+ * word "output", because a program may print things that weren't compared.
+ */
 function describeExtent(
   { extent, observedCount, hasShorterRuns }: EvidenceSupport,
   stepName: string,
@@ -392,7 +394,6 @@ function describeExtent(
     : what;
 }
 
-/** How far a bug explains a dump. */
 function describeExplanation({ differing, first }: PartialMatch): string {
   if (first === null) return "reproduces your whole dump, but writes more bytes after it";
   return differing === 1
@@ -401,8 +402,8 @@ function describeExplanation({ differing, first }: PartialMatch): string {
 }
 
 /**
- * `after tick 998`, `after ticks 839 to 999`, `after one tick too many`; -1 stands for the state before the first step,
- * and `total` for the one after a step more than the run has.
+ * Formats steps as `after tick 998` or `after ticks 839 to 999`. Step -1 is the initial state, and
+ * step `total` is the state after one step too many.
  */
 function describeSteps(matchingSteps: readonly number[], name: string, total: number): string {
   const within = matchingSteps.filter((step) => step >= 0 && step < total);

@@ -1,11 +1,11 @@
 import type { Report } from "../schema.ts";
 
-/** Names the wrong entry of a lab's dump by what identifies it. */
+/** Describes a wrong list entry in a lab's dump by its key, zxid, slot or index. */
 
 type EntrySource = Pick<Report, "first_divergence">;
 type WrongEntry = NonNullable<NonNullable<Report["first_divergence"]>["entry"]>;
 
-/** `the key "k1" is missing`. With `isReversed`, it describes the expected dump as seen from the actual one. */
+/** Describes an entry: `the key "k1" is missing`. `isReversed` swaps the roles of the two dumps. */
 export function describeEntry(entry: WrongEntry, isReversed = false): string {
   const { kind, noun, id, other_id, field, count = 1 } = entry;
   const name = `${noun} ${id}`;
@@ -29,7 +29,10 @@ export function describeEntry(entry: WrongEntry, isReversed = false): string {
   }
 }
 
-/** The text after the values of the first wrong field, if it is in an entry or counts entries; otherwise empty. */
+/**
+ * Describes the wrong entry as a suffix, if the first wrong field is part of its list or the list's
+ * count. Otherwise returns "".
+ */
 export function entrySuffix({ first_divergence: first }: EntrySource, isReversed = false): string {
   return first?.entry?.is_first ? `; ${describeEntry(first.entry, isReversed)}` : "";
 }
@@ -40,7 +43,7 @@ export function describeLaterEntry({ first_divergence: first }: EntrySource): st
   return entry && !entry.is_first ? `In ${entry.list}, ${describeEntry(entry)}.` : null;
 }
 
-/** The title, evidence and fix for entries that were lost or added while their count stayed. */
+/** Describes the cause if a list has the correct count, but too few or too many entries. */
 export function describeMiscount({ kind, list }: WrongEntry) {
   return {
     title: `The dump has ${kind === "missing" ? "fewer" : "more"} entries than its count says`,

@@ -9,8 +9,8 @@ import { hasMoved } from "./shift_messages.ts";
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
 /**
- * Whether a runbook row is only a hint based on which field is wrong. The rows that all labs share inspect the bytes, for example to
- * detect a file that isn't a dump, so they count as causes.
+ * Whether a runbook row is only a hint, chosen by which field is wrong. The rows that all labs
+ * share inspect the bytes (to detect a file that isn't a dump, say), so they count as causes.
  */
 export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
@@ -21,7 +21,10 @@ type HintSource = Pick<
   "first_divergence" | "files" | "versions" | "alignment" | "provenance"
 >;
 
-/** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
+/**
+ * Whether the report compares a user's own files. `files` alone doesn't tell: built-in labs set it
+ * too if bytes were ignored.
+ */
 export function comparesUserFiles({ files, versions }: HintSource): boolean {
   return files !== undefined && versions.specification === "layout";
 }
@@ -31,15 +34,15 @@ type Row = NonNullable<Culprit>;
 interface RunbookOptions {
   /** The likeliest cause, if one was looked for. */
   readonly cause?: Cause | undefined;
-  /** Whether a log has a lead. Then only the row that its cause belongs to gives advice. */
+  /** Whether the log leads with a finding. If so, only the cause's own row gives advice. */
   readonly isBesideLead?: boolean | undefined;
   /** Whether to name the row without advice. */
   readonly isBrief?: boolean;
 }
 
 /**
- * The runbook's one line; null if no row covers the first wrong byte. It names the published row, or else Assay's, and gives the advice
- * of the most specific row that fits the bytes.
+ * Formats the `runbook` line; null if no row covers the first wrong byte. The line names the
+ * published row (or else Assay's), and gives the advice of the most specific matching row.
  */
 export function describeRunbook(report: HintSource, options: RunbookOptions = {}): string | null {
   if (hasCustomLayout(report)) return describeCustomRow(report);
@@ -55,7 +58,7 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
 }
 
-/** A row's name and advice. If Assay corrects the advice of a published row, the line says so. */
+/** Formats a row's name and advice, and says so if Assay has corrected a published row's advice. */
 function describeRow(row: Row, { first_divergence: first }: HintSource): string {
   const corrected = row.id === first?.culprit?.id ? first.corrected_advice : undefined;
   return corrected !== undefined && row.source === "published"
@@ -63,13 +66,13 @@ function describeRow(row: Row, { first_divergence: first }: HintSource): string 
     : `${nameOf(row)}: ${corrected ?? row.text}`;
 }
 
-/** A custom lab's row always gives its advice, because Assay has no simulation that could rule it out. */
+/** Formats a custom lab's row. The advice always appears, since no simulation can rule it out. */
 function describeCustomRow({ first_divergence: first }: HintSource): string | null {
   const row = first?.culprit;
   return row ? visible(`${nameOf(row)}: ${unwrapped(row.text)}`) : null;
 }
 
-/** The rows that fit the first wrong byte: the published one first, and the most specific one last. */
+/** Lists the rows for the first wrong byte, from the published one to the most specific. */
 function rowsOf(report: HintSource): Row[] {
   const first = report.first_divergence;
   if (first === null || comparesUserFiles(report)) return [];
@@ -81,12 +84,15 @@ function rowsOf(report: HintSource): Row[] {
 
 function hasOnlyMoved(report: HintSource): boolean {
   const { culprit, last_agreeing_field } = report.first_divergence ?? {};
-  // The magic's row also covers a magic of the wrong length.
+  // A shift inside the magic doesn't count, because the magic's row also covers a wrong length.
   const isOfMagic = culprit?.id === "magic" && (last_agreeing_field ?? "magic") === "magic";
   return hasMoved(report) && !isOfMagic;
 }
 
-/** Advice depends only on the bytes, so it may contradict a lead or a found bug that belongs to another row. */
+/**
+ * Whether to show a row's advice. It depends only on the bytes, so it is withheld if it might
+ * contradict the log's leading finding, or a confirmed bug that belongs to another row.
+ */
 function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): boolean {
   if (isBrief || !isOnlyHint(row)) return false;
   const ofBug = cause?.findings[0]?.runbook_row;
@@ -94,7 +100,7 @@ function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): 
   return !isDecided || row.id === ofBug;
 }
 
-/** {@link describeRunbook} for a short report. The details have every row that fits, with its advice. */
+/** Builds the `runbook` blocks: one line, or every matching row with --details. */
 export function runbookBlocks(report: HintSource, options: RunbookOptions = {}): Block[] {
   const line = describeRunbook(report, options);
   const isSeen = !isOnlyHint(report.first_divergence?.culprit ?? null) || hasOnlyMoved(report);
@@ -106,7 +112,7 @@ export function runbookBlocks(report: HintSource, options: RunbookOptions = {}):
   ];
 }
 
-/** {@link describeRunbook} as at most one labelled line, for formats that don't include the whole report. */
+/** Returns {@link describeRunbook} as zero or one labelled lines, for condensed formats. */
 export function runbookNote(report: HintSource, options: RunbookOptions = {}): string[] {
   const line = describeRunbook(report, options);
   return line === null ? [] : [`runbook: ${line}`];
@@ -116,7 +122,10 @@ function nameOf({ source, where }: Row): string {
   return `${source === "published" ? "Row" : "Assay's row"} "${where}"`;
 }
 
-/** The layout's or runbook's hint for the first wrong field. If `isBrief`, runbook rows are only named. */
+/**
+ * Formats the layout's or runbook's hint for the first wrong field. If `isBrief`, rows are only
+ * named.
+ */
 export function describeHints(report: Report, isBrief: boolean): string[] {
   const culprit = report.first_divergence?.culprit ?? null;
   if (culprit === null || report.files === undefined || isBrief || hasCustomLayout(report))

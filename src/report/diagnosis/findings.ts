@@ -1,35 +1,37 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 
-/** Questions about the findings of a diagnosis. */
-
-/** The bug id for a correct dump of another step. Neighbouring steps are tried first, and others only if none of them fits. */
+/**
+ * The bug id for a correct dump of another step. Distant steps are tried only if no neighbouring
+ * step fits.
+ */
 export const WRONG_STEP_ID = "wrong-step";
 const NEIGHBOURS = 3;
 
-/** Whether a known bug or a mutation explains everything that was seen. */
+/** Whether a known bug or mutation explains all observed output. */
 export function isReproduced({ findings }: DiagnosisDocument): boolean {
   return findings[0] !== undefined && isReproducing(findings[0]);
 }
 
-/** The known bugs and mutations that explain the whole submission. */
 export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): FindingDocument[] {
   return (report?.diagnosis?.findings ?? []).filter(isReproducing);
 }
 
 /**
- * Whether only one cause explains everything that was seen. Otherwise the program may break another rule. For transport and
- * encoding bugs this needs no test of mutations, because the bytes themselves show them.
+ * Whether at most one cause explains all observed output. A protocol cause counts only if mutations
+ * were tried too, since one of them might also fit. Transport and encoding bugs are evident from
+ * the bytes.
  */
 export function isOnlyCause({ findings, shared, tried }: DiagnosisDocument): boolean {
-  // A state of a distant step may match by chance. Only an off-by-one error is likely.
+  // A distant step's state may match by chance. Only an off-by-one error is plausible.
   if (findings[0]?.bug === WRONG_STEP_ID && tried.steps > NEIGHBOURS) return false;
   return shared.classes <= 1 && (tried.changes > 0 || findings[0]?.kind !== "protocol");
 }
 
 /**
- * The likely cause if no known bug fits: what the differences look like, and the runbook's entry for the first one. The runbook
- * is left out if bytes are only shifted, or if the diagnosis found that it does not apply.
+ * Finds the likely causes if no known bug fits: patterns in the differences (`shapes`), and the
+ * first difference's runbook row (`culprit`). The row is omitted if bytes are only shifted, or if
+ * the diagnosis ruled it out.
  */
 export function likelyCauses({
   first_divergence,
@@ -43,30 +45,29 @@ export function likelyCauses({
   const likely = (diagnosis?.findings ?? []).filter(({ certainty }) => certainty === "likely");
   const shapes = likely.filter(({ runbook }) => runbook === null);
   const isConfirmed = diagnosis === null || likely.length > shapes.length;
-  // A diagnosis leaves the runbook out if bytes are only shifted.
+  // A diagnosis already accounts for shifted bytes. Without one, any alignment rules out the row.
   const isInPlace = alignment === null || diagnosis !== null;
   return { shapes, culprit: isInPlace && isConfirmed ? culprit : null };
 }
 
-/** The id of a finding's bug, or both ids of a pair; null if it isn't a known bug. */
+/** Returns a finding's bug id, or both ids of a pair; null if it isn't a known bug. */
 export function bugOf({ bug, with: other }: Pick<FindingDocument, "bug" | "with">): string | null {
   return other === null ? bug : `${bug} with ${other}`;
 }
 
-/** Whether the program wrote a correct dump that was then corrupted in transport. */
+/** Whether the program wrote a correct dump that was then corrupted in transit. */
 export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): boolean {
   return kind === "transport" && other === null && gives === "dump";
 }
 
 /**
- * The name under which the simulation can be run with a finding: known protocol bugs, alone or with one in the encoding, a
- * mutation, or a misread parameter. null for anything else.
+ * Returns the id with which the simulation can inject a protocol finding: a known bug (alone or
+ * paired with an encoding bug), a mutation or a misread parameter. Null for other findings.
  */
 export function runnableBugId(finding: FindingDocument): string | null {
   return finding.kind === "protocol" ? nameIn(finding) : null;
 }
 
-/** The name of a finding's run, even if the bug is only in the encoding; null if the dump was damaged in transport. */
 function nameIn({ kind, bug, with: other, changes: [first] }: FindingDocument): string | null {
   if (kind === "transport") return null;
   if (bug !== null) return other === null ? bug : `${bug}+${other}`;

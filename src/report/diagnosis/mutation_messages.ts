@@ -5,13 +5,13 @@ import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
-/** Describes a mutation that isn't a known bug, in the specification's terms. */
+/** The description of a mutation that isn't a known bug, in the specification's terms. */
 export interface MutationText {
   /** What goes wrong. Mutations that break the same rule share a title. */
   readonly title: string;
   /** What the program does differently, without referring to Assay's source code. */
   readonly sentence: string;
-  /** The same as a phrase; null if the title already says it. */
+  /** `sentence` as a phrase; null if the title already says it. */
   readonly detail: string | null;
   /** Where to look. */
   readonly fix: string;
@@ -39,10 +39,12 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
   };
 }
 
-/** The maximum number of alternative locations that a cause names. */
 const MAX_OTHER_PLACES = 2;
 
-/** Describes the first of several mutations that no suite tells apart, and names the other sections that may be wrong instead. */
+/**
+ * Describes the first of several mutations that no suite can tell apart, and mentions where the
+ * others are.
+ */
 export function describeEquivalentMutations(
   lab: Lab,
   mainMutation: MutationDescription,
@@ -71,7 +73,6 @@ function describeAffectedPart(
   return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
 }
 
-/** The lab's description of a broken rule's symptom; null if it has none. */
 function describeSymptom({ places, broken_rules }: Lab, { breaks }: BrokenRule): string | null {
   return places?.[breaks]?.wrong ?? broken_rules?.[breaks] ?? null;
 }
@@ -84,16 +85,20 @@ export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): str
   return broken.find((description) => description !== null) ?? null;
 }
 
-/** The id of what {@link brokenBy} names. */
+/** Returns the id of what {@link brokenBy} names. */
 export function brokenId(lab: Lab, changes: readonly MutationDescription[]): string | null {
   const named = changes.find(({ rule }) => rule === null || describeSymptom(lab, rule) !== null);
   if (named === undefined) return null;
-  // Each wrong value of a constant is a separate cause: merging them would present one value as the only candidate.
+  // Each wrong value of a constant is a separate cause: merging them would present one value as the
+  // only candidate.
   if (lab.timer_constants?.misreading(named.id)) return named.id;
   return named.rule === null ? named.where : ruleBrokenAt(lab, named.rule.breaks);
 }
 
-/** The id of the cause that a key of a lab's `places` or `broken_rules` belongs to. */
+/**
+ * Maps a key of a lab's `places` or `broken_rules` to its cause id. Keys in one `same_rules` group
+ * share an id.
+ */
 export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
   return same_rules.find((keys) => keys.includes(key))?.[0] ?? key;
 }

@@ -1,3 +1,10 @@
+/**
+ * Quotes the part of the specification that a program probably breaks. The input is a rule path:
+ * rules that call each other, and the suspected steps in them. A quote consists of the calling
+ * step, the suspected steps with as much context as the line limits allow, and the steps that set
+ * any values hidden from the dump.
+ */
+
 import {
   buildRulePath,
   lastRuleOf,
@@ -20,23 +27,26 @@ import { wrapped } from "../text_parts/labelled.ts";
 
 /** The maximum number of lines quoted for the rule of a known cause. */
 const CAUSE_LINES = 6;
-/** Further lines for the steps that lead to a wrong event or state: any of them may be the broken one. */
+/**
+ * Extra lines for a wrong event or state, since any step that leads to it may be the broken one.
+ */
 const SPARE_LINES = 3;
-/** Lines for a step of another rule. */
+/** The line limit for a step from another rule. */
 const OTHER_LINES = 3;
-/** Lines for the steps that set hidden values. */
+/** The line limit for the steps that set hidden values. */
 const INPUT_LINES = 5;
-/** Longer sections aren't quoted as a whole: nobody would read them. */
+/** Longer sections aren't quoted in full: nobody would read them. */
 const SECTION_LINES = 16;
 const WIDTH = 84;
 
-/** A known bug, or else the mutations that it consists of. */
 export interface QuotableCause {
   readonly bug: string | null;
   readonly changes: readonly { readonly section: string | null; readonly word: string }[];
 }
 
-/** The rule that a cause breaks: the rule linked to the known bug, or else the rule that its mutation names. */
+/**
+ * Finds the rule that a cause breaks: the one marked with the known bug, or else the mutation's.
+ */
 export function pathOfCause(
   lab: string,
   { bug, changes: [change] }: QuotableCause,
@@ -52,7 +62,10 @@ export function quoteOfCause(lab: string, cause: QuotableCause): QuotedRule | nu
   return quoteOf(pathOfCause(lab, cause), CAUSE_LINES);
 }
 
-/** Quotes the rule at the end of a path, after the step that calls it: the program may break either. */
+/**
+ * Quotes a path's last rule, preceded by the step that calls it, since the program may break
+ * either.
+ */
 export function quoteOf(
   path: RulePath | null | undefined,
   max = CAUSE_LINES + SPARE_LINES,
@@ -76,7 +89,9 @@ export function quoteOf(
   };
 }
 
-/** A short section such as `kernel.md, "Delay"`, line by line. Empty if it is long or doesn't exist. */
+/**
+ * Quotes a whole section, such as `kernel.md, "Delay"`. Empty if it is too long or doesn't exist.
+ */
 export function quoteOfSection(section: string): string[] {
   const steps = rulesInSection(section).flatMap((rule) => rule.steps);
   const lines = steps.flatMap(({ text }) => text.split("\n")).filter((line) => line !== "");
@@ -84,8 +99,8 @@ export function quoteOfSection(section: string): string[] {
 }
 
 /**
- * Selects the relevant steps of a path's last rule, with their conditions and substeps. Adds surrounding steps while they fit in
- * `max` lines.
+ * Selects the relevant steps of a path's last rule, with their conditions and substeps. Adds
+ * surrounding steps while they fit in `max` lines.
  */
 export function selectSteps(path: RulePath, max: number): RuleStep[] {
   const all = stepsAtEnd(path);
@@ -100,7 +115,7 @@ export function selectSteps(path: RulePath, max: number): RuleStep[] {
   const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
   const withParts = ({ id }: RuleStep): RuleStep[] =>
     all.filter((step) => withParents(step.id).includes(id));
-  // Without the items that it is listed under, a step would seem to belong to the one before.
+  // Include a step's parent items, or it would seem to belong to the step quoted before it.
   const withHeadings = (steps: readonly RuleStep[]): RuleStep[] =>
     all.filter(({ id }) => steps.some((step) => withParents(step.id).includes(id)));
   const selected = new Set(withHeadings([hit]));
@@ -124,7 +139,7 @@ export function selectSteps(path: RulePath, max: number): RuleStep[] {
   return all.filter((step) => selected.has(step));
 }
 
-/** The step that calls a path's last rule, with the conditions on which it runs. */
+/** Finds the step that calls a path's last rule, and the steps that state its conditions. */
 function callingSteps({ rules, steps }: RulePath): RuleId[] {
   const caller = findRule(rules.at(-2) ?? "#");
   const call = steps.find((id) => ruleOfStep(id) === caller?.id);
@@ -157,12 +172,14 @@ function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
   };
 }
 
-/** The names of the rules with these steps, each once. */
 export function namesOfRules(steps: readonly RuleId[]): string[] {
   return [...new Set(steps.map((id) => nameOf(findRule(id) as Rule)))];
 }
 
-/** Quotes single steps, each prefixed with the rules that contain it: `Ack, HeartbeatAck: Add f to heard.` */
+/**
+ * Quotes single steps, each prefixed with the rules that contain it:
+ * `Ack, HeartbeatAck: Add f to heard.`
+ */
 function namedLines(steps: readonly RuleId[]): string[] {
   const textOf = (id: RuleId): string =>
     oneLine(stepOf(id)?.text ?? "").replace(/^\s*(\d+\.|-) |^\*\*`[^`]*`\*\*:? /, "");
@@ -172,7 +189,7 @@ function namedLines(steps: readonly RuleId[]): string[] {
   });
 }
 
-/** A procedure's or message's name, else the section's title. */
+/** Returns the procedure's or message's name, or else the section's title. */
 function nameOf({ id, kind, section }: Rule): string {
   const isNamed = kind === "procedure" || kind === "handler";
   return (isNamed ? id.split("#")[1] : readReference(section)?.section) ?? "";

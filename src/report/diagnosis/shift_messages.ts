@@ -5,18 +5,27 @@ import { WIDTHS } from "../../dumps/align/widths.ts";
 import type { Report } from "../schema.ts";
 import { describeEntry } from "./entry_messages.ts";
 
-/** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
+/**
+ * Describes bytes that were inserted into or lost from a lab's dump. They shift the first wrong
+ * field, so its decoded value is meaningless.
+ */
 
 type ShiftSource = Pick<Report, "first_divergence"> & Partial<Pick<Report, "alignment" | "files">>;
 
 interface WordingOptions {
-  /** Describes the shift from the expected dump's side: inserted bytes are called missing, and vice versa. */
+  /**
+   * Describes the shift from the expected dump's side: inserted bytes are called missing, and vice
+   * versa.
+   */
   readonly isReversed?: boolean;
-  /** `nodes[0].last_zxid` instead of `last_zxid`. */
+  /** Whether to write `nodes[0].last_zxid` instead of `last_zxid`. */
   readonly hasFullPath?: boolean;
 }
 
-/** `4 bytes were inserted before last_zxid, in each node`; null if the first difference is something else. */
+/**
+ * Describes a shift: `4 bytes were inserted before last_zxid, in each node`. Returns null if there
+ * is none, or if it is reported as a wider field.
+ */
 export function describeShift(report: ShiftSource, wording: WordingOptions = {}): string | null {
   const shift = report.first_divergence?.shift;
   const [place, ...others] = shift?.places ?? [];
@@ -31,7 +40,7 @@ export function describeShift(report: ShiftSource, wording: WordingOptions = {})
   const { kind, size_bytes: size, widened } = shift;
   const [was, is] = size === 1 ? ["was", "is"] : ["were", "are"];
   const verb = (kind === "inserted") === isReversed ? `${is} missing` : `${was} inserted`;
-  // Among equal values, the bytes fit several places.
+  // If neighbouring bytes are equal, the shift could be in several places.
   const elsewhere = others.map((other) =>
     other.each === place.each && other.relation === "before"
       ? `before ${nameOf(other.field)}`
@@ -48,7 +57,6 @@ export function describeShift(report: ShiftSource, wording: WordingOptions = {})
   return `${plural(size, "byte")} ${verb} ${describePlace(place, hasFullPath)}${or}`;
 }
 
-/** The title, evidence and fix for a shift. */
 export function describeShiftCause(shift: Shift) {
   const { kind, places, has_wrong_values } = shift;
   const lost = places.map((place) => place.lost.map(nameOf).join(" and ")).filter(Boolean);
@@ -71,7 +79,7 @@ export function describeShiftCause(shift: Shift) {
   };
 }
 
-/** The first wrong field if it has another width. */
+/** Describes the first wrong field's actual and expected width; null unless they differ. */
 export function wrongWidthIn({ first_divergence: first, alignment }: ShiftSource) {
   const width = (field: string, node: number | null, actual: number, expected: number) => ({
     field,
@@ -95,14 +103,17 @@ export function wrongWidthIn({ first_divergence: first, alignment }: ShiftSource
   return width(edit.field, edit.node, edit.size_actual, edit.size_expected);
 }
 
-/** Whether the first wrong byte lies in a field that has only moved, or that is lost. */
+/** Whether the first wrong byte is in a field that has only moved, or is missing. */
 export function hasMoved(report: ShiftSource): boolean {
   const { first_divergence: first, files } = report;
   if (first === null || files !== undefined) return false;
   return first.shift !== undefined || (wrongWidthIn(report) ?? first).field !== first.field;
 }
 
-/** Whether the inserted zeros must belong to a wider integer. Three zeros after a u8 are unlikely to be a separate field. */
+/**
+ * Whether the inserted zeros must belong to a wider integer. Three zeros after a u8 are unlikely to
+ * be a separate field.
+ */
 function isOnlyWider({ widened, size_bytes }: Shift): boolean {
   return widened !== null && !WIDTHS.includes(size_bytes);
 }
@@ -119,7 +130,7 @@ function elementOf(list: string): string {
   return list === "entries" ? "entry" : `entry of ${nameOf(list)}`;
 }
 
-/** A field's name within its element. */
+/** Strips a path up to its last index: `nodes[0].role` becomes `role`. */
 function nameOf(path: string): string {
   return path.replace(/^.*\]\./, "");
 }

@@ -1,9 +1,12 @@
 import { type RuleId, readReference } from "../../labs/parts/rule_id.ts";
 
-/** The folder where the specification is served: as pages, and as plain text with `.txt` at the end. */
+/** The URL path of the served specification. Append `.txt` to a page's path to get plain text. */
 export const SPECIFICATION = "/specification";
 
-/** The same anchor as GitHub generates, so the specification's links work both there and on our site. */
+/**
+ * Generates the same anchor as GitHub, so that the specification's links work there and on an
+ * oracle.
+ */
 export function anchorOfHeading(title: string): string {
   return title
     .toLowerCase()
@@ -11,17 +14,19 @@ export function anchorOfHeading(title: string): string {
     .replaceAll(" ", "-");
 }
 
-/** The address of a page: the id of a lab, or `kernel`. */
+/** Returns a specification page's URL path. `name` is a lab id, `kernel` or `contract`. */
 export function specificationOf(name: string): string {
   return `${SPECIFICATION}/${name}`;
 }
 
-/** The address of a rule or a step. */
 export function ruleAddress(id: RuleId): string {
   return `${SPECIFICATION}/${id}`;
 }
 
-/** A rule's URL on the oracle at `origin`. Without an oracle, the path of its `section` in the checkout or package, or else null. */
+/**
+ * Links to a rule on the oracle at `origin`. Without an oracle, returns the file path and anchor of
+ * `section`, or null.
+ */
 export function linkToRule(id: RuleId, origin: string | undefined, section = ""): string | null {
   if (origin !== undefined) return origin + ruleAddress(id);
   const heading = readReference(section);

@@ -4,7 +4,11 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import type { DiagnosisDocument, PredictionsDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
-/** `58 known causes: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
+/**
+ * Formats the `tried` line: `71 known causes: 2 fit; 1585 mutations: 0 fit`. "Known causes" covers
+ * known bugs, differences from the specification and transport bugs. `isCounted` says whether to
+ * show how many fit.
+ */
 export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): string {
   const { findings, tried, shared, foretold, left_out } = diagnosis;
   const pairs = findings.filter(
@@ -31,7 +35,7 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
   ].join("; ");
 }
 
-/** `it predicted your program's output in 200 new scenarios, including 141 that fail`. A wrong prediction would exclude the cause. */
+/** Describes a cause's predictions. All were correct, or the cause would have been excluded. */
 export function describePredictions({ runs, wrong }: PredictionsDocument): string {
   return `it predicted your program's output in ${plural(runs, "new scenario")}, ${describeFailures(wrong, runs)}`;
 }

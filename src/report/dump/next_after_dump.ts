@@ -29,7 +29,7 @@ export interface Reader {
   readonly bisected?: ProgramUnderTest | undefined;
 }
 
-/** Returns null if there is nothing to add, e.g. after a match or if the cause has a clear fix. */
+/** Suggests the next step; null if none is needed, e.g. after a match or a clear fix. */
 export function suggestAfterDump(
   report: Report,
   summary: ReportSummary,
@@ -57,7 +57,7 @@ export function suggestAfterDump(
     return suggestCheckingRun(report);
   // Don't suggest an exam if no diagnosis was requested.
   if (diagnosis === null) return null;
-  // A bug that shows in another scenario often passes all published ones, so don't suggest those.
+  // Suggest published scenarios only if this one is published: other bugs often pass them all.
   const isPublished = provenance === "published";
   const scenario = diagnosis.decided_by_published;
   if (isPublished && scenario !== undefined && isExplained(summary) && others.length > 0) {

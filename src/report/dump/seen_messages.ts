@@ -3,7 +3,7 @@ import type { Report } from "../schema.ts";
 
 /** Messages about a wrong dump that supplement the report's first line. */
 
-/** For example, `290 bytes, expected 494`; null if the sizes are equal or either is unknown. */
+/** Formats `290 bytes, expected 494`; null if the sizes are equal or either is unknown. */
 export function describeSizes({ expected, actual }: Report): string | null {
   const [size, expectedSize] = [actual.size_bytes, expected.size_bytes];
   if (size === null || expectedSize === null || size === expectedSize) return null;
