@@ -7,11 +7,14 @@ export interface Cause {
   /** Compare causes by this id, never by title. */
   readonly id: string;
   readonly certainty: Certainty;
-  /** Whether nothing else that was tried fits. */
+  /** Whether no other candidate fits. */
   readonly isOnly: boolean;
-  /** The id of the known bug, or those of several that fit only together. */
+  /** The known bug's id, or `a with b` if several fit only together. */
   readonly bug: string | null;
-  /** The rule that a mutation breaks. The specification itself marks those of known bugs (diagnose/rules/rule_table.ts). */
+  /**
+   * The specification rule that a mutation breaks. Null for known bugs, whose rules are marked in
+   * the specification (diagnose/rules/rule_table.ts).
+   */
   readonly rule: RuleId | null;
   readonly kind: FindingDocument["kind"];
   readonly title: string;
@@ -20,20 +23,23 @@ export interface Cause {
   /** A sentence without a full stop. */
   readonly evidence: string | null;
   readonly fix: string | null;
-  /** Where a run with this bug diverges from the correct run, and the invariant that it breaks; absent if unknown. */
+  /** Where a run with this bug diverges (`departure`), and the invariant it violates (`harm`). */
   readonly departure?: FindingDocument["departure"];
   readonly harm?: FindingDocument["harm"];
-  /** Given if it is a difference from Assay's specification: what the course says about it. */
+  /** The course's stance, if this cause is only a difference from Assay's specification. */
   readonly difference?: FindingDocument["difference"];
-  /** Whether the program with this cause may be correct by the course (course/course_verdict.ts). */
+  /** Whether the program may be correct under the course's rules (course/course_verdict.ts). */
   readonly mayFollowCourse?: boolean;
-  /** Whether only the details have `departure` and `harm`, which are simulated. */
+  /** Whether `departure` and `harm` are shown only with --details. */
   readonly hidesEffects?: boolean;
-  /** The findings of a diagnosis that have this cause. */
+  /** The findings that were grouped into this cause. */
   readonly findings: readonly FindingDocument[];
 }
 
-/** How sure a cause is, in the words of docs/diagnosis.md. A mutation is never `found`: a similar mistake may do the same. */
+/**
+ * Labels a cause's certainty as in docs/diagnosis.md. A mutation is never `found`, because a
+ * similar bug may produce the same output.
+ */
 export function certaintyLabel(cause: Cause): "proven" | "found" | "likely" | "in part" {
   const { certainty, isOnly, bug, kind } = cause;
   if (certainty === "proven") return "proven";
@@ -42,7 +48,10 @@ export function certaintyLabel(cause: Cause): "proven" | "found" | "likely" | "i
   return certainty === "reproduces" && isOnly && !isMutation ? "found" : "likely";
 }
 
-/** Whether a cause explains only a part. If it gives all published hashes, the other runs may differ by the course's rules. */
+/**
+ * Whether a cause explains only part of the output. Reproducing all published hashes counts as
+ * complete, because the course's rules may account for the other runs.
+ */
 function isPartial({ certainty, findings }: Cause): boolean {
   return certainty === "consistent" && findings[0]?.gives_published !== "all";
 }
@@ -52,8 +61,9 @@ export function isSure(cause: Cause): boolean {
 }
 
 /**
- * The causes from a single scenario. Its final state can fit a known protocol bug by chance, so such a bug stays `found` only if the
- * dump breaks an invariant. `report` is missing if only a hash was seen.
+ * Lowers the certainty of causes found in a single scenario. One final state can fit a known
+ * protocol bug by chance, so such a bug stays `found` only if the dump violates an invariant.
+ * `report` is absent if only a hash was seen.
  */
 export function fromOneScenario(
   causes: readonly Cause[],
@@ -69,7 +79,7 @@ export function fromOneScenario(
   );
 }
 
-/** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */
+/** Whether all causes are encoding or transport bugs, which make protocol rules irrelevant. */
 export function isEncodingOrTransport({ causes }: { readonly causes: readonly Cause[] }): boolean {
   const isWriting = (cause: Cause): boolean =>
     (cause.kind === "encoding" || cause.kind === "transport") &&

@@ -7,7 +7,7 @@ import { ascii, decodeValue } from "../dumps/layout/value.ts";
 import type { RunbookRow } from "../labs/lab.ts";
 import type { Report } from "./schema.ts";
 
-/** The members of a report that come from the comparison of bytes, for a lab's dumps and for any two files. */
+/** Builds the report fields that come from comparing bytes, for lab dumps and arbitrary files. */
 
 type Row = Omit<RunbookRow, "matches">;
 

@@ -10,18 +10,20 @@ import type { FindingDocument, Report } from "./schema.ts";
 import { type Block, block } from "./text_parts/block.ts";
 import { parameterOptions } from "./text_parts/local_commands.ts";
 
-/** Marks a report whose scenario was recognised, and drops the findings that a wrong guess would give too. */
+/**
+ * Marks a report's scenario as inferred, and drops findings that a wrong guess could also produce.
+ */
 export function withGuess(report: Report, guess: ScenarioGuess | undefined): Report {
   if (guess === undefined) return report;
   const guessed = { ...report, guess: { others: guess.others } };
   const { diagnosis } = report;
   if (diagnosis === null) return guessed;
   if (guess.healed !== undefined && report.scenario !== null) {
-    // A correct program writes this dump, so it is no evidence of the bugs that give it too.
+    // A correct program can write this dump, so drop the bugs that also reproduce it.
     const findings = [buildHealedFinding(report, report.scenario, guess.healed)];
     return { ...guessed, diagnosis: { ...diagnosis, findings } };
   }
-  // Some known bug explains a part of the difference between almost any two runs.
+  // Drop partial explanations: almost any two runs differ in a way that some bug partly explains.
   const dropped: Certainty[] = mayBeOtherRun(guessed) ? ["consistent", "likely"] : ["consistent"];
   const findings = diagnosis.findings.filter(({ certainty }) => !dropped.includes(certainty));
   return { ...guessed, diagnosis: { ...diagnosis, findings } };
@@ -53,7 +55,9 @@ function buildHealedFinding(
   };
 }
 
-/** Names a run in the way that the report was requested: with flags, or over HTTP. */
+/**
+ * Formats parameters as CLI flags or as an HTTP request, depending on how the report was requested.
+ */
 function formatRequest({ lab, reproduce }: Report, parameters: Record<string, string>): string {
   const pairs = Object.entries(parameters);
   return reproduce.curl === null
@@ -61,13 +65,16 @@ function formatRequest({ lab, reproduce }: Report, parameters: Record<string, st
     : `POST /v1/labs/${lab}/verify?${pairs.map((pair) => pair.join("=")).join("&")}`;
 }
 
-/** Whether only a guessed scenario speaks against a dump: it parses, breaks no invariant, and no bug gives it. */
+/**
+ * Whether the dump may come from a different scenario than the guessed one: it parses, violates no
+ * invariant, and no bug reproduces it.
+ */
 export function mayBeOtherRun({ guess, violations, diagnosis }: Report): boolean {
   if (guess === undefined || diagnosis === null || violations.length > 0) return false;
   return diagnosis.unreadable === undefined && !diagnosis.findings.some(isReproducing);
 }
 
-/** Says that a mismatch rests on a guess, and how to name the scenario. */
+/** Says that the scenario is a guess, and how to specify another. */
 export function guessBlocks({ guess, scenario, lab, reproduce }: Report): Block[] {
   if (guess === undefined || scenario === null) return [];
   const advice =

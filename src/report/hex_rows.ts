@@ -16,10 +16,14 @@ const ROW_BYTES = 16;
 /** Placeholder for a byte that only the other file has. */
 const GAP = "--";
 
-/** A block for each row of bytes, labelled with its offset. Without --details, only the first wrong row and `neighbours` more are shown. */
+/**
+ * Builds one block per row of bytes, labelled with its offset. Without --details, only the first
+ * wrong row and `neighbours` adjacent rows are shown.
+ */
 export function hexBlocks(report: Report, neighbours = 1): Block[] {
   const { first_divergence: first, files } = report;
-  // In a reordered list, the rows would compare unrelated elements. A lab shows them anyway, to locate its runbook row.
+  // Omit the rows for a reordered list, where they would compare unrelated elements. Custom labs
+  // keep them, to locate the runbook row.
   const isReordered = files?.order && files.read_as === "layout";
   if (first === null || (isReordered && !hasCustomLayout(report))) return [];
   const columns = alignColumns(report, first);
@@ -31,17 +35,19 @@ export function hexBlocks(report: Report, neighbours = 1): Block[] {
   return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + neighbours }));
 }
 
-/** The edits that shift later bytes. Empty unless the report lists them next to the hex rows. */
+/**
+ * Returns the edits that shift later bytes, but only if the report lists them beside the hex rows.
+ */
 function shiftingEdits({ verdict, files, alignment }: Report): Edit[] {
   if (verdict !== "mismatch" || files === undefined || files.order || alignment === null) return [];
-  // In a text, the edits are whole lines.
+  // Edits to text files are whole lines, not bytes.
   if (files.read_as === "text") return [];
   // After a reordering, the edits refer to the restored order, not to these bytes.
   if (alignment.reordered.length + alignment.swapped.length > 0) return [];
   return alignment.edits.filter((edit) => edit.size_expected !== edit.size_actual);
 }
 
-/** Pairs the bytes around the first difference. Gaps make them line up again after each edit. */
+/** Pairs the bytes around the first difference, inserting gaps to realign them after each edit. */
 function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
   const start = context[0]?.offset ?? 0;
   const expected = context.flatMap((row) => row.expected.match(/../g) ?? []);
@@ -62,7 +68,8 @@ function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
     const [offset, toInsert] = [start + i, shift - (j - i)];
     const expectedByte = toInsert > 0 ? GAP : (expected[i++] ?? "");
     const actualByte = toInsert < 0 ? GAP : (actual[j++] ?? "");
-    // The report has only a few rows of each file, and their end must not look like the end of the file.
+    // The report holds only a few rows of each file. Stop where either excerpt ends, so that this
+    // doesn't look like the end of the file.
     const isCut =
       (expectedByte === "" && start + i <= (report.expected.size_bytes ?? 0)) ||
       (actualByte === "" && start + j <= (report.actual.size_bytes ?? 0));
@@ -72,7 +79,7 @@ function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
   return columns;
 }
 
-/** A row of both dumps (one line where they agree), with the differing bytes marked below. */
+/** Renders one row of both dumps and marks the differing bytes. Equal rows take one line. */
 function hexBlock(row: readonly Column[]): Block {
   const label = (row[0]?.offset ?? 0).toString(16).padStart(8, "0");
   const expected = row.map((column) => column.expected).join(" ");

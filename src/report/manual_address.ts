@@ -1,10 +1,10 @@
-/** The folder where an oracle serves the pages of docs/, apart from the specification. */
+/** The URL path under which an oracle serves docs/, apart from the specification. */
 export const MANUAL = "/docs";
 
-/** The address of a page, by its path below docs/ without `.md`: `reference/errors`. */
+/** Returns a manual page's URL path. `name` is relative to docs/, such as `reference/errors`. */
 export function manualPageOf(name: string): string {
   return `${MANUAL}/${name}`;
 }
 
-/** Where links to `#api` in the web UI lead. */
+/** The target of links to `#api` in the web UI. */
 export const API_PAGE = manualPageOf("api");

@@ -25,7 +25,7 @@ import {
   settingsOptions,
 } from "./text_parts/local_commands.ts";
 
-/** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
+/** Suggests the user's next step. The step depends on the causes, its command on the front end. */
 
 export function textStep(text: string): SuggestedStep {
   return { text, command: null };
@@ -33,13 +33,13 @@ export function textStep(text: string): SuggestedStep {
 
 export const CHECK_COMMAND = textStep("Check that this is the command that wrote the file.");
 
-/** The step after a difference below the protocol, such as other random numbers. */
+/** Suggests fixing a difference below the protocol level, such as wrong random numbers. */
 export function suggestFoundation({ mayFollowCourse }: ReportSummary): SuggestedStep {
   const verb = mayFollowCourse ? `${IF_SPECIFICATION}, change` : "Fix";
   return textStep(`${verb} this first: all other rules depend on it.`);
 }
 
-/** The step after a wrong state whose events are unknown; null after any other finding. */
+/** Suggests supporting --events, if a wrong state was found without a usable event log. */
 export function suggestEvents({ divergence }: ReportSummary): SuggestedStep | null {
   const { events_link: link, has_own_log } = divergence?.state_only ?? {};
   if (!link) return null;
@@ -61,7 +61,8 @@ export function nextStepAfterMatch({
 }: Pick<Report, "unseen" | "scenario">): SuggestedStep | null {
   if (unseen === null || unseen.next === null) return null;
   const { next } = unseen;
-  // A saved report may count the readings of the course too.
+  // Older saved reports lack `forbidden`, so their counts include differences that the course
+  // allows.
   const { bugs, sees } = unseen.forbidden ?? { bugs: unseen.bugs.length, sees: next.sees };
   if (sees === 0) return null;
   const verb = next.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
@@ -69,20 +70,21 @@ export function nextStepAfterMatch({
   return { ...textStep(text), scenario: next.scenario };
 }
 
-/** A saved report may have `told_apart_by` without `decided_by`. */
+/**
+ * Suggests a scenario that tells the causes apart. Older saved reports have only `told_apart_by`.
+ */
 function suggestDecidingScenario(diagnosis: DiagnosisDocument): SuggestedStep | null {
   const scenario = diagnosis.decided_by ?? diagnosis.told_apart_by[0];
   if (scenario === undefined) return null;
   return { ...textStep(describeDecidingScenario(scenario, diagnosis)), scenario };
 }
 
-/** The web UI can't run a program, so it asks for the digests of a run. */
+/** Asks the user to run the program and upload its digests, since the web UI can't run programs. */
 export function suggestDigestsUpload(command: string, stepName: string): SuggestedStep {
   const text = `To find the first wrong ${stepName}, run this and drop the file here:`;
   return { text, command: `${command} --digests > digests.txt` };
 }
 
-/** The program under test, its lab, and the command that starts Assay. */
 export interface ProgramUnderTest extends RunSettings {
   readonly assay?: string | undefined;
   readonly lab: string;
@@ -91,7 +93,10 @@ export interface ProgramUnderTest extends RunSettings {
 
 type Options = Parameters<typeof parameterOptions>[0];
 
-/** The `assay NAME` command for a program in a built-in lab. `options` have quoted values, and `more` follows the program. */
+/**
+ * Formats an `assay NAME` command for a built-in lab. Values in `options` must already be quoted.
+ * `more` is appended after --program.
+ */
 export function formatAssayCommand(
   name: ProgramCommand,
   examined: ProgramUnderTest,
@@ -130,8 +135,8 @@ export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
 }
 
 /**
- * Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may have only curl or the web UI.
- * `weigh` lowers the certainty of causes that rest on little evidence.
+ * Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may
+ * have only curl or the web UI. `weigh` lowers the certainty of causes with little evidence.
  */
 export function summarizeDiagnosis(
   diagnosis: DiagnosisDocument | null,
@@ -151,14 +156,13 @@ export function summarizeDiagnosis(
     : summary;
 }
 
-/** The members shared by reports on digests and on event logs. */
 interface RunLogReport extends CourseMarks {
   readonly lab: string;
   readonly diagnosis: DiagnosisDocument | null;
   readonly reproduce: { readonly curl: string | null };
 }
 
-/** Summarizes a report on digests or an event log. May suggest a next step even if no cause was found. */
+/** Summarizes a report on digests or an event log, including the next step. */
 export function summarizeRunLog(
   { lab, diagnosis, reproduce, beyond_course }: RunLogReport,
   of: "digests" | "events",
@@ -170,7 +174,7 @@ export function summarizeRunLog(
   });
   if (diagnosis === null || isExplained(summary)) return summary;
   if (summary.causes.length > 0) {
-    // Only a complete search shows that one bug isn't enough.
+    // Hint at a second cause only after a complete search; an untried bug may explain everything.
     const more = summary.untried === undefined ? " That may reveal another cause." : "";
     return { ...summary, next: textStep(`${fixOf(summary)} and check again.${more}`) };
   }
@@ -179,7 +183,7 @@ export function summarizeRunLog(
   return of === "digests" ? { ...summary, next } : summary;
 }
 
-/** Suggests a run that would narrow down the causes or prove the only one; null if the bug just needs fixing. */
+/** Suggests a run that would narrow down or prove the cause; null if more evidence isn't needed. */
 function suggestMoreEvidence(
   diagnosis: DiagnosisDocument,
   summary: ReportSummary,

@@ -9,10 +9,9 @@ import {
 import type { Report } from "./schema.ts";
 import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
 
-/** In UTF-16 units. */
+/** The longest value in a link, in UTF-16 units. */
 const MAX_LINKED_VALUE_LENGTH = 80;
 
-/** Truncates a value for a link. */
 export function linkedValue(text: string): string {
   return text.length > MAX_LINKED_VALUE_LENGTH
     ? `${text.slice(0, MAX_LINKED_VALUE_LENGTH)}…`
@@ -20,8 +19,9 @@ export function linkedValue(text: string): string {
 }
 
 /**
- * The URL that shows a submission in the web UI, for reports and logs. `origin` is the oracle's address. `finding` is the first
- * difference, which the URL contains if the dump doesn't fit. `at` is the selected byte.
+ * Builds the link that opens a submission in the web UI. `origin` is the oracle's URL, and `at` the
+ * selected byte. If the dump is too large for the link, `finding` (the first difference) is
+ * included instead.
  */
 export function pageUrl(
   origin: string,
@@ -57,7 +57,6 @@ export function pageUrl(
   return `${origin}/${fragmentOf(state)}`;
 }
 
-/** Turns a report's first difference into the form that links use; null if there is none. */
 export function linkedFinding(first: Report["first_divergence"]): LinkedFinding | null {
   if (first === null) return null;
   const { offset, field, type, expected_value, expected_bytes, actual_value, actual_bytes } = first;

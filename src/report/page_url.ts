@@ -3,8 +3,8 @@ import type { Scenario } from "../labs/lab.ts";
 import { idInLab } from "../labs/parts/suite.ts";
 
 /**
- * The web UI keeps its whole state in the URL fragment, `#verify?lab=…&scenario=…`, so a link shows another person the same view. A
- * fragment is never sent to a server.
+ * The web UI keeps its whole state in the URL fragment (`#verify?lab=…&scenario=…`), so a link
+ * reproduces the view. Browsers never send the fragment to a server.
  */
 
 export const TABS = ["verify", "explore", "compare", "suites", "api"] as const;
@@ -29,7 +29,7 @@ export const PAGE_PARAMETERS = [
   "until",
   "bug",
   "unplugged",
-  // Released links may have these. They are ignored, so that they don't count as parameters of the lab.
+  // Ignored, but reserved: links from older versions have them, and they aren't lab parameters.
   "play",
   "open",
   "follow",
@@ -40,7 +40,7 @@ export const PAGE_PARAMETERS = [
   "diagnosis",
 ] as const;
 
-/** Identifies a scenario in a URL: by its id in a suite, by the lab's parameters, or by both, as in a query of the API. */
+/** Identifies a scenario in a URL by its id, its parameters or both, as in an API query. */
 export interface Subject {
   readonly lab: string;
   readonly scenario: string | null;
@@ -49,12 +49,11 @@ export interface Subject {
   readonly after: string | null;
 }
 
-/** A subject without a scenario, which selects the lab's first one. */
+/** Creates a subject without a scenario, which selects the lab's first scenario. */
 export function defaultSubject(lab: string): Subject {
   return { lab, scenario: null, parameters: {}, after: null };
 }
 
-/** Whether a subject has a scenario or any parameter. */
 export function namesRun({ scenario, parameters }: Subject): boolean {
   return scenario !== null || Object.keys(parameters).length > 0;
 }
@@ -69,16 +68,19 @@ export function scenarioToSubject({ lab, listed, query, after }: Scenario): Subj
   };
 }
 
-/** A report's first difference, for a link that can't hold the dump. Values are formatted for display. */
+/**
+ * A report's first difference, for a link that can't hold the dump. Values are formatted for
+ * display.
+ */
 export interface LinkedFinding {
-  /** In the submission, in bytes. */
+  /** A byte offset into the submission. */
   readonly offset: number;
   readonly field: string;
   readonly expected: string;
   readonly actual: string;
 }
 
-/** A scenario that the user hasn't named, and the others that fit too. */
+/** A scenario that Assay inferred, and the ids of other scenarios that also fit. */
 export interface GuessedScenario {
   readonly id: string;
   readonly others: readonly string[];
@@ -86,22 +88,28 @@ export interface GuessedScenario {
 
 export interface PageState {
   readonly tab: Tab;
-  /** Null where the address names no lab. */
+  /** Null if the URL specifies no lab. */
   readonly subject: Subject | null;
   /** Set if the subject's scenario is a guess: `guess=K02,T17`. */
   readonly guess: GuessedScenario | null;
-  /** The submission: the hash, or the dump itself where it is small. */
+  /** The submission's hash. A small dump is linked as `dump` instead. */
   readonly sha256: string | null;
   readonly dump: Uint8Array | null;
   /** The second dump of a comparison. */
   readonly dump_b: Uint8Array | null;
   /** The compared files, packed by the web UI. */
   readonly files: string | null;
-  /** The same program's results in other scenarios, separated by commas: `A` for a pass, `K03:SHA256` for a failure. */
+  /**
+   * The same program's results in other scenarios, comma-separated: `A` for a pass, `K03:SHA256`
+   * for a failure.
+   */
   readonly beside: string | null;
-  /** The first difference, if the link lacks the dump. It is an unverified claim, not a verdict. */
+  /** The first difference, if the link lacks the dump. Unverified, since anyone can edit a link. */
   readonly finding: LinkedFinding | null;
-  /** The selection: `29` for a byte of the expected dump, `+29` for one that only the other dump has. */
+  /**
+   * The selection: `29` for a byte of the expected dump, `+29` for one that only the other dump
+   * has.
+   */
   readonly at: string | null;
   /** The timeline's selected tick and visible range. */
   readonly tick: number | null;
@@ -109,9 +117,11 @@ export interface PageState {
   readonly until: number | null;
   /** The index of the selected event among those shown for the tick; null for the first. */
   readonly event: number | null;
-  /** The bug whose run is shown beside the correct run: `ID`, `ID:VARIANT`, or the id of a mutation. */
+  /**
+   * The bug whose run is shown beside the correct run: `ID`, `ID:VARIANT`, or the id of a mutation.
+   */
   readonly bug: string | null;
-  /** The unplugged nodes, where the scenario's parameters can't tell which they are: `TICK,NODE,…`. */
+  /** The unplugged nodes as `TICK,NODE,…`, if the scenario's parameters don't identify them. */
   readonly unplugged: string | null;
   /** A message for each invalid part of the URL. */
   readonly parseErrors: readonly string[];
@@ -151,7 +161,7 @@ export function fragmentOf(state: PageState): string {
   pairs.push(
     ["sha256", dump === null ? sha256 : null],
     ["beside", beside],
-    // Before the dump, so that a link that is cut short still has it.
+    // The size precedes the dump, so that a truncated link can still be detected.
     ["dump_bytes", dump === null ? null : String(dump.length)],
     ["dump", dump === null ? null : toBase64Url(dump)],
     ["dump_b", dump_b === null ? null : toBase64Url(dump_b)],
@@ -170,12 +180,15 @@ export function fragmentOf(state: PageState): string {
   return `#${tab}${query === "" ? "" : `?${query}`}`;
 }
 
-/** The guess, unless the subject has changed since. */
+/** Returns the guess, unless the user has since selected another scenario. */
 export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
   return guess?.id === subject?.scenario ? guess : null;
 }
 
-/** Parses a URL fragment, with or without its `#`. Invalid values become null and are listed in `parseErrors`. */
+/**
+ * Parses a URL fragment, with or without its `#`. Invalid values become null and are listed in
+ * `parseErrors`.
+ */
 export function parseFragment(fragment: string): PageState {
   const [name = "", query = ""] = split(fragment.replace(/^#/, ""), "?");
   const queryValues = new Map<string, string>();
@@ -255,13 +268,12 @@ export function formatOtherDumps(
   );
 }
 
-/** Whether two subjects have the same link. */
 export function isSameRun(a: Subject | null, b: Subject | null): boolean {
   const textOf = (subject: Subject | null) => fragmentOf({ ...EMPTY_STATE, subject });
   return textOf(a) === textOf(b);
 }
 
-/** An error message if the link's dump doesn't have the declared size; null if it does, or if no size is declared. */
+/** Returns an error message if the link's dump doesn't have its declared size; otherwise null. */
 function describeTruncatedLink(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;
   const again = "Copy the whole link again, or drop the dump here";
@@ -292,7 +304,6 @@ function parseFinding(text: string): LinkedFinding | null {
   };
 }
 
-/** Quotes part of a URL for an error message, truncating long text. */
 function quoted(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);
 }
@@ -302,7 +313,6 @@ function parseHash(text: string): string | null {
   return isHash(hash) ? hash : null;
 }
 
-/** The hash of a dump: 64 hex digits, in lower case. */
 function isHash(text: string): boolean {
   return /^[0-9a-f]{64}$/.test(text);
 }
@@ -318,7 +328,10 @@ function wholeNumber(text: string): number | null {
   return /^[0-9]{1,10}$/.test(text) ? Number(text) : null;
 }
 
-/** Leaves commas, plus signs and colons unescaped: fragments allow them, and lists stay readable. */
+/**
+ * Percent-encodes a value. Commas, plus signs and colons stay, since fragments allow them and lists
+ * remain readable.
+ */
 function escaped(text: string): string {
   return encodeURIComponent(text.toWellFormed())
     .replaceAll("%2C", ",")

@@ -3,11 +3,10 @@ import { SCHEMA_VERSION } from "../labs/version.ts";
 import { upgradeResponse } from "./upgrade_response.ts";
 
 /**
- * Parses responses from an oracle of another version. Unknown members are ignored, but missing ones are errors. This version's own
- * responses are still checked strictly.
+ * Parses responses from an oracle of another version. Unknown fields are ignored, but missing ones
+ * are errors. The schemas themselves stay strict.
  */
 
-/** A parsed response, or its first validation error. */
 export type ParsedResponse<T> =
   | { readonly isRead: true; readonly value: T }
   | { readonly isRead: false; readonly parseError: string };
@@ -28,7 +27,7 @@ export function parseResponse<T>(schema: z.ZodType<T>, response: unknown): Parse
 
 const lenientSchemas = new WeakMap<z.core.$ZodType, z.core.$ZodType>();
 
-/** The same schema, but its objects may have unknown members, which are dropped. */
+/** Copies a schema, changing its objects to drop unknown fields instead of rejecting them. */
 function lenient(schema: z.core.$ZodType): z.ZodType {
   const made = lenientSchemas.get(schema) ?? loosened(schema as z.core.$ZodTypes);
   lenientSchemas.set(schema, made);
@@ -45,7 +44,7 @@ function loosened(schema: z.core.$ZodTypes): z.core.$ZodType {
       ]);
       const { catchall, ...rest } = def;
       const shape = Object.fromEntries(members);
-      // Objects that allow extra members, such as lab-specific events, keep them.
+      // Objects that allow extra fields, such as lab-specific events, keep them.
       const isOpen = catchall !== undefined && catchall._zod.def.type !== "never";
       return z.core.clone(schema, { ...rest, ...(isOpen && { catchall: z.unknown() }), shape });
     }

@@ -14,30 +14,33 @@ import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
 
 /**
- * Why a program is wrong, as data; blocks.ts turns it into text. It needs only a report's JSON, so saved and remote reports print
- * like fresh ones.
+ * Why a program's output is wrong, as data; blocks.ts renders it. It is built from a report's JSON
+ * alone, so saved and remote reports print like fresh ones.
  */
 export interface ReportSummary {
-  /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
+  /** The first wrong state or event. Null for a single dump, which has only a wrong field. */
   readonly divergence: RunDivergence | null;
-  /** The rule that the program breaks, quoted. */
+  /** The quoted rule that the program breaks. */
   readonly rule: QuotedRule | null;
-  /** The likeliest first. */
+  /** Likeliest first. */
   readonly causes: readonly Cause[];
-  /** Causes that may fit by chance. Only the details name them. */
+  /** Causes that may fit by chance. Shown only with --details. */
   readonly doubtful?: readonly Cause[];
-  /** Whether so many causes reproduce the output that only the details name them. */
+  /** Whether so many causes reproduce the output that they are listed only with --details. */
   readonly isAmbiguous?: boolean;
-  /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
+  /**
+   * What the search tried to explain, such as `this dump`. If null, "not found" is never printed.
+   */
   readonly searchTarget: string | null;
-  /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
+  /**
+   * The candidates that the search skipped because of a limit, if the real cause may be among them.
+   */
   readonly untried?: string | undefined;
-  /** Whether to say that the program may be correct by the course (course/course_verdict.ts). */
+  /** Whether the program may be correct under the course's rules (course/course_verdict.ts). */
   readonly mayFollowCourse?: boolean;
   readonly next: SuggestedStep | null;
 }
 
-/** What the user should do next. */
 export interface SuggestedStep {
   readonly text: string;
   readonly command: string | null;
@@ -55,7 +58,9 @@ export const EMPTY_SUMMARY: ReportSummary = {
   next: null,
 };
 
-/** A cause that has only a title, because it was observed in the output and not simulated. */
+/**
+ * Creates a cause that was observed in the output rather than simulated, so it has only a title.
+ */
 export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
   const rest = { bug: null, rule: null, kind: null, explanation: null, evidence: null, fix: null };
   return { id, certainty, isOnly: true, title: withoutFullStop(title), findings: [], ...rest };
@@ -85,12 +90,12 @@ function idOf(finding: FindingDocument): string {
   return bugOf(finding) ?? brokenRuleId(finding) ?? finding.changes[0]?.id ?? "unnamed";
 }
 
-/** The id of the broken rule, field or parameter. Older reports have only its description. */
+/** Identifies the broken rule, field or parameter. Older reports have only its description. */
 function brokenRuleId({ breaks_id, breaks }: FindingDocument): string | null {
   return breaks_id ?? breaks ?? null;
 }
 
-/** The causes that each reproduce the program's whole output. */
+/** Lists the causes that each reproduce the program's whole output. */
 export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
   return causesAmong(diagnosis, (finding) => isReproducing(finding) && !finding.is_weak);
 }
@@ -105,12 +110,14 @@ export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   );
 }
 
-/** The causes that only the details name. */
 export function weakCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   return causesAmong(diagnosis, ({ is_weak }) => is_weak === true);
 }
 
-/** Mutations that break one rule are one cause, with the known bug that breaks it. */
+/**
+ * Groups the wanted findings into causes. Findings that break the same rule become one cause, named
+ * after the first of them.
+ */
 function causesAmong(
   diagnosis: DiagnosisDocument | null,
   isWanted: (finding: FindingDocument) => boolean,
@@ -156,16 +163,17 @@ export function summarizeReport(
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const fitting = causesOfDump(report);
-  // The case of an exam has the diagnosis of the program's whole output.
+  // In an exam, a case's diagnosis covers the program's whole output, not just this dump.
   const isOfExam = fitting[0]?.findings[0]?.gives === "output";
-  // A cluster has few possible leaders, so almost any change may give this dump.
+  // If only the leader differs, trust only known bugs: there are few possible leaders, so almost
+  // any mutation may produce this dump.
   const hasOtherLeader = report.first_divergence?.other_leader !== undefined && !isOfExam;
   const causes = fitting.filter((cause) => !hasOtherLeader || isReproducingBug(cause));
   const doubtful = [
     ...fitting.filter((cause) => !causes.includes(cause)),
     ...weakCauses(report.diagnosis),
   ];
-  // "Not found" would be false beside a doubtful cause, and beside the other leader.
+  // Omit "not found" if a doubtful cause fits or only the leader differs.
   const searchTarget =
     report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
   const isAlone = isSubmission && !isOfExam;
@@ -201,7 +209,10 @@ function isReproducingBug(cause: Cause): boolean {
   return cause.bug !== null && isReproducing(cause);
 }
 
-/** For a log that has its own line on the course, or that compares ports with each other. */
+/**
+ * Suppresses the `course` line, for logs that print their own or that compare ports with each
+ * other.
+ */
 export function withoutCourseLine(summary: ReportSummary): ReportSummary {
   return { ...summary, mayFollowCourse: false };
 }
@@ -215,7 +226,10 @@ export function describeUntried(diagnosis: DiagnosisDocument | null): string | u
   return isFound ? undefined : describeSkippedCandidates(diagnosis);
 }
 
-/** Damage in transit and a mistake in writing can give the same bytes: without its zeros, a small integer looks narrower. */
+/**
+ * Lists the causes for a user's files. Corruption in transit and an encoding bug may both fit: an
+ * integer that lost its zero bytes looks like a narrower one.
+ */
 function causesInUserFiles(report: Report): Cause[] {
   const causes: Cause[] = [];
   if (report.files?.damage !== undefined) {
@@ -241,14 +255,16 @@ function causesOfDump(report: Report): Cause[] {
     const partial = first.shift.has_wrong_values ? closest : [];
     return [...shapes.map((finding) => causeOf(finding)), ...partial, shift];
   }
-  // A lab's own runbook rows are only hints. The shared rows inspect the bytes, so they count as causes.
+  // Lab-specific runbook rows are only hints. Shared rows inspect the bytes, so they count as
+  // causes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
   const causes = [
     ...shapes.map((finding) => causeOf(finding)),
     ...closest,
     ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
   ];
-  // A dump whose very first field is wrong may be another file altogether.
+  // If the very first field is wrong, the file may not be a dump at all, so don't call it
+  // malformed.
   const isUnexplained =
     causes.length === 0 && report.verdict === "mismatch" && first.field_offset > 0;
   if (!isUnexplained || diagnosis?.unreadable === undefined) return causes;
@@ -261,7 +277,7 @@ function causesOfDump(report: Report): Cause[] {
   return [unreadable];
 }
 
-/** The causes for a summary: the known bugs, or else the likeliest one. */
+/** Picks the causes for a one-line summary: the known bugs, or else the likeliest cause. */
 export function mainCauses(causes: readonly Cause[]): Cause[] {
   const known = causes.filter(({ bug }) => bug !== null);
   return known.length > 0 ? known : causes.slice(0, 1);

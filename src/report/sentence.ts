@@ -6,23 +6,23 @@ import type { Report } from "./schema.ts";
 import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
 import { visible } from "./text_parts/visible.ts";
 
-/** Names for the dump in the sentence. */
+/** `actual` names the dump ("Your dump"), and `right` completes "… is" on a match ("correct"). */
 export interface DumpNames {
   readonly actual: string;
   readonly right: string;
 }
 
-/** Follows every match whose scenario the user didn't name. */
+/** Appended to a match if Assay inferred the scenario. */
 export const RECOGNISED_SCENARIO = "Assay inferred the scenario; check that it's the one you ran.";
 
-/** Follows every other verdict whose scenario the user didn't name. */
+/** Appended to any other verdict if Assay inferred the scenario. */
 export const GUESSED_SCENARIO = "The scenario is a guess.";
 
 export function describeEqualBytes(count: number): string {
   return count === 1 ? "the only byte agrees" : `all ${plural(count, "byte")} agree`;
 }
 
-/** The report in one plain sentence: the first thing that a person reads. */
+/** Summarizes a report in a plain sentence, for use as its headline. */
 export function sentenceOf(report: Report, { actual: name, right }: DumpNames): string {
   const { verdict, first_divergence: first, expected, actual, differences } = report;
   if (verdict === "match") {
@@ -58,11 +58,14 @@ interface WrongField {
   readonly node: number | null;
   /** The offset of the first differing byte. */
   readonly offset: number;
-  /** `node 0, last_zxid.counter is 4, expected 5` */
+  /** For example, `node 0, last_zxid.counter is 4, expected 5`. */
   readonly text: string;
 }
 
-/** The first wrong field with both values or widths, or what moved it; null if the sentence says something else, such as how many bytes are missing. */
+/**
+ * Describes the first wrong field: its value, its width, or the shift that moved it. Returns null
+ * unless the verdict is `mismatch` and the field is known.
+ */
 export function wrongFieldIn(report: Report): WrongField | null {
   const { verdict, first_divergence: first } = report;
   if (verdict !== "mismatch" || first === null) return null;
@@ -76,7 +79,7 @@ export function wrongFieldIn(report: Report): WrongField | null {
   return { field, node, offset: first.offset, text };
 }
 
-/** `node 0, last_zxid.counter`: the field as a person would say it. */
+/** Names a field in prose: `node 0, last_zxid.counter`. */
 function describeField({ field, node }: Pick<WrongField, "field" | "node">): string {
   return node === null ? field : `node ${node}, ${field.replace(/^[^.]*\]\./, "")}`;
 }
@@ -91,7 +94,7 @@ function mayCourseDiffer({ beyond_course, guess }: ViolationSource): boolean {
   return beyond_course === true || guess !== undefined;
 }
 
-/** One escaped line for each violated invariant, with its location and statement. */
+/** Formats one escaped line per violated invariant, with its location and statement. */
 export function describeViolations(report: ViolationSource): string[] {
   return report.violations.map(({ invariant, statement, details, total, course_may_break }) => {
     const more = total > 1 ? ` (and ${total - 1} more)` : "";
@@ -103,7 +106,6 @@ export function describeViolations(report: ViolationSource): string[] {
   });
 }
 
-/** The headline above the broken rules. */
 export function describeImpossibleState(report: ViolationSource): string {
   const { violations } = report;
   const invariants = plural(violations.length, "invariant");

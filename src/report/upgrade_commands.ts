@@ -1,7 +1,10 @@
 import { isObject } from "../base/text/input_text.ts";
 import type { CommandArguments } from "./text_parts/dump_commands.ts";
 
-/** Reports of earlier versions have their commands only as strings. This is the one place that parses them, when a report is loaded. */
+/**
+ * Older reports store commands only as strings. This file recovers their arguments on loading, so
+ * that no other code has to parse commands.
+ */
 
 const CURL_URL = /'(https?:\/\/[^/']+)\/v1\/labs\/[^?']+\?([^']*?)(?:&format=[^']*)?'/;
 const LOCAL_VERIFY = /^(.*) verify --lab \S+ (.*) dump\.bin$/;

@@ -3,13 +3,13 @@ import { SCHEMA_VERSION } from "../labs/version.ts";
 import { upgradeCommands } from "./upgrade_commands.ts";
 
 /**
- * Upgrades older responses to the current schema, and downgrades current ones for version 0.2.0, whose command line rejects unknown
- * members. Responses of that version have no `schema_version`.
+ * Upgrades older responses to the current schema, and downgrades current ones for version 0.2.0,
+ * whose CLI rejects unknown fields. Responses from 0.2.0 have no `schema_version`.
  */
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** Adds the members that an older response lacks. Returns any other value unchanged. */
+/** Adds the fields that an older response lacks. Returns any other value unchanged. */
 export function upgradeResponse(response: unknown): unknown {
   if (!isObject(response) || !("versions" in response)) return response;
   const upgraded = upgradeCommands(
@@ -19,7 +19,7 @@ export function upgradeResponse(response: unknown): unknown {
   if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return upgraded;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
   const whole = !("actual" in upgraded) ? "output" : isHash ? "hash" : "dump";
-  // Older responses lack `runbook`, so such findings are recognised by their text, which equals that of the culprit row.
+  // Older findings lack `runbook`, so infer it by comparing their text with the culprit row's.
   const row = isObject(first) && isObject(first["culprit"]) ? first["culprit"] : {};
   const findings = findingsOf(diagnosis).map((finding) => ({
     gives: reproducedExtent(finding, whole),
@@ -29,7 +29,7 @@ export function upgradeResponse(response: unknown): unknown {
   return { ...upgraded, diagnosis: { ...diagnosis, findings } };
 }
 
-/** Bugs that were recognised without a run. */
+/** Bugs that are detected without simulating them. */
 const RECOGNISED = ["truncated", "empty", "wrong-scenario", "wrong-step", "wrong-lab"];
 
 function reproducedExtent({ certainty, bug }: Members, whole: string): string | null {
@@ -37,7 +37,7 @@ function reproducedExtent({ certainty, bug }: Members, whole: string): string | 
   return certainty === "consistent" ? "part" : whole;
 }
 
-/** Adds the newer members to a 0.2.0 response, with empty values. */
+/** Adds the newer fields to a 0.2.0 response, with empty values. */
 function upgradeFrom02(response: Members): Members {
   const { part, diagnosis } = response;
   return {
@@ -55,7 +55,7 @@ function upgradeDiagnosis({ tried, ...rest }: Members): Members {
   const findings = findingsOf(rest).map(
     (finding): Members => ({
       ...finding,
-      // In 0.2.0, "proven" only meant that the bug gave the same bytes.
+      // In 0.2.0, "proven" only meant that the bug produced the same bytes.
       certainty: finding["certainty"] === "proven" ? "reproduces" : finding["certainty"],
       changes: [],
       changes_total: 0,
@@ -73,7 +73,7 @@ function upgradeDiagnosis({ tried, ...rest }: Members): Members {
   };
 }
 
-/** Strips the members that version 0.2.0 doesn't know. */
+/** Strips the fields that version 0.2.0 doesn't know. */
 export function asVersion02(response: Members): Members {
   const later = [
     "schema_version",

@@ -30,7 +30,7 @@ export const verdictsRequestSchema = z
   })
   .meta({ id: "VerdictsRequest" });
 
-/** A client may leave out `scenario`, which older oracles refuse. */
+/** `scenario` is optional, because older oracles reject it. */
 export type HashedCase = Omit<
   z.infer<typeof verdictsRequestSchema>["cases"][number],
   "scenario"

@@ -3,7 +3,9 @@ import { summarizeReport } from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
 
-/** The report as a user gets it in JSON. Call this last, so that the answer agrees with the other members. */
+/**
+ * Adds `answer` and `cause` to a report. Call this last, because both derive from the other fields.
+ */
 export function withAnswer(report: Report): Report & { answer: string } {
   const { schema_version, verdict, answer: _, cause: __, ...rest } = report;
   return {
@@ -15,7 +17,6 @@ export function withAnswer(report: Report): Report & { answer: string } {
   };
 }
 
-/** The likeliest cause. The short report names it unless it is marked as ambiguous. */
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
   const { causes, isAmbiguous } = summarizeReport(report, { isSubmission: true });
   const [cause] = causes;
