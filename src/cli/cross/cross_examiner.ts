@@ -65,7 +65,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     interruption: Interruption,
   ) {
     if (commandLine.text("reference") !== undefined) {
-      throw new UsageError("--cross takes no program as correct; give --reference as a --program");
+      throw new UsageError("--cross doesn't use a reference; pass that program with --program");
     }
     this.lab = lab;
     this.planner = planner;
@@ -79,9 +79,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       return { ...named, program, runner, tally: createTally(lab.settings) };
     });
     if (this.programs.length < 2) {
-      throw new UsageError(
-        "--cross compares programs with each other; expected --program at least twice",
-      );
+      throw new UsageError("--cross needs at least two programs; repeat --program");
     }
   }
 

@@ -67,7 +67,7 @@ export async function diffSeveral(
   const diffCase = {
     ...crossCase(`${lab}/diff`, diffCommand(words, options, commandLine.assay), cross),
     note: isPartial
-      ? (caveat ?? "some files only agree apart from what is ignored or tolerated")
+      ? (caveat ?? "some files agree except for ignored or tolerated differences")
       : null,
   };
   const artifact = findArtifact("", [cross.differences[0]?.name, ...words]);

@@ -104,7 +104,7 @@ export async function crossRandomFlags(
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
   );
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
-  const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
+  const note = `every program rejected the flags in ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
   const suite = `random --seed ${context.commandLine.text("seed") ?? "1"}`;
   const findings = await explainCross(examiner, results, interruption);
   const notes = [...findings.notes, ...(refused.length === 0 ? [] : [note])];

@@ -40,7 +40,7 @@ export async function simulatedCrossLab(
   auto: AutoSuite | null = null,
 ): Promise<CrossLab<SuiteCase>> {
   if (commandLine.text("endpoint") !== undefined) {
-    throw new UsageError("--cross asks no oracle; expected no --endpoint with it");
+    throw new UsageError("--cross doesn't use an oracle; omit --endpoint");
   }
   const context = { registry: REGISTRY, assay: commandLine.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
@@ -181,5 +181,5 @@ function dumpOf(output: ProgramOutput) {
   if (dumpOutput && bytes)
     return { file: { name: dumpFileOf(output), bytes }, sha256: dumpOutput.sha256, note: null };
   const why = outputs.dump?.kind === "failed" ? `: ${outputs.dump.failure.message}` : "";
-  return { file: null, sha256, note: `${name} gave no dump${why}` };
+  return { file: null, sha256, note: `${name} wrote no dump${why}` };
 }

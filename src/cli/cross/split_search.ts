@@ -46,11 +46,11 @@ export async function searchSplits(
     const { step_name } = cases[0].testCase.scenario.lab;
     const mayAddDigests =
       lacks(capabilities, "digests") && !runner.lab.settings.without.includes("digests");
-    const advice = mayAddDigests ? "; --digests in both would" : "";
+    const advice = mayAddDigests ? "; add --digests to both" : "";
     if (split !== null) splits.push(split);
     else if (differing.length > 0 && !cases.some(({ digests }) => digests))
       notes.push(
-        `shorter runs didn't show the ${step_name} in which ${from} and ${name} part${advice}`,
+        `shorter runs didn't reveal the ${step_name} where ${from} and ${name} diverge${advice}`,
       );
   }
   return { splits, notes };

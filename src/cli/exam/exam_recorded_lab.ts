@@ -82,7 +82,7 @@ export async function prepareRecordedExam(
         !lab.cases.some(({ sha256 }) => sha256)
       ) {
         throw new UsageError(
-          `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
+          `${folder} has no recorded dumps; run assay record, or pass --reference CMD`,
         );
       }
       const isAll = !context.isAdHocCase && suite === "published";

@@ -51,7 +51,7 @@ export async function prepareSimulatedExam(
     await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
   // --list runs nothing, so it can't find out what the program offers.
   if (auto && commandLine.has("list"))
-    notice("assay exam: auto adds cases for optional flags; to list them, name those in --require");
+    notice("assay exam: to also list the cases for optional flags, pass those flags in --require");
   return {
     commandLine,
     id: lab.id,

@@ -93,8 +93,8 @@ export async function examineAndDiagnose(exam: ExamConfig, testCase: SuiteCase):
 /** A note if the hash in the suite file isn't the expected one; else null. */
 function noteOnStatedHash({ expected, actual }: Report, stated: string | undefined): string | null {
   if (stated === undefined || stated === expected.sha256) return null;
-  const which = stated === actual.sha256 ? "the program's hash" : `another hash, ${stated}`;
-  return `the suite's file has ${which}; the expected one is ${expected.sha256}`;
+  const which = stated === actual.sha256 ? "the program's hash" : stated;
+  return `the suite file lists ${which}, but the expected hash is ${expected.sha256}`;
 }
 
 /** Replaces the contract's example in a report with the program's own command line. */
@@ -145,7 +145,7 @@ async function collectAndCompare(
     return { outputs: { ...outputs, hash, dump }, dump: bytes };
   } catch (error) {
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-    const hash = uncheckedOutput(`the oracle gave no report: ${error.message}`);
+    const hash = uncheckedOutput(error.message);
     return { outputs: { required: "hash", hash }, dump: null };
   }
 }

@@ -34,12 +34,12 @@ export class ProofProgress implements ProofListener {
     );
     // Only the log knows enough for the line on the course.
     const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
-    const heading = `this fits so far. More runs test it${suggestInterrupt("skip them")}`;
+    const heading = `testing a possible cause with more runs${suggestInterrupt("skip them")}`;
     this.log("cause", [heading, ...lines].join("\n"));
   }
 
   onWithdrawn(): void {
-    this.log("withdrawn", "these runs don't confirm that cause");
+    this.log("withdrawn", "the extra runs didn't confirm that cause");
   }
 
   /** Runs the program on scenarios, and counts them if they are part of a proof. */

@@ -40,5 +40,5 @@ export function notesOnUndrawnFlags(
   const flags = missingFlags(capabilities, without).refused_flags ?? [];
   return flags.length === 0
     ? []
-    : [`the scenarios were drawn without ${joinList(flags)}, which ${who} lacks`];
+    : [`the scenarios omit ${joinList(flags)}, which ${who} doesn't support`];
 }

@@ -87,7 +87,7 @@ export class LongerSearch {
   /** Diagnoses the observed runs together with the exam's other runs. Returns null after Ctrl-C. */
   private diagnose(observer: ProgramObserver, exam: Evidence, isInTime: () => boolean) {
     const { lab, examConfig, interruption, seconds, log } = this.input;
-    const advice = suggestInterrupt("see what is known");
+    const advice = suggestInterrupt("see the results so far");
     return interruption.unlessInterrupted(() =>
       explainRunOutputs(lab, observer.runOutputs, {
         further: allRunsOf(exam).filter(({ scenario }) => !observer.fullRunOutput(scenario)),

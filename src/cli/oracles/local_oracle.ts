@@ -30,7 +30,7 @@ export async function bundle(main: string, warn?: Warn): Promise<string> {
     const { code = "" } = error as NodeJS.ErrnoException;
     if (!["EACCES", "EPERM", "EROFS"].includes(code)) throw error;
     throw new UsageError(
-      `${PROJECT_ROOT} is read-only, and the web UI must be built there first: run this as its owner, or in a copy`,
+      `${PROJECT_ROOT} is read-only, so the web UI can't be built. Run this as its owner, or in a copy`,
     );
   }
 }

@@ -52,7 +52,7 @@ function createAgent({ protocol, hostname }: URL): Agent | null {
   if (bypassed.some((range) => isInRange(hostname, range))) return new Agent({ keepAlive: true });
   if (NODE_USE_ENV_PROXY === "1") return null;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
-    warn("assay: connecting without the proxy, because its address is not an http(s) URL");
+    warn("assay: connecting without the proxy, which isn't an http(s) URL");
     return null;
   }
   // Agents of older versions may ignore `proxyEnv`.

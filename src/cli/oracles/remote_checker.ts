@@ -73,7 +73,7 @@ export async function postToLab<T>(
   if (parsed.isRead) return parsed.value;
   const shown = JSON.stringify(text.slice(0, 80));
   throw new OracleError(
-    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${parsed.parseError})`,
+    `${endpoint} sent a response that this version can't parse (${parsed.parseError}). It starts with ${shown}`,
   );
 }
 
@@ -88,7 +88,7 @@ export async function postForScenario<T extends ScenarioIdentity>(
 ): Promise<T> {
   const response = await postToLab(endpoint, scenario.lab, request, schema);
   if (isForScenario(response, scenario)) return response;
-  throw new OracleError(`${endpoint} answered for another scenario`);
+  throw new OracleError(`${endpoint} responded for a different scenario`);
 }
 
 /** Listed scenarios are compared by id, as their parameters may come in another order. */

@@ -1,5 +1,4 @@
 import { setTimeout as wait } from "node:timers/promises";
-import { plural } from "../../base/text/plural.ts";
 import { NoResponseError, warn } from "../usage.ts";
 import { requestDeadline } from "./request_deadline.ts";
 
@@ -46,7 +45,7 @@ export class Retrier {
         const seconds = error.retryAfter ?? PAUSE_SECONDS[waits] ?? Number.POSITIVE_INFINITY;
         this.hasGivenUp ||= seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS;
         if (this.hasGivenUp) throw error;
-        this.pause(seconds, error.retryAfter === null ? "gave no answer" : "is busy");
+        this.pause(seconds, error.retryAfter === null ? "is unavailable" : "is busy");
       }
     }
   }
@@ -54,7 +53,7 @@ export class Retrier {
   private pause(seconds: number, reason: string): void {
     const now = Date.now();
     if (seconds > 0 && this.busyUntil <= now) {
-      warn(`${this.endpoint} ${reason}: trying again in ${plural(seconds, "second")}`);
+      warn(`${this.endpoint} ${reason}; retrying in ${seconds} s`);
     }
     this.busyUntil = Math.max(this.busyUntil, now + seconds * 1000);
   }

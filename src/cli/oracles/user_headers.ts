@@ -31,8 +31,8 @@ export function withUserHeaders(requestHeaders: RequestInit["headers"]): Headers
 /** Advice for an oracle that redirects to a login. */
 export function loginAdvice(): string {
   return userHeaders.trim() === ""
-    ? `If it asks for a login, put the headers that it wants into the variable ${VARIABLE}`
-    : `It didn't accept the headers in ${VARIABLE}, or has another address`;
+    ? `If it requires a login, set ${VARIABLE} to the headers it needs`
+    : `Either it rejected the headers in ${VARIABLE}, or the URL is wrong`;
 }
 
 /** Whether requests carry the user's headers, which no other host may see. */

@@ -68,8 +68,8 @@ class ContractRunner {
       finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, execution));
     const [name = ""] = flag.split(" ");
     const message = this.timed.without.includes(name.slice(2))
-      ? `${name} was left out, as you asked`
-      : `the program doesn't have ${name}, which is optional`;
+      ? `${name} was excluded by --without`
+      : `${name} is unsupported, but optional`;
     return isAbsent ? { outcome: "absent", message } : finding;
   }
 
@@ -88,7 +88,7 @@ interface HashOutput {
 async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
   const { scenario } = runner;
   const { flags } = scenario;
-  const promise = "64 lower-case hex digits and nothing else on standard output";
+  const promise = "must print only 64 lower-case hex digits on stdout";
   const plain = await runner.run(flags);
   if (plain.kind === "trouble") {
     runner.addCheck("hash", promise, flags, failureFinding(plain));
@@ -103,7 +103,7 @@ async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
 async function checkRuns(runner: ContractRunner): Promise<boolean> {
   const { timed, scenario, checks } = runner;
   const differing = await findDifferingRuns(timed, scenario);
-  const [id, promise] = ["deterministic", "several runs of a command print the same"];
+  const [id, promise] = ["deterministic", "must print the same output on every run"];
   if (differing === null) runner.addCheck(id, promise, scenario.flags, PASSED);
   else checks.unshift({ id, promise, outcome: "broken", ...differing });
   return differing === null;
@@ -113,10 +113,10 @@ async function checkOrder(runner: ContractRunner, plain: Buffer): Promise<void> 
   const reversed = reversedFlags(runner.scenario);
   const result = await runner.run(reversed);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
-  const finding = isSame ? PASSED : broken("standard output differs");
+  const finding = isSame ? PASSED : broken("the output differs");
   runner.addCheck(
     "any-order",
-    "the order of the flags makes no difference",
+    "must accept the flags in any order",
     reversed,
     result.kind === "trouble" ? failureFinding(result) : finding,
   );
@@ -134,11 +134,11 @@ async function checkDumps(
     if (sha256 === hash.sha256) return PASSED;
     if (hash.sha256 === null) return broken("no hash was printed to compare it with");
     return broken(
-      `the SHA-256 of its ${result.stdout.length} bytes is ${sha256}, the hash ${hash.sha256}`,
+      `the ${result.stdout.length} bytes hash to ${sha256}, but the program printed ${hash.sha256}`,
     );
   };
   const dumpFlags = `${flags} --dump`;
-  const dumpPromise = "the hash is the SHA-256 of what --dump prints";
+  const dumpPromise = "the hash must be the SHA-256 of --dump's output";
   const dump = await runner.run(dumpFlags);
   runner.addCheck(
     "dump",
@@ -153,13 +153,13 @@ async function checkDumps(
   const finding = await runner.unlessAbsent(lastFlag, lastDump, await agreesWithHash(lastDump));
   runner.addCheck(
     "dump-after",
-    `--dump-after T prints the state after ${lab.step_name} T; after the last, that is the final dump`,
+    `--dump-after the last ${lab.step_name} must print the final dump`,
     last,
     finding,
   );
   if (finding.outcome === "absent") return false;
   const beyond = `${flags} --dump-after ${steps}`;
-  const promise = `--dump-after ${steps} is refused: the ${lab.step_name}s are 0 .. ${steps - 1}`;
+  const promise = `must reject --dump-after ${steps} (the last ${lab.step_name} is ${steps - 1})`;
   runner.addCheck("dump-after-range", promise, beyond, checkRefusal(await runner.run(beyond)));
   return true;
 }
@@ -169,7 +169,7 @@ async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Prom
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const digestFlags = `${flags} --digests`;
-  const formPromise = `--digests prints a line for each ${lab.step_name}, its number from 0, a space and 64 hex digits`;
+  const formPromise = `--digests must print one line per ${lab.step_name} (its number from 0, a space, 64 hex digits)`;
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
   const validator = new DigestsValidator([middle, last]);
   const digests = await runner.run(digestFlags, (chunk) => validator.push(chunk));
@@ -185,7 +185,7 @@ async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Prom
     const parts = dumpsOfDigest(scenario, step);
     if (!(await isOrdered(parts, step))) continue;
     const finding = await agreesWithDigest(parts, step, digest, (args) => runner.run(args));
-    const promise = `--digests and --dump-after agree after ${lab.step_name} ${step}`;
+    const promise = `--digests and --dump-after must agree after ${lab.step_name} ${step}`;
     runner.addCheck(
       `digest-of-${step === last ? "last" : "middle"}`,
       promise,
@@ -200,7 +200,7 @@ async function checkEvents(runner: ContractRunner): Promise<void> {
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const args = `${flags} --events`;
-  const promise = `--events prints a line of JSON for each event, in the order of their ${lab.step_name}s`;
+  const promise = `--events must print one line of JSON per event, in ${lab.step_name} order`;
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
   const validator = new EventsValidator(scenario, range);
   const printed = await runner.run(args, (chunk) => validator.push(chunk));
@@ -213,7 +213,7 @@ async function checkEvents(runner: ContractRunner): Promise<void> {
   const isSame = hash.digest("hex") === validator.hashOfRange();
   runner.addCheck(
     "events-of-a-part",
-    "--events-from and --events-until select lines of --events",
+    "--events-from and --events-until must filter --events",
     partArgs,
     part.kind === "trouble"
       ? failureFinding(part)
@@ -238,12 +238,12 @@ function failureFinding(result: ProgramResult): Finding {
   if (result.kind !== "trouble") return { outcome: "trouble", message: "" };
   const { message, stderr } = result.trouble;
   const said = errorSummary(stderr);
-  return { outcome: "trouble", message: said === "" ? message : `${message}; it said: ${said}` };
+  return { outcome: "trouble", message: said === "" ? message : `${message}; stderr: ${said}` };
 }
 
 /** Checks for a refusal: exit code 2, and a message on standard error. */
 function checkRefusal(result: ProgramResult): Finding {
-  if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
+  if (result.kind === "output") return broken("exit code is 0, expected 2");
   const { kind, stderr } = result.trouble;
   const crash = crashIn(stderr);
   if (crash !== null) {
@@ -256,7 +256,7 @@ function checkRefusal(result: ProgramResult): Finding {
     return broken(`the program ${describeProcessEnd(result.ending)}; expected exit code 2`);
   if (kind !== "refused") return failureFinding(result);
   return stderr.replace(GO_RUN_REFUSAL, "").trim() === ""
-    ? broken("exit code 2, and no message on standard error")
+    ? broken("exited with code 2, but stderr is empty")
     : PASSED;
 }
 
@@ -283,7 +283,7 @@ async function agreesWithDigest(
   const sha256 = await sha256Hex(Buffer.concat(dumps));
   if (sha256 === digest) return PASSED;
   const what = parts.length === 1 ? "the dump" : `the ${parts.length} dumps together`;
-  return broken(`the digest is ${digest}, the SHA-256 of ${what} ${sha256}`);
+  return broken(`the digest is ${digest}, but the SHA-256 of ${what} is ${sha256}`);
 }
 
 /** The flags in the opposite order, each with its value. */
@@ -307,27 +307,27 @@ function invalidCommandLines({
   return [
     {
       id: "unknown-flag",
-      promise: "an unknown flag is refused",
+      promise: "must reject an unknown flag",
       args: `${flags} --no-such-flag 1`,
     },
     {
       id: "repeated-flag",
-      promise: `a second ${flag} is refused`,
+      promise: `must reject a second ${flag}`,
       args: `${flags} ${flag} ${value}`,
     },
-    { id: "missing-flag", promise: `${flag} is required`, args: words.slice(2).join(" ") },
+    { id: "missing-flag", promise: `must require ${flag}`, args: words.slice(2).join(" ") },
     {
       id: "missing-value",
-      promise: "a flag without a value is refused",
+      promise: "must reject a flag without a value",
       args: words.slice(0, -1).join(" "),
     },
-    { id: "stray-word", promise: "a stray word is refused", args: `${flags} stray` },
+    { id: "stray-word", promise: "must reject a stray argument", args: `${flags} stray` },
     ...(at < 0
       ? []
       : [
           {
             id: "refused-value",
-            promise: `${words[at]} '?' is refused`,
+            promise: `must reject ${words[at]} '?'`,
             args: words.with(at + 1, "'?'").join(" "),
           },
         ]),

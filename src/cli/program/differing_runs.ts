@@ -74,7 +74,7 @@ export async function findDifferingDigests(
   const outputs = await outputsOf(timed, args, isWellFormed);
   const step = firstDifferentLine(outputs.map(String));
   if (step !== null)
-    return reportVariation(timed, args, `differ first in ${lab.step_name} ${step}`);
+    return reportVariation(timed, args, `first differ in ${lab.step_name} ${step}`);
   const read = async (execution: Execution) => (await readPrintedDigests(execution)).output;
   return (await differsFromFailed(outputs.slice(0, 1), failed.digests, read))
     ? reportVariation(timed, args, "print different digests")

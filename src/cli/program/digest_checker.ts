@@ -72,7 +72,7 @@ function uncomparedOutput(error: unknown, { execution, digests }: DigestStream):
   if (execution.kind === "trouble") return readFailedExecution(execution, "--digests");
   if (!(error instanceof OracleError || error instanceof Problem)) throw error;
   if (digests.parseError !== null) return unreadableDigests(digests.parseError, execution.stderr);
-  const why = `the oracle gave no report on the digests: ${error.message}`;
+  const why = `can't check the digests: ${error.message}`;
   // An oracle that answers may be too old for digests, or the run beyond its limits.
   return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
 }

@@ -31,7 +31,7 @@ export class ErrorExcerpt {
     const hidden = this.bytes - this.head.length - this.tail.length;
     if (hidden === 0) return Buffer.concat([this.head, this.tail]).toString();
     this.search(this.window.length);
-    const ends = `${this.head}\n(${hidden} bytes are left out here)\n${this.tail}`;
+    const ends = `${this.head}\n(${hidden} bytes omitted)\n${this.tail}`;
     const lost = [...this.reports.values()].filter((report) => !ends.includes(report));
     return [...lost, ends].join("\n");
   }

@@ -35,7 +35,7 @@ export class LauncherError extends Error {
 
   constructor({ code, signal }: ProcessEnd, stderr: string) {
     super(
-      `Assay's launcher ${signal === null ? `exited with ${code}` : `was killed by ${signal}`}`,
+      `Assay's launcher ${signal === null ? `exited with code ${code}` : `was killed by ${signal}`}`,
     );
     this.stderr = stderr;
   }

@@ -29,7 +29,7 @@ export class DigestsValidator {
 
   /** The format error, or null. Read this after the last chunk. The number of lines isn't checked. */
   get parseError(): string | null {
-    if (this.lines === 0) return "it has no lines";
+    if (this.lines === 0) return "the output has no lines";
     if (!this.printed.isEnded) return "the last line does not end with a newline";
     if (this.wrong === null) return null;
     const { step, text } = this.wrong;
@@ -53,7 +53,7 @@ export function digestsParseError(output: Buffer, steps: number): string | null 
 }
 
 export function lengthError({ lines }: DigestsValidator, steps: number): string | null {
-  return lines === steps ? null : `it has ${lines} lines; expected ${steps}`;
+  return lines === steps ? null : `the line count is ${lines}, expected ${steps}`;
 }
 
 /**
@@ -106,10 +106,10 @@ export class EventsValidator {
     };
     try {
       const tick = readEvent(lab, line)["tick"] as number;
-      const stepPhrase = `is of ${lab.step_name} ${tick}`;
-      if (tick >= steps) return refuse(`${stepPhrase}; expected one below ${steps}`);
+      const stepPhrase = `has ${lab.step_name} ${tick}`;
+      if (tick >= steps) return refuse(`${stepPhrase}; expected less than ${steps}`);
       if (tick >= previousTick) return tick;
-      return refuse(`${stepPhrase}; expected ${previousTick}, as the line before, or a later one`);
+      return refuse(`${stepPhrase}, but the previous line has ${lab.step_name} ${previousTick}`);
     } catch (error) {
       if (error instanceof LineParseError) return refuse(error.message);
       throw error;

@@ -6,9 +6,7 @@ import { type CommandLine, requireText } from "../options.ts";
 
 /** The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing. */
 export function programOf(commandLine: CommandLine): string {
-  return quoteProgram(
-    requireText(commandLine, "program", "the command that runs the program under exam"),
-  );
+  return quoteProgram(requireText(commandLine, "program", "the command that runs your program"));
 }
 
 /**
@@ -42,17 +40,17 @@ export function shellSyntaxError(commandLine: string): string | null {
 export function notFoundHint(command: string): string | null {
   const name = executableOf(command);
   if (!name.includes("/")) {
-    return isFile(name) ? `expected ./${name}, a file of this folder` : null;
+    return isFile(name) ? `did you mean ./${name}?` : null;
   }
   // If the file exists, the interpreter in its first line is missing.
-  return isFile(name) ? null : `there is no file ${name}`;
+  return isFile(name) ? null : `${name} doesn't exist`;
 }
 
 /** Advice on a command that the shell finds, but may not run. */
 export function notExecutableHint(command: string): string | null {
   const name = executableOf(command);
   if (isFolder(name)) {
-    return `${name} is a folder; expected the program in it`;
+    return `${name} is a folder, not a program`;
   }
   return isFile(name) ? `make it executable: chmod +x ${shellWord(name)}` : null;
 }

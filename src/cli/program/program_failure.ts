@@ -24,7 +24,7 @@ export function withShellAdvice(
   return {
     ...failure,
     kind: "not-started",
-    message: `the shell cannot read the command: ${syntaxError}`,
+    message: `the shell can't parse the command: ${syntaxError}`,
   };
 }
 

@@ -34,8 +34,6 @@ export function invocationFields(
 export function checkScenarioFlags(scenario: Scenario, { without }: ExecutionSettings): void {
   const name = leftOutFlagOf(scenario, without);
   if (name !== undefined) {
-    throw new UsageError(
-      `the scenario needs --${name}, which --without leaves out; expected another scenario`,
-    );
+    throw new UsageError(`the scenario needs --${name}, which --without excludes`);
   }
 }

@@ -209,7 +209,7 @@ async function provideInput(
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // The program would fail, and that would count as a rejection.
-  if (!input.download && !existsSync(file)) throw new UsageError(`${file}: the input is gone`);
+  if (!input.download && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
   if (input.download || !canSubstitutePath(program, file)) {
     const bytes = (await input.download?.read()) ?? readFileSync(file);
     file = temporary(copyName(input));
@@ -231,12 +231,12 @@ function readWrittenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) {
-    return badOutput(`the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there`);
+    return badOutput(`the program didn't write its dump to ${DUMP_PLACEHOLDER}`);
   }
   if (!stats.isDirectory()) return stats.size > LIMITS.file_bytes ? tooLarge : readFileSync(path);
   const files = filesIn(path);
   if (files.length === 0) {
-    return badOutput(`the folder that the program wrote at ${DUMP_PLACEHOLDER} is empty`);
+    return badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`);
   }
   const size = files.reduce((sum, file) => sum + statSync(join(path, file)).size, 0);
   if (size > LIMITS.file_bytes) return tooLarge;
