@@ -34,7 +34,7 @@ export function cargoSetup(
   if (members.length > 1) notes.push("For another member, export the test into its tests/.");
   if (workspace !== undefined && workspace !== owner && selectsMembers(workspace)) {
     notes.push(
-      `A plain cargo test for the workspace ${formatRelativePath(workspace.path)} may skip it.`,
+      `A plain cargo test for the workspace ${formatRelativePath(workspace.path)} may skip this test.`,
     );
   }
   const manifest =

@@ -51,7 +51,7 @@ export function cmakeSetup(
       top === nearest
         ? []
         : [
-            `It is the top one: enable_testing() isn't enough in ${formatRelativePath(nearest.path)}.`,
+            `Use this top-level file, because enable_testing() isn't enough in ${formatRelativePath(nearest.path)}.`,
           ],
     steps: [
       ...(owner?.lacksMacro ? [{ file: owner.file.path, lines: [macroLine(owner.target)] }] : []),
@@ -60,7 +60,7 @@ export function cmakeSetup(
     command: `cmake -S ${root} -B ${build} && cmake --build ${build} && ctest --test-dir ${build} --output-on-failure --no-tests=error`,
     link: owner === undefined ? `link your code to ${name}_test` : "link your code",
     ...(!isFile(top.path) && {
-      alternative: `Without CMake, use this command, and add your sources to it: ${compilerCommand(path, top.folder)}`,
+      alternative: `Without CMake, add your sources to this command: ${compilerCommand(path, top.folder)}`,
     }),
   };
 }

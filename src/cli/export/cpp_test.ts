@@ -10,7 +10,7 @@ export const cpp: TestLanguage = {
   head: (
     _,
     lab,
-  ) => `// Build this file as a program of its own. Among other tests it stays empty, because its main would replace theirs.
+  ) => `// Build this file as a separate program. Without the macro it is empty, so its main can't replace that of other tests.
 #ifndef ${MAIN_MACRO}
 #pragma message("Assay's test doesn't run in this program. Build it separately, with -D${MAIN_MACRO}.")
 #else
@@ -29,8 +29,8 @@ export const cpp: TestLanguage = {
 using Words = std::vector<std::string>;
 static int check(const std::string& lab, std::string (*run)(const Words&));
 
-// Returns your program's bytes for the flags of a case.
-// If cases are input files, the only flag is the file's path, and a std::exception rejects it.
+// Returns your program's dump for a case's flags.
+// If cases are input files, the only flag is the file's path. Throw a std::exception to reject the file.
 static std::string dump([[maybe_unused]] const Words& flags) {
     std::cerr << "fill in dump\\n";
     std::exit(1);
@@ -42,7 +42,7 @@ int main(int argc, char* argv[]) { return check(argc > 1 ? argv[1] : ${lab}, dum
 `,
   body: String.raw`${BODY_MARK}
 
-// Here, because a new export keeps the top of the file as it is.
+// Included here, because exporting again doesn't update the top of the file.
 #include <random>
 
 // Not assert(), which release builds leave out.
@@ -78,7 +78,7 @@ static std::string value(const std::string& all, std::size_t start, std::size_t 
     return kind[0] == 'u' ? std::to_string(number) : std::to_string(static_cast<std::int64_t>(number << unused) >> unused);
 }
 
-// Clears may_follow_course if the bytes show that the dump is written wrongly.
+// Clears may_follow_course if the difference points to an encoding bug.
 static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected, bool& may_follow_course) {
     std::size_t at = 0;
     while (at < actual.size() && at < expected.size() && actual[at] == expected[at]) ++at;
@@ -128,7 +128,7 @@ static bool matches(const char* part, const char* name) {
     return *part == *name && (!*part || matches(part + 1, name + 1));
 }
 
-// Adds the files that match a pattern, each part of which ends with a slash. Follows no link to a folder above.
+// Collects the files that match a glob whose segments each end with a slash. Skips symlink cycles.
 static void find_files(const std::string& path, const std::string& pattern, std::set<std::filesystem::path> above, Words& found) {
     const bool is_folder = std::filesystem::is_directory(path);
     if (!is_folder && pattern.empty()) found.push_back(path);
@@ -143,7 +143,7 @@ static void find_files(const std::string& path, const std::string& pattern, std:
     }
 }
 
-// Fails if the table is cut short, or the lab has changed since it was written.
+// Fails if the table is truncated, or the lab has changed since it was written.
 static void require_current(const std::string& lab, const std::vector<Words>& rows) {
     const auto cases = std::count_if(rows.begin(), rows.end(), [](const Words& row) { return row[0] == "case"; });
     require(cases > 0, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
@@ -163,7 +163,7 @@ static void require_current(const std::string& lab, const std::vector<Words>& ro
     }
 }
 
-// If the flags name a file for the dump, returns that file's bytes.
+// Runs a case and returns its dump, reading it from a file if a flag has the dump placeholder.
 static std::string run_case(std::string (*run)(const Words&), Words flags) {
     const std::string mark = "{dump}";
     std::string path;

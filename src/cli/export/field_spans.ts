@@ -24,9 +24,7 @@ export function fieldSpans(layout: LayoutFile | null, dump: Uint8Array): FieldSp
   const type = layout === null && isText(dump) ? "text" : "hex";
   const named = layout === null ? [] : namedSpans(layout, dump);
   const last = named.find(({ end }) => end === length);
-  const wider = last
-    ? ` Or bytes were inserted before its end: check the width of ${last.path}.`
-    : "";
+  const wider = last ? ` Or bytes were inserted earlier: check the width of ${last.path}.` : "";
   const hint = `Something was written after the dump, such as a trailing newline.${wider}`;
   return [
     ...named,

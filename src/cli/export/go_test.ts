@@ -43,8 +43,8 @@ import (
 	"testing"
 )
 
-// assayDump returns your program's bytes for the flags of a case.
-// If cases are input files, the only flag is the file's path, and an error rejects it.
+// assayDump returns your program's dump for a case's flags.
+// If cases are input files, the only flag is the file's path. Return an error to reject the file.
 func assayDump(flags []string) ([]byte, error) {
 	panic("fill in assayDump")
 }
@@ -82,7 +82,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	run := func(row []string) (actual []byte, isCrash bool, err error) {
 		defer func() {
 			if reason := recover(); reason != nil {
-				// A panic ends a Go program with the exit code 2.
+				// A Go program that panics exits with code 2.
 				isCrash, err = !has("rejection-code", "2"), fmt.Errorf("panicked: %v\n%s", reason, debug.Stack())
 			}
 		}()
@@ -102,7 +102,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 		}
 		return actual, false, err
 	}
-	// With -run, the valid inputs may not be tested.
+	// Detect a program that rejects everything, even if -run skips the valid inputs.
 	rejectsAll := sync.OnceValue(func() bool {
 		valid := slices.DeleteFunc(cases, func(row []string) bool { return row[2] == "" })
 		return len(valid) > 0 && !slices.ContainsFunc(valid, func(row []string) bool { _, _, err := run(row); return err == nil })
@@ -137,7 +137,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	}
 }
 
-// assayDescribe fails the case in row i. It returns false if the bytes show that the dump is written wrongly.
+// assayDescribe fails the case in row i. It returns false if the difference points to an encoding bug.
 func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte) bool {
 	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
 	fieldAt := func(at int) []string {
@@ -205,7 +205,7 @@ func assayRequireCurrent(t *testing.T, lab string, rows [][]string) {
 	}
 }
 
-// assayFind lists the files that match a pattern's parts. It follows no link to a folder above.
+// assayFind lists the files that match a glob's segments. It skips symlink cycles.
 func assayFind(t *testing.T, path string, parts, above []string) (found []string) {
 	info, err := os.Stat(path)
 	isFolder := err == nil && info.IsDir()

@@ -18,8 +18,8 @@ export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
     const isSame = isFile(path) && readFileSync(path).equals(Buffer.from(content));
     if (isSame && missing.length + renewed.size > 0) continue;
     const blocking = blockingPath(path);
-    const remedy = blocking === path ? "remove it to export it again" : "expected a folder";
-    throw new UsageError(`${blocking} exists already, so nothing was written; ${remedy}`);
+    const remedy = blocking === path ? "remove it to export it again" : "it must be a folder";
+    throw new UsageError(`${blocking} already exists, so nothing was written; ${remedy}`);
   }
   writeFiles([...renewed, ...missing]);
 }

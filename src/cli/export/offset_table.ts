@@ -45,7 +45,7 @@ import { watchedFileRows } from "./watched_files.ts";
 
 export const OFFSET_TABLE = "golden/offsets.tsv";
 
-const HEADING = "# For the tests of assay export --test. Generated: don't edit.";
+const HEADING = "# Generated for the tests from assay export --test. Don't edit.";
 
 type Row = readonly (string | number)[];
 

@@ -8,8 +8,8 @@ export const rust: TestLanguage = {
   projectFile: CARGO_FILE,
   stub: "dump",
   setup: cargoSetup,
-  head: (_, lab) => `/// Returns your program's bytes for the flags of a case.
-/// If cases are input files, the only flag is the file's path, and an error rejects it.
+  head: (_, lab) => `/// Returns your program's dump for a case's flags.
+/// If cases are input files, the only flag is the file's path. Return an error to reject the file.
 fn dump(flags: &[String]) -> Result<Vec<u8>, String> {
     todo!("fill in dump, for {flags:?}")
 }
@@ -52,7 +52,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
         }
     }
     rows_of("note").for_each(|row| println!("{}", row[1]));
-    // A panic ends a Rust program with the exit code 101.
+    // A Rust program that panics exits with code 101.
     let may_panic = rows.contains(&vec!["rejection-code", "101"]);
     let (mut failures, mut may_follow_course) = (String::new(), true);
     for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
@@ -80,7 +80,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     assert!(failures.is_empty(), "{}", failures);
 }
 
-/// If the flags name a file for the dump, returns that file's bytes.
+/// Runs a case and returns its dump, reading it from a file if a flag has the dump placeholder.
 fn run_case(
     dump: fn(&[String]) -> Result<Vec<u8>, String>,
     flags: &[&str],
@@ -99,7 +99,7 @@ fn run_case(
     written
 }
 
-/// Lists the files that match a pattern's parts. Follows no link to a folder above.
+/// Lists the files that match a glob's segments. Skips symlink cycles.
 fn find(path: &str, parts: &[&str], above: &[&std::path::Path]) -> Vec<String> {
     let target = std::fs::canonicalize(path).unwrap_or_default();
     let (mut found, part, rest) = match parts {
@@ -128,7 +128,7 @@ fn matches(part: &[u8], name: &[u8]) -> bool {
     }
 }
 
-/// Also returns false if the bytes show that the dump is written wrongly.
+/// Describes the first difference. The flag is false if it points to an encoding bug.
 fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> (String, bool) {
     let number = |text: &str| text.parse::<usize>().unwrap();
     let pairs = actual.iter().zip(expected);

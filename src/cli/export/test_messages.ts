@@ -4,9 +4,9 @@
  */
 export const HINTS = {
   /** Followed by the name of the dump's first field. */
-  nul: "strcpy also copies a text's NUL, and one seems to be inserted after",
+  nul: "strcpy also copies a string's NUL, and there seems to be one after",
   reversed: "These are the expected bytes in reverse order. Check the byte order.",
-  short: "The dump ends too early: it was cut off, or bytes were lost.",
+  short: "The dump ends too early: it was truncated, or bytes were lost.",
   moved: "The sizes differ, so bytes may have been inserted or lost here.",
   /** Followed by the name of the field before. */
   widths: "Check the width of this field and of the one before it,",
@@ -18,4 +18,4 @@ export const HINTS = {
 export const NO_HINT = "none";
 
 export const ONLY_DUMPS =
-  "The test compares only final dumps, not the lab's digests, so it can pass a bug that assay exam finds.";
+  "This test compares only final dumps, not digests, so it can miss bugs that assay exam catches.";

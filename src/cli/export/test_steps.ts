@@ -16,7 +16,7 @@ export function describeTest({ path, source, setup, stub, wrongLab }: TestFile):
     ...(stub === null
       ? [`Run: ${command}`]
       : [
-          `See the test fail once, with "fill in ${stub}". Run: ${command}`,
+          `Check that the test fails with "fill in ${stub}". Run: ${command}`,
           `Fill in ${stub}, ${link ? `${link}, ` : ""}and run that command again.`,
         ]),
   ];

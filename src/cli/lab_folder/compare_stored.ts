@@ -42,7 +42,7 @@ export async function chooseDump(
   const actual = await hashOf(dump);
   if (actual === testCase.sha256) return { kind: "updated", kept: dump, note: "" };
   return recordingFailure(
-    `the program's hash is ${actual}, but ${CASES_FILE} has ${testCase.sha256}. If the program is correct, change the hash there: --update never does`,
+    `the program's hash is ${actual}, but ${CASES_FILE} has ${testCase.sha256}. If the program is correct, edit that hash; --update won't change it`,
   );
 }
 
@@ -65,7 +65,7 @@ async function compareWithStored(
     const isOtherHash = known !== undefined && known.sha256 !== (await sha256Hex(dump));
     if (!isOtherHash || mayChange(testCase)) return take("new");
     return recordingFailure(
-      `the dump doesn't have the recorded hash. To replace that: ${updateCommand(call, testCase.name)}`,
+      `the dump doesn't match the recorded hash. To replace it: ${updateCommand(call, testCase.name)}`,
     );
   }
   if (testCase.printsHash) {
@@ -80,7 +80,7 @@ async function compareWithStored(
   }
   if (isDamaged && (await sha256Hex(dump)) === known.sha256) {
     return isLfsPointer(stored)
-      ? take("unchanged", "a Git LFS pointer here")
+      ? take("unchanged", "stored as a Git LFS pointer")
       : take("updated", "it was damaged");
   }
   if (mayChange(testCase)) return take("updated");
@@ -131,7 +131,7 @@ export async function chooseDigests(
   return {
     kind: "unchanged",
     kept: stored,
-    note: `${notes.note || "no digests"}, so the old ones stay unchecked`,
+    note: `${notes.note || "no digests"}, so the old ones are unchecked`,
   };
 }
 
@@ -165,6 +165,6 @@ function damageFailure(
   call: Recorder["call"],
 ): FailedRecording {
   return recordingFailure(
-    `${file} isn't what was recorded; restore it, or run ${updateCommand(call, name)}`,
+    `${file} has changed since it was recorded; restore it, or run ${updateCommand(call, name)}`,
   );
 }

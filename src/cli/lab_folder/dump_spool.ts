@@ -41,7 +41,7 @@ export class DumpSpool {
     return () => {
       const read = new Uint8Array(length);
       if (readSync(descriptor, read, { position }) === length) return read;
-      throw new Error("its temporary copy is cut short");
+      throw new Error("its temporary copy is truncated");
     };
   }
 }

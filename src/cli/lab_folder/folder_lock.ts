@@ -42,7 +42,7 @@ export async function withFolderLock<T>(
       continue;
     }
     if (!known.isReported) {
-      notice(`assay record: waits for ${nameOf(owner.text)}, which records in ${folder}`);
+      notice(`assay record: waiting for ${nameOf(owner.text)} to finish recording ${folder}`);
       known.isReported = true;
     }
     await runContext?.pause();

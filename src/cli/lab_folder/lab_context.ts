@@ -84,7 +84,7 @@ export async function createLabContext(
   const needsDump = !ignoresNothing(settings) && cases.some((testCase) => testCase.mayPrintHash);
   const without = flagSettings.without.filter((name) => name !== "dump" || !needsDump);
   if (without.length < flagSettings.without.length)
-    warn("assay: --without dump doesn't apply: some fields may differ, so a hash can't decide");
+    warn("assay: ignoring --without dump: some fields may differ, so a hash isn't enough");
   const programSettings = { ...flagSettings, without };
   return { commandLine, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
@@ -111,7 +111,7 @@ export async function readLabContext(
   // The URL of a served lab already names the oracle.
   if (commandLine.text("endpoint") !== undefined && !isServedLab(folder)) {
     throw new UsageError(
-      `--lab ${folder} is a folder; with --endpoint, expected the name of a lab that is served there, such as ${basename(resolve(folder))}`,
+      `--lab ${folder} is a folder; with --endpoint, pass the name of a lab that it serves, such as ${basename(resolve(folder))}`,
     );
   }
   const flags = args
@@ -120,14 +120,10 @@ export async function readLabContext(
     .join(" ");
   const isAdHocCase = end < args.length;
   if (isAdHocCase && commandLine.text("reference") === undefined && !commandLine.has("cross")) {
-    throw new UsageError(
-      "flags after -- need --reference CMD, which gives the expected dump for them",
-    );
+    throw new UsageError("flags after -- need --reference CMD to produce the expected dump");
   }
   if (isAdHocCase && commandLine.text("scenario") !== undefined) {
-    throw new UsageError(
-      "--scenario can't be combined with flags after --; expected one or the other",
-    );
+    throw new UsageError("pass either --scenario or flags after --, not both");
   }
   const lab = await openLabFolder(
     folder,
@@ -191,11 +187,7 @@ async function selectedSuite(
     );
     if (suite === source?.suite?.id) return undefined;
   }
-  const text = readTextFile(
-    "--suite",
-    suite,
-    "expected published, for all cases, or a file of cases",
-  );
+  const text = readTextFile("--suite", suite, "expected published (all cases) or a suite file");
   return (recorded) => {
     try {
       return readCases(suite, text, { recorded });
@@ -211,7 +203,7 @@ export function selectedCase({ commandLine, lab }: RecordedLabContext): Recorded
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];
   if (others.length === 0) return only;
-  throw new UsageError(`--scenario is missing; expected a case of the lab, such as ${only.name}`);
+  throw new UsageError(`missing --scenario; pass one of the lab's cases, such as ${only.name}`);
 }
 
 /** The step of `--after`; null for the final state. */

@@ -14,7 +14,7 @@ export function labFolderOf(lab: string | undefined): string | null {
   }
   if (isFolder(lab)) return lab;
   if (!/[\\/]/.test(lab)) return null;
-  const issue = existsSync(lab) ? "a file; expected the lab's folder" : "no such folder";
+  const issue = existsSync(lab) ? "is a file; expected the lab's folder" : "no such folder";
   throw new UsageError(`--lab ${lab}: ${issue}`);
 }
 
@@ -25,9 +25,7 @@ const warned = new Set<string>();
 export function warnOfHiddenFolder(id: string): void {
   if (warned.has(id) || !["cases.tsv", "lab.yaml"].some((file) => isFile(join(id, file)))) return;
   warned.add(id);
-  warn(
-    `assay: ${id} means the built-in lab. For your lab in the folder ./${id}, write --lab ./${id}`,
-  );
+  warn(`assay: ${id} means the built-in lab. For the custom lab in ./${id}, pass --lab ./${id}`);
 }
 
 /**
@@ -55,10 +53,10 @@ export function isServedLab(lab: string): boolean {
 export function withLabFirst(words: readonly string[]): readonly string[] {
   const option = optionIn(words, "lab");
   if (option === null) return words;
-  if (!option.value) throw new UsageError("--lab has no value; expected a lab");
+  if (!option.value) throw new UsageError("missing value for --lab");
   const others = words.toSpliced(option.at, option.size);
   if (optionIn(others, "lab") !== null || REGISTRY.some(({ id }) => id === others[0])) {
-    throw new UsageError("the lab is given twice; expected it once");
+    throw new UsageError("the lab can only be specified once");
   }
   return [option.value, ...others];
 }

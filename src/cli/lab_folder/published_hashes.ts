@@ -20,14 +20,14 @@ export function notesOnPublishedHashes(
   const other = compared.filter(({ published, recording }) => recording.sha256 !== published);
   if (other.length === 0) {
     const isComplete = total > 0 && compared.length === total;
-    return isComplete ? [`the program gives all ${total} published hashes of ${lab.id}`] : [];
+    return isComplete ? [`the program matches all ${total} published hashes of ${lab.id}`] : [];
   }
   const isStored = other.some(({ recording }) => recording.kind !== "changed");
   return [
-    `${isStored ? "this recording changes" : "--update would change"} ${other.length} of the ${total} published hashes of ${lab.id}. A program that gives them fails the changed lab. Unless you changed the specification on purpose, fix the program and record again`,
+    `${isStored ? "this recording changes" : "--update would change"} ${other.length} of the ${total} published hashes of ${lab.id}. Programs that match them will fail this lab. Unless you changed the specification on purpose, fix the program and record again`,
     ...other.map(
       ({ name, published, recording }) =>
-        `${name}: the program gives ${recording.sha256}, but ${published} is published`,
+        `${name}: the hash is ${recording.sha256}, but the published one is ${published}`,
     ),
   ];
 }

@@ -120,7 +120,7 @@ function notesOnMissingFlags(
   const { lacks } = missingFlags(tally.capabilities);
   const isNamed = lacks.length > 0 && outputs.some(({ required }) => required === "either");
   const remark = verdicts.find(({ outcome, note }) => outcome === "passed" && note !== null)?.note;
-  return [isNamed && `the program has no ${lacks.join(" and no ")}`, remark].flatMap(
+  return [isNamed && `the program doesn't support ${lacks.join(" or ")}`, remark].flatMap(
     (note) => note || [],
   );
 }
@@ -130,7 +130,7 @@ const LOSSES = [
   [
     "digests",
     "the old digests",
-    "only final states are compared there. To renew them, record a program with --digests",
+    "only final states are compared there. To restore them, record a program that supports --digests",
   ],
 ] as const;
 
@@ -148,5 +148,5 @@ function mayHaveOnlyHash({ dump, input }: CaseOutputs): boolean {
 }
 
 function adviceOnHashes(folder: string): string {
-  return `if your programs print only a hash, write the lines "assay: 1" and "output: hash" into ${folder}/${CONFIG_FILE}`;
+  return `if your programs print only a hash, put the lines "assay: 1" and "output: hash" in ${folder}/${CONFIG_FILE}`;
 }

@@ -35,7 +35,7 @@ export function writeFiles(changes: readonly FileChange[]): void {
   } catch (error) {
     if (!isPartial) for (const [path] of changes) discard(path + UNFINISHED);
     throw new UsageError(
-      `${current} can't be written: ${(error as Error).message}. Fix that, and run the same command again`,
+      `can't write ${current}: ${(error as Error).message}. Fix that, and run the same command again`,
     );
   }
 }

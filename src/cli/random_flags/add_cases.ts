@@ -38,7 +38,7 @@ export async function addCases(
   addition: Addition,
   runContext: RunContext,
 ): Promise<void> {
-  if (isServedLab(context.folder)) throw new UsageError("a served lab can't be changed from here");
+  if (isServedLab(context.folder)) throw new UsageError("a served lab can't be changed remotely");
   const extended = appendLines(addition.table, addition.lines);
   const lab = await openWithTable(context.lab, extended);
   checkCases(lab.cases, [...addition.oldCases, ...addition.newCases]);
@@ -73,7 +73,7 @@ function openWithTable({ id, files }: RecordedLab, table: Uint8Array): Promise<R
 function checkCases(actual: readonly RecordedCase[], expected: readonly RecordedCase[]): void {
   const meaning = ({ name, flags, sha256 }: RecordedCase) => [name, splitWords(flags), sha256];
   if (!isDeepStrictEqual(actual.map(meaning), expected.map(meaning)))
-    throw new UsageError(`${CASES_FILE} would be misread with these flags in it`);
+    throw new UsageError(`${CASES_FILE} would be misparsed if these flags were added`);
 }
 
 function requireChange(recording: Recording): CaseChange[] {

@@ -36,7 +36,7 @@ export function readPatternOf(folder: string, words: readonly string[]): FlagPat
   const file = join(folder, PATTERN_FILE);
   if (!existsSync(file)) {
     throw new UsageError(
-      `no flags are given; expected them after --, such as -- --days 1..400, or in ${file}`,
+      `missing flags; pass them after --, as in -- --days 1..400, or put them in ${file}`,
     );
   }
   return readPattern(wordsOfFile(file, readTextFile("random.txt", file, "expected flags")));
@@ -66,7 +66,8 @@ export function readPattern(args: readonly string[]): FlagPattern {
     }
     if (shouldStopAfter) bracket = null;
   }
-  if (bracket !== null) throw new UsageError(`${bracket} has no end; expected [--flag VALUE]`);
+  if (bracket !== null)
+    throw new UsageError(`${bracket} has no closing bracket; expected [--flag VALUE]`);
   if (!groups.some(({ words, isOptional }) => isOptional || words.some(varies))) {
     throw new UsageError(
       "these flags never change; expected a range such as 1..400, alternatives such as none|late|early, or an optional flag such as [--snow]",
@@ -96,9 +97,7 @@ function readWord(text: string): PatternWord {
   const options = rest.split("|");
   if (options.length === 1) return [...before, ...readSegments(rest)];
   if (options.includes("")) {
-    throw new UsageError(
-      `${text} has an empty alternative; for an optional flag, expected [--flag]`,
-    );
+    throw new UsageError(`${text} has an empty alternative; for an optional flag, write [--flag]`);
   }
   return [...before, { kind: "choice", options: options.map(readSegments) }];
 }
@@ -115,7 +114,7 @@ function readSegments(text: string): PatternWord {
   );
   if (isCut || parts.some((part, i) => i % 2 === 0 && MALFORMED_RANGE.test(part))) {
     throw new UsageError(
-      `${text} is not a range; expected whole numbers, such as 1..9, or the lengths of a text, such as text:0..20`,
+      `${text} is not a range; expected whole numbers, such as 1..9, or string lengths, such as text:0..20`,
     );
   }
   return parts.flatMap((part, i): PatternWord => {
@@ -126,13 +125,13 @@ function readSegments(text: string): PatternWord {
 
 function numberSegment(range: string): PatternSegment {
   const [from, to] = range.split("..").map(BigInt) as [bigint, bigint];
-  if (from > to) throw new UsageError(`${range} is empty; expected the smaller number first`);
+  if (from > to) throw new UsageError(`${range} is empty; put the smaller number first`);
   return { kind: "number", from, to };
 }
 
 function textSegment(range: string): PatternSegment {
   const [from, to] = range.slice("text:".length).split("..").map(Number) as [number, number];
-  if (from > to) throw new UsageError(`${range} is empty; expected the smaller length first`);
+  if (from > to) throw new UsageError(`${range} is empty; put the smaller length first`);
   if (to > MAX_TEXT_LENGTH) {
     throw new UsageError(`${range} is too long; expected at most ${MAX_TEXT_LENGTH} characters`);
   }

@@ -78,7 +78,7 @@ async function printLinesToAdd(
   );
   if (lines.length === 0) return;
   const reason = error instanceof InterruptedError ? "the run was interrupted" : error.message;
-  notice(`assay random: --keep added no case: ${reason}`);
+  notice(`assay random: --keep added no cases: ${reason}`);
   notice(`Add this to the lab's ${CASES_FILE}, and run assay record:`);
   notice(lines.join("\n"));
 }

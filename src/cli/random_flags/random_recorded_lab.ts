@@ -67,7 +67,7 @@ export async function randomRecordedLab(
   };
   if (commandLine.has("cross")) {
     if (commandLine.has("keep"))
-      throw new UsageError("--keep records a reference's dumps; expected no --cross with it");
+      throw new UsageError("--keep needs a reference, so it can't be used with --cross");
     const { crossRandomFlags } = await import("../cross/cross_random.ts");
     return crossRandomFlags(plan, interruption);
   }
