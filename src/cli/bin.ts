@@ -8,7 +8,7 @@ for (const stream of [process.stdout, process.stderr]) {
   stream.on("error", (error: NodeJS.ErrnoException) => {
     // A reader may stop early: `assay … | head`.
     if (error.code === "EPIPE") return;
-    process.stderr.write(`assay: the output cannot be written: ${error.message}\n`);
+    process.stderr.write(`assay: can't write the output: ${error.message}\n`);
     process.exit(EXIT.noVerdict);
   });
 }

@@ -34,8 +34,8 @@ class FileLineReader implements TextLines {
       this.close();
       throw new UsageError(
         isLong(name)
-          ? `${name} has more than ${LIMITS.file_bytes} bytes; expected at most that, or text`
-          : `${name} isn't text, and the other file has more than ${LIMITS.file_bytes} bytes; expected two texts`,
+          ? `${name} exceeds the limit of ${LIMITS.file_bytes} bytes for binary files`
+          : `${name} is binary, so it can't be compared with a file over ${LIMITS.file_bytes} bytes`,
       );
     }
   }

@@ -41,9 +41,9 @@ function readOptions(options: ServeOptions): { port: number; folders: string[] }
   if (unknown !== undefined) refuse(`unknown option ${unknown}; expected port or labs`);
   if (!Number.isInteger(port) || port < 0 || port > 65_535)
     refuse(`port is ${JSON.stringify(port)}; expected a number from 0 to 65535`);
-  if (!Array.isArray(labs)) refuse("labs is no array; expected an array of folders");
+  if (!Array.isArray(labs)) refuse("labs must be an array of folders");
   const missing = labs.filter((lab) => typeof lab !== "string" || !isFolder(lab));
-  if (missing.length > 0) refuse(`labs has ${JSON.stringify(missing[0])}, which is no folder`);
+  if (missing.length > 0) refuse(`${JSON.stringify(missing[0])} in labs isn't a folder`);
   // Files are read at each request, and a test may change its directory meanwhile.
   return { port, folders: labs.map((lab) => resolve(lab)) };
 }

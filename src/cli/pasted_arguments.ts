@@ -60,10 +60,10 @@ function classifyArgument(word: string, as: string | undefined): ArgumentKind {
 
 /** Suggests the prefix that marks a decodable word as bytes; empty if the word doesn't decode. */
 function prefixHint(word: string): string {
-  if (/^([0-9a-f]{2})+$/i.test(word)) return `; for bytes in hex, write 0x${shorten(word, 40)}`;
+  if (/^([0-9a-f]{2})+$/i.test(word)) return `; for hex bytes, write 0x${shorten(word, 40)}`;
   const isBase64 =
     /^[\w+-]+$/.test(word) &&
     /.[A-Z]/.test(word) &&
     readPasted(word, BASE64, LIMITS.body_bytes) instanceof Uint8Array;
-  return isBase64 ? `; for bytes in base64, write base64:${shorten(word, 40)}` : "";
+  return isBase64 ? `; for base64 bytes, write base64:${shorten(word, 40)}` : "";
 }

@@ -65,13 +65,13 @@ async function bisectByDigests(
   const example =
     known === null || known === program.command ? "" : `, such as ${shellWord(known)}`;
   const missing = without.includes("dump-after")
-    ? "--without leaves out --dump-after"
-    : `--reference is missing; expected the reference program${example}`;
+    ? "--without excludes --dump-after"
+    : `missing --reference; expected the reference program${example}`;
   const refuse = (why: string): never => {
     throw new UsageError(`${missing}. ${why}`);
   };
   if (without.includes("digests"))
-    return refuse("Without it, your program needs --digests, which --without leaves out");
+    return refuse("Without it, your program needs --digests, which --without excludes");
   const isRecorded = expectedDumps.reference === null;
   const source = isRecorded ? "recorded digests" : "the reference's digests";
   const expected = await expectedDumps.digestsOf(testCase);
@@ -89,7 +89,7 @@ async function bisectByDigests(
     return refuse(
       digests?.kind === "failed"
         ? `Without it, your program needs --digests; ${digests.failure.message}`
-        : `None of your program's digests is like ${isRecorded ? "a recorded one" : "the reference's"}: it makes them in another way, or is wrong from the first step on`,
+        : `None of your program's digests match ${isRecorded ? "the recorded ones" : "the reference's"}: it computes them differently, or is wrong from the first step`,
     );
   }
   if (result.outcome === "passed") {
@@ -135,7 +135,7 @@ async function doubtOnDigests(
 function describeSkipped({ count, from, to }: SkippedSteps, budget: number): string {
   const which =
     count === 1 ? `step ${from} wasn't` : `${count} steps from ${from} to ${to} weren't`;
-  return `${which} compared: the digests differ, perhaps in ignored fields, and --budget ${budget} left no time for the dumps`;
+  return `${which} compared: the digests differ, perhaps in ignored fields, and --budget ${budget} ran out before the dumps`;
 }
 
 /** Says how to see the fields behind a wrong digest. */
@@ -145,12 +145,12 @@ function adviceOnStates(exam: Exam, folder: NonNullable<Exam["folder"]>, name: s
   if (reference === null) {
     return labelled(
       "next",
-      "To see what is wrong there, add --reference CMD: a correct program. Both need --dump-after.",
+      "To see the wrong fields, pass a correct program as --reference. Both need --dump-after.",
     );
   }
   return labelled(
     "next",
-    "See what is wrong there, if both programs have --dump-after:",
+    "If both programs support --dump-after, see the wrong fields:",
     folderCommand("bisect", exam, folder, name, { reference }),
   );
 }
@@ -163,7 +163,7 @@ interface DigestMismatch {
 }
 
 function digestMismatchResult(command: string, { step, expected, actual }: DigestMismatch) {
-  const sentence = `only the digests differ in step ${step}: the dumps after it are equal, and so are the final dumps`;
+  const sentence = `only the digests differ in step ${step}; that step's dumps and the final dumps are equal`;
   const blocks = [
     block("expected", visible(expected)),
     block("actual", visible(actual)),
@@ -240,7 +240,7 @@ class ReferenceSteps implements SteppedCase {
     const { context, program, testCase } = this;
     const expected = await context.expectedDumps.digestsOf(testCase);
     const failure = context.expectedDumps.digestsFailure(testCase);
-    if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
+    if (failure !== null) notice(`assay bisect: comparing only dumps: ${failure}`);
     const { output, list: actual = null } = (await collectDigests(program, testCase)) ?? {};
     if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isUnrelated) {
       throw new ProgramFailure(output.failure);
@@ -263,7 +263,7 @@ class ReferenceSteps implements SteppedCase {
     if (check) {
       this.whyDigestsFail = isAlike
         ? DIGESTS_DISAGREE
-        : "the programs seem to make their digests in different ways";
+        : "the programs seem to compute their digests differently";
     }
     const warning = await this.checkDumpAfterSupport(run, expected);
     if (warning !== null) this.remark = `. But ${warning}`;
@@ -277,7 +277,7 @@ class ReferenceSteps implements SteppedCase {
   async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
     const advice = this.program.settings.without.includes("digests")
       ? ""
-      : ". To be sure, give both programs --digests";
+      : ". To be sure, add --digests to both programs";
     const why = this.whyDigestsFail === null ? advice : `, because ${this.whyDigestsFail}`;
     const doubt = this.skipped ?? `earlier steps may be wrong too${why}`;
     const place = isComplete
@@ -295,7 +295,7 @@ class ReferenceSteps implements SteppedCase {
     if (step === null && !(await this.isWrongAfter(reformattedStep))) return null;
     const values = this.skipped === null ? "all values" : "the compared values";
     const when = step === null ? `in step ${reformattedStep}` : `from step ${step} on`;
-    const note = `${values} are correct, but ${when} they are written in another way`;
+    const note = `${values} are correct, but ${when} they are formatted differently`;
     return this.reportOn(
       step ?? reformattedStep,
       this.skipped === null ? note : `${note}; ${this.skipped}`,
@@ -334,7 +334,7 @@ class ReferenceSteps implements SteppedCase {
     const steps = this.steps ?? known?.words.length;
     if (steps !== undefined) return { first: known?.first ?? 0, steps };
     throw new UsageError(
-      "--steps is missing; expected the number of steps in a run, because neither program has --digests",
+      "neither program supports --digests, so pass the number of steps with --steps",
     );
   }
 

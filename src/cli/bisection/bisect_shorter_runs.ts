@@ -38,7 +38,7 @@ export async function bisectByShorterRuns(
   if (outcome === "passed") {
     const note = listing
       ? `the states after all ${scenario.steps} ${step_name}s are correct`
-      : "the final state is correct; without --digests no other was compared";
+      : "the final state is correct; earlier ones weren't compared (no --digests)";
     return matchResult(result, note);
   }
   if (outcome !== "failed") return result;
@@ -78,8 +78,8 @@ export async function bisectByShorterRuns(
   const blocks = diagnosisBlocks(
     withCourseVerdict({ ...EMPTY_SUMMARY, divergence, rule: divergence.rule }, courseFacts),
   );
-  const why = isLeftOut ? "--dump-after was left out" : "the program has no --dump-after";
+  const why = isLeftOut ? "--dump-after is excluded" : "the program doesn't support --dump-after";
   const text = (paint: Paint) =>
-    `${paint("bad", "MISMATCH")}  ${why}, so this run or another that fails was made shorter\n${renderParagraphs([blocks], { paint })}`;
+    `${paint("bad", "MISMATCH")}  ${why}, so Assay shortened this or another failing run\n${renderParagraphs([blocks], { paint })}`;
   return { ...result, note: `with ${divergence.command}: ${divergence.sentence}`, text };
 }

@@ -77,7 +77,7 @@ export class SimulatedSteps implements SteppedCase {
     this.hash = String(await this.ask(""));
     if (this.hash !== String(await this.ask(""))) {
       refuse(
-        "two runs of the program printed different hashes: it is not deterministic (often a hash map that is iterated in its own order)",
+        "the program is nondeterministic: two runs printed different hashes (often caused by iterating over a hash map)",
       );
     }
     return { first: 0, steps: this.scenario.steps, byDigests: await this.byDigests() };
@@ -100,7 +100,7 @@ export class SimulatedSteps implements SteppedCase {
 
   async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
     const { scenario, command, wrong } = this;
-    if (wrong === null) throw new OracleError("it names no first wrong state");
+    if (wrong === null) throw new OracleError("the oracle didn't report a first wrong state");
     const place = `the first state that is wrong is the one after ${this.step_name} ${step}`;
     let dumped: Report;
     try {
@@ -109,14 +109,14 @@ export class SimulatedSteps implements SteppedCase {
       if (!(error instanceof ProgramFailure)) throw error;
       return {
         ...failedRunVerdict(command, error.trouble),
-        note: `${place}; the program gave no dump of it`,
+        note: `${place}; the program didn't dump it`,
       };
     }
     const report = await this.reportOnWrongDigest(step, wrong, dumped);
     const diagnosis = mergeDiagnoses(wrong.diagnosis, report, await this.reportOnHash());
     const advice = this.target.without.includes("digests")
       ? ""
-      : ". To be sure, give your program --digests";
+      : ". To be sure, add --digests to your program";
     const remark = isComplete ? wrong.remark : `; earlier ones may be wrong too${advice}`;
     const note = `${place} (${this.runs} runs of the program)${remark}`;
     // If the layout is wrong, the step's events are irrelevant.
@@ -180,7 +180,7 @@ export class SimulatedSteps implements SteppedCase {
       refuse(`--digests numbered its lines from 1; expected ${all}`);
     }
     if (listing.first_step !== 0 || listing.stride !== 1) {
-      const begin = listing.first_step === null ? "no line of the run" : "only some of the lines";
+      const begin = listing.first_step === null ? "no line for this run" : "only some lines";
       refuse(`--digests printed ${begin}; expected a line for each of ${all}`);
     }
     if (first === null || report.account === null) {
@@ -198,7 +198,9 @@ export class SimulatedSteps implements SteppedCase {
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
     const { step, actual_sha256: sha256, agrees_again, shift } = first;
     const again =
-      agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is correct again`;
+      agrees_again === null
+        ? ""
+        : `; the state after ${step_name} ${agrees_again} is correct again`;
     const remark = shift === null ? again : `; ${describeDigestShift(shift, step_name)}`;
     const account = report.account as StepSummary;
     this.wrong = { sha256, flag: "--digests", remark, account, diagnosis };
@@ -224,21 +226,19 @@ export class SimulatedSteps implements SteppedCase {
     { flag, sha256 }: WrongState,
     dumpReport: Report,
   ): Promise<Report> {
-    const claim = `the program contradicts itself: its ${flag} has ${sha256} after ${this.step_name} ${step}`;
+    const claim = `the program contradicts itself: ${flag} gives ${sha256} after ${this.step_name} ${step}`;
     const others = flag === "--digests" ? dumpsOfDigest(this.scenario, step).slice(1) : [];
     if (others.length === 0) {
       if (dumpReport.actual.sha256 === sha256) return dumpReport;
       const how = dumpReport.verdict === "match" ? "is correct" : "is a different wrong state";
-      refuse(
-        `${claim}, but its --dump-after ${step} has ${dumpReport.actual.sha256}, which ${how}`,
-      );
+      refuse(`${claim}, but --dump-after ${step} gives ${dumpReport.actual.sha256}, which ${how}`);
     }
     if (dumpReport.verdict !== "match") return dumpReport;
     for (const other of others) {
       const report = await this.reportAfter(other, step);
       if (report.verdict !== "match") return report;
     }
-    refuse(`${claim}, but all ${others.length + 1} dumps behind it are correct`);
+    refuse(`${claim}, but all ${others.length + 1} dumps that it covers are correct`);
   }
 }
 

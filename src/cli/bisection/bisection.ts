@@ -99,7 +99,7 @@ async function checkFinalOutput(
   const { command, step_name } = stepped;
   const {
     remark = "",
-    whyIncomplete = "without --digests no other was compared",
+    whyIncomplete = "earlier ones weren't compared (no --digests)",
     isBudgetSpent = false,
     wrongDigests,
     ...end
@@ -146,7 +146,7 @@ function unfinishedResult(command: string, note: string): BisectResult {
 function runFailureOf(error: unknown): RunFailure {
   if (error instanceof ProgramFailure) return error.trouble;
   if (!(error instanceof OracleError)) throw error;
-  return { kind: "oracle", message: `the oracle gave no answer: ${error.message}`, stderr: "" };
+  return { kind: "oracle", message: error.message, stderr: "" };
 }
 
 export type UnnamedCase = Omit<Case, "name" | "seconds">;

@@ -43,9 +43,7 @@ export async function run(call: Invocation): Promise<number> {
   const { commandLine, lab } = context;
   await checkOutputs(call, commandLine);
   if (lab.hasInputs)
-    throw new UsageError(
-      `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
-    );
+    throw new UsageError(`${lab.id}'s cases are input files, which have no steps; use assay exam`);
   const program = new UserProgram(programOf(commandLine), context.programSettings);
   const testCase = selectedCase(context);
   const bisection = await bisectRecordedLab(context, program, testCase);
@@ -67,7 +65,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   const timed = { ...settingsOf(commandLine, lab), program: programOf(commandLine) };
   const scenario = await resolveScenarioFlags(commandLine, lab);
   checkScenarioFlags(scenario, timed);
-  if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
+  if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name}s to bisect`);
   const target = {
     ...buildExamConfig(commandLine, timed, await checkerOf(commandLine)),
     oracle: stateOracleOf(commandLine.text("endpoint")),

@@ -38,7 +38,7 @@ export async function run(call: Invocation): Promise<number> {
       ? await resolveScenarioFlags(commandLine, lab)
       : instantiateScenario(lab, first);
   if (scenario.steps === 0) {
-    throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
+    throw new UsageError(`the run has no ${lab.step_name}s; the checks need at least one`);
   }
   const timed = { ...settingsOf(commandLine, lab), program };
   checkScenarioFlags(scenario, timed);

@@ -48,7 +48,7 @@ async function print<Case>(
   const { dump, sha256, isHash } = await lab.dumpOf(requestedCase, after);
   if (isHash && ["dump", "annotated"].some(isAskedFor)) throw new UsageError(ONLY_HASHES);
   if (lab.annotate === null && isAskedFor("annotated")) {
-    throw new UsageError("--format annotated needs layout.ksy in the lab's folder, for the names");
+    throw new UsageError("--format annotated needs a layout.ksy in the lab's folder");
   }
   const digests = isAskedFor("digests") ? await lab.digestsOf(requestedCase) : null;
   if (digests === null && isAskedFor("digests")) {
@@ -66,7 +66,7 @@ async function print<Case>(
   });
   if (isAskedFor("hash") && lab.ignored.length > 0) {
     notice(
-      `assay expected: ${describeIgnoredFields(lab)}, so compare dumps, not hashes: assay verify does`,
+      `assay expected: ${describeIgnoredFields(lab)}, so compare dumps with assay verify, not hashes`,
     );
   }
   return EXIT.match;

@@ -28,7 +28,7 @@ export async function run(call: Invocation): Promise<number> {
   const languages = [...new Set(commandLine.texts("test"))].map(languageOf);
   const existing = labFolderOf(commandLine.text("lab"));
   const folder = commandLine.positionals[0] ?? existing;
-  if (!folder) throw new UsageError("no folder is given; expected assay export --lab LAB FOLDER");
+  if (!folder) throw new UsageError("missing folder; usage: assay export --lab LAB FOLDER");
   const labFolder = existing ?? folder;
   const { files, recorded } = await (existing === null ? newLab : existingLab)(
     commandLine,
@@ -56,7 +56,7 @@ export async function run(call: Invocation): Promise<number> {
   process.stdout.write(`${lines.join("\n")}\n`);
   if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
     notice(
-      `assay export: to serve this lab, rename its folder: an oracle can't take the name ${recorded.id}`,
+      `assay export: an oracle can't serve a lab named ${recorded.id}; rename the folder to serve it`,
     );
   }
   return EXIT.match;
@@ -66,7 +66,7 @@ function adviceOnRecording(folder: string): string[] {
   // A bare name may be that of a built-in lab.
   const lab = shellWord(folder.includes("/") ? folder : `./${folder}`);
   return [
-    "They follow Assay's specification. To compare your ports with one of them instead, record it:",
+    "They follow Assay's specification. To use one of your ports as the reference instead, run:",
     `  assay record --lab ${lab} --program PROGRAM --update '*'`,
   ];
 }
@@ -92,7 +92,7 @@ async function newLab(commandLine: CommandLine, folder: string): Promise<Exporte
 
 async function existingLab(commandLine: CommandLine, folder: string): Promise<ExportedLab> {
   if (commandLine.texts("test").length === 0 && commandLine.positionals.length > 0) {
-    throw new UsageError(`${folder} is a lab in a folder already; expected --test LANGUAGE`);
+    throw new UsageError(`${folder} is already a custom lab; to add a test, pass --test LANGUAGE`);
   }
   const option = (["suite", "require"] as const).find((name) => commandLine.all(name).length > 0);
   if (option !== undefined) {

@@ -24,9 +24,7 @@ export async function run(call: Invocation): Promise<number> {
   const name = plainName(type);
   const struct = isText(program) ? fromSavedText(program, name) : fromProgram(program, name);
   if (struct === null) {
-    throw new UsageError(
-      `${program} has no struct ${name}; expected a program built with -g, and a struct`,
-    );
+    throw new UsageError(`${program} has no struct ${name}; check the name, and build with -g`);
   }
   const layout = writeLayout(name, struct);
   writeAll(commandLine, () => layout.text);
@@ -50,17 +48,17 @@ function fromGdbText(program: string, name: string): ProgramStruct | null {
     if (answer === null) {
       const command = `${typeCommand(program, names)} > types.txt`;
       throw new UsageError(
-        `gdb isn't installed. Run this where it is:\n\n  ${command}\n\nThen: assay layout types.txt ${fileWord(name)}`,
+        `gdb isn't installed. Run this on a machine that has it:\n\n  ${command}\n\nThen: assay layout types.txt ${fileWord(name)}`,
       );
     }
     if (answer === "")
-      throw new UsageError(`gdb prints nothing about ${program}; check that gdb --version works`);
+      throw new UsageError(`gdb printed nothing for ${program}; check that gdb --version works`);
     text += answer;
     const { struct, missing } = structFromText(text, name);
     if (missing.length === 0) return struct;
     names = missing;
   }
-  throw new UsageError(`${name} has types within types, more than ${MAX_ROUNDS} levels deep`);
+  throw new UsageError(`${name} has types nested more than ${MAX_ROUNDS} levels deep`);
 }
 
 /** Parses gdb output that was saved on another machine. */
@@ -69,7 +67,7 @@ function fromSavedText(file: string, name: string): ProgramStruct | null {
   const types = readTypes(text);
   if (types.size === 0) {
     throw new UsageError(
-      `${file} is a text without types; expected a program, or what gdb printed`,
+      `${file} is a text file with no types; expected a program or gdb's output`,
     );
   }
   const near = types.has(name) ? "" : didYouMean(name, [...types.keys()], "");
@@ -78,7 +76,7 @@ function fromSavedText(file: string, name: string): ProgramStruct | null {
   const command = `${typeCommand("PROGRAM", missing)} >> ${fileWord(file)}`;
   if (needed.length > 0) {
     throw new UsageError(
-      `${file} doesn't say what ${needed.map(memberName).join(", ")} ${needed.length === 1 ? "is" : "are"}. Add it:\n\n  ${command}`,
+      `${file} doesn't define ${needed.map(memberName).join(", ")}. Run this and try again:\n\n  ${command}`,
     );
   }
   if (missing.length > 0)

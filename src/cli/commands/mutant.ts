@@ -22,7 +22,7 @@ interface InjectedBugs {
 export async function run({ args }: Invocation): Promise<number> {
   const [labId, bugId, ...words] = withLabFirst(args);
   if (labId === undefined || bugId === undefined) {
-    throw new UsageError("a lab and a bug are expected: LAB BUG FLAGS…");
+    throw new UsageError("expected a lab and a bug: LAB BUG FLAGS…");
   }
   const lab = await builtInLab(labId);
   const injected = parseBugs(lab, bugId);
@@ -30,7 +30,7 @@ export async function run({ args }: Invocation): Promise<number> {
   const { flags, output, step } = splitOutputFlag(others);
   const scenario = await scenarioIn(lab, flags);
   if (output !== "--events" && (from ?? until) !== undefined) {
-    throw new UsageError("--events-from or --events-until is given; expected --events with it");
+    throw new UsageError("--events-from and --events-until require --events");
   }
   switch (output) {
     case "--events":
@@ -68,7 +68,7 @@ async function scenarioIn(lab: Lab, flags: string): Promise<Scenario> {
 /** Gives specific errors for --format and a leftover --scenario, where the generic unknown-flag error would mislead. */
 function rejectMisusedFlags(flags: string): void {
   const names: readonly string[] = flags.match(/(?<=^|\s)--[^\s=]+/g) ?? [];
-  if (names.includes("--format")) throw new UsageError("--format is unknown; use --dump");
+  if (names.includes("--format")) throw new UsageError("unknown flag --format; use --dump");
   if (names.includes("--scenario")) throw new UsageError("--scenario takes exactly one value");
 }
 
@@ -81,9 +81,7 @@ function parseBugs(lab: Lab, text: string): InjectedBugs {
     variants.flatMap(({ bug, bugVariant }) => (bug.kind === kind ? [bugVariant] : []));
   const [encoding, second] = variantsOfKind("encoding");
   if (second !== undefined) {
-    throw new UsageError(
-      `${JSON.stringify(text)} has more than one bug of encoding; expected one at most`,
-    );
+    throw new UsageError(`${JSON.stringify(text)} has several encoding bugs; only one is allowed`);
   }
   return { options: { bugs: variantsOfKind("protocol") }, encoding };
 }
@@ -97,7 +95,7 @@ function parseBugVariant(
   if (bug === undefined) {
     const known = lab.bugs.map((candidate) => candidate.id).join(", ");
     throw new UsageError(
-      `${JSON.stringify(id)} is not a bug of ${lab.id}; expected none or one of ${known}`,
+      `unknown ${lab.id} bug ${JSON.stringify(id)}; expected "none" or one of ${known}`,
     );
   }
   const variant = readValue("the variant", variantText, u32(0, bug.variants - 1));

@@ -68,7 +68,7 @@ async function recordIn(
   const lab = await openLabFolder(folder);
   if (!lab.cases.some(needsRecording)) {
     throw new UsageError(
-      `${folder} has nothing to record: lab.yaml says what is expected; run assay exam`,
+      `${folder} has nothing to record: lab.yaml defines the expected results. Run assay exam`,
     );
   }
   const all = lab.cases.map((recordedCase) => folderCase(lab, recordedCase));
@@ -161,8 +161,8 @@ function caseOf(
 /** Says how digests changed although the dump is the same. */
 function describeDigestChange({ first_step, extra_lines, agrees_again }: DigestsCheck): string {
   if (first_step === null) {
-    const lines = `${plural(Math.abs(extra_lines), "line")} ${extra_lines > 0 ? "more" : "less"}`;
-    return `The dump is the same, but --digests has ${lines}.`;
+    const lines = plural(Math.abs(extra_lines), extra_lines > 0 ? "more line" : "fewer line");
+    return `The dump is the same, but --digests prints ${lines}.`;
   }
   const again = agrees_again === null ? "" : ` Step ${agrees_again} agrees again.`;
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
@@ -207,7 +207,7 @@ function renderRecordingText(
         : [describeDigestChange(result.listing)]),
     ]);
   if (bad.length > FULL_REPORTS) {
-    blocks.push([`and ${bad.length - FULL_REPORTS} more: --format json has all of them`]);
+    blocks.push([`and ${bad.length - FULL_REPORTS} more; use --format json to see all`]);
   }
   return paragraphs([rows, ...blocks, remarks, ...advice]);
 }

@@ -33,7 +33,7 @@ const EXAM: CommandHelp = {
       ],
       [
         "--scenario GLOB",
-        "Run only the scenarios whose names match. `*` matches any string and `?` any character. Without `--suite`, you can name a case from any built-in suite, such as `R042` or `large`.",
+        "Run only the scenarios whose names match. `*` matches any string and `?` any character. Without `--suite`, you can select a case from any built-in suite, such as `R042` or `large`.",
       ],
       [
         "--skip GLOB",

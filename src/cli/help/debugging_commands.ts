@@ -83,7 +83,7 @@ const EXPLAIN: CommandHelp = {
   usage: ["--program CMD --lab LAB [options]"],
   paragraphs: [
     "Looks for the rule that your program breaks, and summarises what goes wrong, the likely cause and the fix. `--details` adds the smallest scenario that shows the problem. The rules come from Assay's specification, so a program that follows the course may differ from them and still be correct.",
-    "Assay examines your program on the `auto` suite, and reports what that exam finds. If the cause is still open, it tries combinations of up to three bugs, and runs your program on scenarios that tell the candidates apart. Optional outputs improve the diagnosis: `--digests` covers every state, and `--events` reveals the first wrong message.",
+    "Assay examines your program on the `auto` suite, and reports what that exam finds. If no cause is found, it tries combinations of up to three bugs, and runs your program on scenarios that tell the candidates apart. Optional outputs improve the diagnosis: `--digests` covers every state, and `--events` reveals the first wrong message.",
     "Press Ctrl-C to see the results so far, and press it again to quit immediately.",
     "Exits with 0 if Assay finds no problem, 1 if it finds one (even without a cause), and 2 if there is no verdict, for example after a crash.",
   ],

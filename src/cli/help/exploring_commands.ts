@@ -56,7 +56,7 @@ const BUGS: CommandHelp = {
   usage: ["[ID] [--lab LAB] [options]"],
   paragraphs: [
     "Lists the known bugs and the scenarios that catch each one. Pass a bug's `ID` to see its effect, cause and fix.",
-    "Some entries aren't mistakes, just differences from Assay's specification: the course either teaches that behaviour or leaves it unspecified.",
+    "Some entries aren't bugs, just differences from Assay's specification: the course either teaches that behaviour or leaves it unspecified.",
   ],
   options: {
     Options: [

@@ -49,7 +49,7 @@ function outputIdentity(output: string): string | null {
 
 function inputConflict(output: string, role: string): UsageError {
   return new UsageError(
-    `--output ${output} would overwrite an input: it is ${role}; expected another file`,
+    `--output ${output} would overwrite an input (${role}); choose another file`,
   );
 }
 
@@ -73,5 +73,5 @@ function findExistingFolder(file: string): string {
 }
 
 export function unwritable(file: string, error: unknown): UsageError {
-  return new UsageError(`--output ${file} cannot be written: ${(error as Error).message}`);
+  return new UsageError(`can't write --output ${file}: ${(error as Error).message}`);
 }

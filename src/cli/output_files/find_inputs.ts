@@ -13,7 +13,7 @@ const FILE_OPTIONS = [
 ];
 
 /**
- * Maps the identity of each file that a command may read to its role, such as "the file of --layout". `files` are its positional
+ * Maps the identity of each file that a command may read to its role, such as "the --layout file". `files` are its positional
  * inputs. It takes unparsed arguments, so that it also works for a command line that will be rejected.
  */
 export async function findInputs(
@@ -28,8 +28,8 @@ export async function findInputs(
     }
   };
   add("a file that this command reads", files);
-  for (const name of FILE_OPTIONS) add(`the file of --${name}`, optionValues(args, name));
-  add("the file of --suite", withoutNames(await findSuiteFiles(args)));
+  for (const name of FILE_OPTIONS) add(`the --${name} file`, optionValues(args, name));
+  add("the --suite file", withoutNames(await findSuiteFiles(args)));
   for (const name of ["program", "reference"]) {
     add(`named in --${name}`, withoutNames(optionValues(args, name).flatMap(findProgramPaths)));
   }

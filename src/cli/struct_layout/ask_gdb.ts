@@ -44,9 +44,8 @@ export function askGdb(args: readonly string[]): string | null {
     stdio: ["ignore", "pipe", "pipe"],
   });
   if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT") return null;
-  if (error !== undefined) throw new UsageError(`gdb gives no answer: ${error.message}`);
-  if (signal !== null)
-    throw new UsageError(`gdb crashed with ${signal}; try another version of it`);
+  if (error !== undefined) throw new UsageError(`gdb failed: ${error.message}`);
+  if (signal !== null) throw new UsageError(`gdb crashed with ${signal}; try another version`);
   return stdout;
 }
 
@@ -59,13 +58,13 @@ export function findStruct(program: string, name: string): string {
   const [only, ...others] = matches;
   if (only !== undefined && others.length === 0) return only;
   if (only !== undefined) {
-    throw new UsageError(`${name} may be ${matches.join(" or ")}; expected the full name`);
+    throw new UsageError(`${name} could be ${matches.join(" or ")}; pass the full name`);
   }
   const userTypes = typesLike(program, ".").flatMap((type) => (type.isOwn ? [type.name] : []));
   const [example] = userTypes;
   const remedy =
     example === undefined
-      ? "expected a program built with debug information (-g)"
+      ? "build it with debug information (-g)"
       : didYouMean(name, userTypes, `expected one of its types, such as ${example}`);
   throw new UsageError(`${program} has no type ${name}; ${remedy}`);
 }

@@ -42,7 +42,7 @@ export function structFromText(text: string, name: string): StructDeclaration {
   const root = reader.lookUp(name, true);
   if (root?.kind === "struct" && root.size === null) {
     throw new UsageError(
-      `gdb's text has no size for ${name}. Either it is cut off, or this gdb prints no offsets for this struct; run assay layout on the program, with a gdb that has Python`,
+      `gdb's output has no size for ${name}. Either it is truncated, or this gdb prints no offsets for the struct. Run assay layout on the program, using a gdb with Python`,
     );
   }
   const isStruct = root?.kind === "struct" && root.declarator === "";
@@ -175,7 +175,11 @@ class TextReader {
         ? this.lookUp(isUnnamed ? use.expression : name, use.isNeeded)
         : null;
     if (text === null)
-      return { kind: "opaque", size, what: `of type ${plain}, which gdb's text doesn't describe` };
+      return {
+        kind: "opaque",
+        size,
+        what: `of type ${plain}, which gdb's output doesn't describe`,
+      };
     if (text.kind === "enum") return this.enumOf(text, isUnnamed ? "" : plain, size, use);
     if (text.kind === "plain") {
       const other = readTypeName(text.text);
@@ -211,7 +215,7 @@ class TextReader {
       return {
         kind: "opaque",
         size,
-        what: `of type ${known || "struct"}, for which gdb's text has no offsets`,
+        what: `of type ${known || "struct"}, for which gdb's output has no offsets`,
       };
     }
     const outer = use.expression.endsWith("->") ? use.expression : `${use.expression}.`;
@@ -268,7 +272,9 @@ function unplacedIn(
     (sum, { widthBits, type }) => sum + (widthBits ?? 8 * type.size),
     first + holeBits + paddingBits,
   );
-  return explained < 8 * (size ?? 0) ? [...names, "a member that gdb's text doesn't show"] : names;
+  return explained < 8 * (size ?? 0)
+    ? [...names, "a member that gdb's output doesn't show"]
+    : names;
 }
 
 /** Applies the pointers and arrays of a declaration. `element` gets the size of one element. */

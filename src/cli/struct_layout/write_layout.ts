@@ -25,7 +25,7 @@ export function writeLayout(name: string, { type, isLittleEndian }: ProgramStruc
   const section = (title: string, lines: string[]) =>
     lines.length > 0 ? [title, ...indented(lines)] : [];
   const lines = [
-    `# ${name}, ${type.size} bytes as it lies in memory`,
+    `# ${name}, ${type.size} bytes in memory`,
     `meta: {id: ${typeId(name)}, endian: ${order}, bit-endian: ${order}, encoding: UTF-8}`,
     ...section("seq:", fields),
     ...section("types:", writer.types.lines()),
