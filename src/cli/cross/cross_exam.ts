@@ -80,7 +80,6 @@ type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
   Partial<Pick<Exam, "stale_entries"> & CrossFindings> &
   Pick<Compared, "large_run"> & { readonly isRandom?: boolean };
 
-/** Writes the reports, and returns the exit code. */
 export function writeCrossExam<TCase extends NamedCase>(
   commandLine: CommandLine,
   examiner: CrossExaminer<TCase>,

@@ -33,9 +33,9 @@ import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
 interface Participant<TCase extends NamedCase> extends NamedProgram {
   readonly program: UserProgram;
   readonly runner: PlannedRuns<TCase, Collected>;
-  /** Counts the cases that `examineAll` has run so far. */
+  /** Totals of the cases that have run so far. */
   tally: SuiteTally;
-  /** Missing until it was looked for. */
+  /** Undefined until the program has been checked for nondeterminism. */
   differingRuns?: DifferingRuns | null;
   ignored?: Pick<Exam, "ignored_flags"> | undefined;
 }
@@ -111,7 +111,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     const { jobs, interruption, shouldStopAfter, onRow } = schedule;
     const isInterrupted = () => interruption?.isOver === true;
     const cases = [...suite];
-    // Only the whole suite shows whether a requirement is met.
+    // Defer --require to the end: only the whole suite shows whether it is met.
     for (const participant of this.programs)
       participant.tally = { ...participant.tally, required: [] };
     let [done, isStopped] = [0, false];
@@ -155,7 +155,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       }
       if (!isInterrupted()) await this.lookForDifferingRuns(participant, ran, outputsByCase);
     }
-    // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
+    // Regroup the cases whose verdict changed. Dumps aren't kept, so this reruns the programs.
     await inParallel([...revised], jobs, async (run) => {
       const collected = await this.collect(run.testCase, run.plan, run.outputs);
       if (collected !== null) run.result = await this.group(run.testCase, collected);
@@ -164,7 +164,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     return new Map(ran.map(({ testCase, result }) => [testCase, result]));
   }
 
-  /** Runs every program on a case; null after Ctrl-C. */
+  /** Runs every program on a case, and groups them. Returns null if the exam has stopped. */
   async examine(testCase: TCase, plan = EVERY_OUTPUT): Promise<Case | null> {
     const collected = await this.collect(testCase, plan);
     return collected && this.group(testCase, collected);
@@ -180,7 +180,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     return (await this.group(testCase, { runs, seconds: 0 }, pair)).cross?.differences[0] ?? null;
   }
 
-  /** The notes on each program, and how much of every program was compared. */
+  /** Collects the notes on each program, and counts the outputs that were compared for all. */
   findings(suite: string): { notes: string[]; compared: Compared } {
     const { programs } = this;
     const notes = programs.flatMap(({ name, tally, ignored }) => [
@@ -203,7 +203,10 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     return { notes: [...new Set(notes)], compared };
   }
 
-  /** Repeats a failed case, preferably one in which this program is the odd one. A program is only looked into once. */
+  /**
+   * Checks a program for nondeterminism, once. Prefers a case where it is outside the largest
+   * group.
+   */
   private async lookForDifferingRuns(
     participant: Participant<TCase>,
     ran: readonly { readonly testCase: TCase; readonly result: Case }[],
@@ -222,7 +225,10 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     );
   }
 
-  /** null after Ctrl-C, which ends the programs too, or too many timeouts. A run failure among the `earlier` outputs stands. */
+  /**
+   * Runs every program on one case. A program with a run failure in `earlier` isn't rerun. Returns
+   * null after Ctrl-C or too many timeouts.
+   */
   private async collect(
     testCase: TCase,
     plan: CasePlan,

@@ -19,7 +19,7 @@ import { longText } from "../long_files.ts";
 import type { CommandLine } from "../options.ts";
 import { exitCodeOf, notice, UsageError } from "../usage.ts";
 
-/** `assay diff A B C`. `pasted` has the arguments that are bytes. Returns the exit code. */
+/** Implements `assay diff A B C`. `pasted` has the inline byte arguments. Returns the exit code. */
 export async function diffSeveral(
   commandLine: CommandLine,
   options: CompareOptions,
@@ -36,7 +36,7 @@ export async function diffSeveral(
   );
   type Peer = (typeof peers)[number];
   const read = (peer: Peer): NamedFile => {
-    // A pipe can be read only once.
+    // Cache the bytes: a pipe can be read only once.
     peer.file ??= { name: peer.word, bytes: readFileDump(peer.word) };
     return peer.file;
   };

@@ -6,7 +6,7 @@ import type { CrossExaminer } from "./cross_examiner.ts";
 import type { CrossFindings, DifferingPair } from "./cross_lab.ts";
 import { compareEventLogs, type LoggingProgram } from "./event_logs.ts";
 
-/** Explains why the programs of a cross exam differ. It may run them again, but only after a failure, and never changes an outcome. */
+/** Explains why a cross exam's programs differ. May rerun them, but never changes an outcome. */
 export async function explainCross<TCase extends NamedCase>(
   examiner: CrossExaminer<TCase>,
   results: ReadonlyMap<TCase, Case>,
@@ -15,7 +15,7 @@ export async function explainCross<TCase extends NamedCase>(
   const { lab, programs } = examiner;
   const isSteady = (name: string) => !examiner.differingRuns.some((runs) => runs.name === name);
   const pairs = differingPairs(results)
-    // Two pairs are enough to tell three programs apart.
+    // n - 1 pairs are enough to tell n programs apart.
     .slice(0, programs.length - 1)
     .filter(({ from, name }) => isSteady(from) && isSteady(name));
   const labFindings = await lab.conclude?.(examiner, results, pairs, interruption);
@@ -29,7 +29,7 @@ export async function explainCross<TCase extends NamedCase>(
     const [odd] = named(pair.name);
     if (interruption.isOver || odd === undefined || testCase.input !== undefined) continue;
     const compared = await compareEventLogs(pair.peers.flatMap(named), odd, testCase);
-    // Ctrl-C ends the programs too.
+    // Discard the comparison if Ctrl-C killed the programs.
     if (interruption.isOver) continue;
     if (compared.difference) logs.push(compared.difference);
     if (compared.note) notes.push(compared.note);
@@ -61,7 +61,10 @@ function findProgramsWithoutDump<TCase extends NamedCase>(
     .map(({ name }) => name);
 }
 
-/** A published scenario if they differ in one, because that was asked for. Else the shortest run that is known to differ. */
+/**
+ * Picks the run for comparing event logs: a differing published scenario, else the shortened run,
+ * else the first differing case.
+ */
 function runToLog<TCase extends NamedCase>(
   { lab }: CrossExaminer<TCase>,
   { name, from, cases }: DifferingPair<TCase>,
@@ -77,7 +80,7 @@ function isOfPair(difference: GroupDifference, ...names: readonly string[]): boo
   return names.includes(difference.from) && names.includes(difference.name);
 }
 
-/** The pair that differs most often comes first. */
+/** Lists the pairs of programs that differ, the most frequent first. */
 function differingPairs<TCase extends NamedCase>(
   results: ReadonlyMap<TCase, Case>,
 ): DifferingPair<TCase>[] {

@@ -16,11 +16,14 @@ import type { DifferingRuns } from "../program/differing_runs.ts";
 import type { ProgramSettings } from "../program/program_settings.ts";
 import type { UserProgram } from "../program/user_program.ts";
 
-/** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
+/**
+ * The lab operations that --cross needs. Implemented in cross_simulated.ts and
+ * cross_recorded_lab.ts.
+ */
 export interface CrossLab<TCase> {
   readonly id: string;
   readonly settings: ProgramSettings;
-  /** How many cases the lab itself leaves out. */
+  /** How many cases the lab's configuration excludes. */
   readonly leftOut?: number;
   readonly versions: Versions;
   readonly stepName: string;
@@ -35,7 +38,7 @@ export interface CrossLab<TCase> {
     outputs: readonly CaseOutputs[],
     before: SuiteTally,
   ): Promise<SuiteVerdict>;
-  /** Whether runs of the program differ in a case that it failed, by chance or by uninitialised memory. */
+  /** Reruns a failed case to detect nondeterminism or uninitialised memory. */
   findDifferingRuns(
     program: UserProgram,
     testCase: TCase,
@@ -47,7 +50,7 @@ export interface CrossLab<TCase> {
     program: UserProgram,
     runs: ReadonlyMap<TCase, CaseOutputs>,
   ): Promise<Pick<Exam, "ignored_flags">>;
-  /** Compares the final states; null if no difference counts. */
+  /** Compares two final states. Returns null if they match, apart from tolerated differences. */
   compare(testCase: TCase, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
   baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
@@ -60,21 +63,23 @@ export interface CrossLab<TCase> {
   ): Promise<CrossFindings>;
 }
 
-/** The programs of an exam that has run. */
+/** What a lab's `conclude` needs to rerun the exam's programs. */
 export interface CrossRunner<TCase> {
   readonly programs: readonly NamedProgram[];
-  /** What all of them offer. */
+  /** The capabilities that all programs share. */
   readonly capabilities: Capabilities;
   readonly lab: Pick<CrossLab<TCase>, "settings">;
-  /** Gives a single program the cases of this exam. */
+  /** A planner for examining one program alone on this exam's cases. */
   readonly plannedAlone: Planner<TCase>;
-  /** Runs two of them on one more case; null unless both give a final state, and those differ. */
+  /**
+   * Compares two programs on an extra case. Returns null unless both produce states that differ.
+   */
   comparePair(testCase: TCase, from: string, name: string): Promise<GroupDifference | null>;
 }
 
 /** Two programs, and the cases in which they differ. */
 export interface DifferingPair<TCase> extends Pick<GroupDifference, "from" | "name"> {
-  /** `from`, and the programs that agree with it in the first of those cases. */
+  /** `from`, and the programs that agree with it in the first of `cases`. */
   readonly peers: readonly string[];
   readonly cases: readonly [DifferingCase<TCase>, ...DifferingCase<TCase>[]];
 }
@@ -90,7 +95,6 @@ export interface CrossFindings extends Pick<Exam, "auto" | "untested_heal" | "sh
   readonly notes: readonly string[];
 }
 
-/** A program's run of one case. */
 export interface ProgramRun extends Collected, PeerOutputs {
   readonly program: UserProgram;
 }
@@ -102,7 +106,6 @@ export function dumpFileOf({ name }: ProgramOutput): string {
   return `${name.replaceAll("/", "_")}.bin`;
 }
 
-/** The command that saves the dumps of these programs. */
 export function saveDumpsCommand(
   outputs: readonly ProgramOutput[],
   testCase: RecordedCase,

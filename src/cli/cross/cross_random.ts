@@ -116,14 +116,17 @@ export async function crossRandomFlags(
   );
 }
 
-/** If the shell can't start a program, there is no point in trying other flags. */
+/** Stops the run if the shell can't start a program: other flags won't help. */
 function shouldStopAfter(results: readonly (Case | null)[]): boolean {
   return results.some((result) =>
     result?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),
   );
 }
 
-/** A pattern may draw invalid flags. Such a run neither passes nor fails. */
+/**
+ * Whether all programs rejected the flags. Patterns can draw invalid ones, so such runs don't
+ * count.
+ */
 function isRefusedByAll({ cross }: Case): boolean {
   if (cross?.groups.length !== 0) return false;
   return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "refused");

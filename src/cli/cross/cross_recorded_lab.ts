@@ -15,7 +15,10 @@ import { collectCase, commandForCase, decideWithValidInput } from "../program/co
 import { UsageError, warn } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 
-/** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
+/**
+ * Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which
+ * programs match them.
+ */
 export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase> {
   const { lab, settings } = context;
   const advised = new Set<string>();
@@ -107,12 +110,12 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
   };
 }
 
-/** In a recorded lab, only a rejection has no dump. */
+/** The cast is safe: in a custom lab only rejections have no dump. */
 function dumpOf({ dump }: ProgramOutput): Uint8Array {
   return dump as Uint8Array;
 }
 
-/** The programs can still be compared with each other. */
+/** Reports an unusable recording as a warning, since the programs can still be compared. */
 function warnOfUnusable(error: unknown): null {
   if (!(error instanceof UsageError)) throw error;
   warn(`assay: ${error.message}`);

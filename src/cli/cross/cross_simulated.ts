@@ -32,7 +32,10 @@ import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from 
 import { examineOddPrograms } from "./odd_programs.ts";
 import { searchSplits } from "./split_search.ts";
 
-/** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
+/**
+ * Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only
+ * lists the programs that match it.
+ */
 export async function simulatedCrossLab(
   lab: Lab,
   commandLine: CommandLine,
@@ -152,7 +155,7 @@ function caseOf({ name, scenario }: SuiteCase) {
   return { name, flags: scenario.flags };
 }
 
-/** Only the scenarios of suites show an ignored flag here: others would each need a simulation. */
+/** Collects evidence of ignored flags from listed scenarios only: others would need simulating. */
 function listedHashes(runs: ReadonlyMap<SuiteCase, CaseOutputs>): HashedScenario[] {
   return [...runs].flatMap(([{ scenario }, { hash }]) =>
     hash?.kind !== "given" || scenario.listed === null
@@ -174,7 +177,9 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
   }
 }
 
-/** A program's dump with its hash. Without a dump, the printed hash stands for it, and the note says why. */
+/**
+ * Returns a program's dump and its hash, or else its printed hash and a note on the missing dump.
+ */
 function dumpOf(output: ProgramOutput) {
   const { name, outputs, dump: bytes, sha256 } = output;
   const dumpOutput = givenOutput(outputs, "dump");

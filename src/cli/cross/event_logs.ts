@@ -11,7 +11,7 @@ import { longText } from "../long_files.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 
-/** Compares what two programs print with --events. Any lines will do, and the result never changes a verdict. */
+/** Compares two programs' --events output as plain text. This never changes a verdict. */
 
 const FLAG = "--events";
 
@@ -22,7 +22,7 @@ export interface LoggingProgram {
 
 export interface LogFindings {
   readonly difference?: LogDifference;
-  /** The programs that don't have the flag. */
+  /** The programs that don't support --events. */
   readonly lacking: readonly string[];
   readonly note?: string;
 }
@@ -32,7 +32,10 @@ type SavedLog =
   | { readonly kind: "lacking" }
   | { readonly kind: "failed"; readonly note: string };
 
-/** Compares the log of `odd` with that of the first of `peers` that has one. The logs go through files, so their size costs no memory. */
+/**
+ * Compares the log of `odd` with the first available log among `peers`. Logs are saved to files to
+ * limit memory use.
+ */
 export async function compareEventLogs(
   peers: readonly LoggingProgram[],
   odd: LoggingProgram,
@@ -86,7 +89,7 @@ function compareFiles(
   }
 }
 
-/** Ends a program whose log has reached the limit. */
+/** Thrown to kill a program whose log reaches the size limit. */
 class LogIsFull extends Error {}
 
 async function saveLog(
@@ -103,7 +106,7 @@ async function saveLog(
       if (left < 0) throw new LogIsFull();
     });
     const failure = execution.kind === "trouble" ? execution.trouble : null;
-    // Each further run would wait for the timeout again.
+    // After a timeout, skip the check: its extra runs would time out too.
     const isLacking =
       failure?.kind !== "timed-out" &&
       (await answersAsWithoutFlag((more) => program.executeWith(testCase, more), FLAG, execution));

@@ -15,8 +15,9 @@ import { checkerOf } from "../oracles/oracles.ts";
 import type { CrossRunner } from "./cross_lab.ts";
 
 /**
- * If a program matches Assay's specification in every case, the programs that differ from it differ from that too. Each of them then
- * gets the plain exam, on the same cases. A majority doesn't: it may have changed a rule on purpose, and forgotten one port.
+ * If one program matches Assay's specification in every case, runs a plain exam on the programs
+ * that differ from it, to find their bugs. Skips a group that outnumbers the matching programs: it
+ * may have changed a rule on purpose.
  */
 export async function examineOddPrograms(
   lab: Lab,
@@ -35,7 +36,7 @@ export async function examineOddPrograms(
     result.outcome === "failed" &&
     result.cross?.groups.flat().includes(name) &&
     !isSpecified(name, result);
-  /** The programs that agree with this one in every case, itself included. The first stands for them all. */
+  /** The programs that always agree with `name`, including itself. Only the first is examined. */
   const alliesOf = (name: string) =>
     runner.programs.filter(
       (other) => other.name === name || rows.every(([, result]) => agree(result, name, other.name)),

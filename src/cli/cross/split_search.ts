@@ -8,7 +8,7 @@ import type { CommandLine } from "../options.ts";
 import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
 import type { CrossRunner, DifferingPair } from "./cross_lab.ts";
 
-/** Runs the programs of a cross exam again, to find the step in which they part. */
+/** Reruns a cross exam's programs on shorter runs to find the step where they diverge. */
 
 export async function searchSplits(
   runner: CrossRunner<SuiteCase>,

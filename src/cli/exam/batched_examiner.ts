@@ -11,13 +11,13 @@ import type { Examiner, ExamSchedule } from "./examine.ts";
 import { type ExamConfig, examinerOf } from "./examine_scenario.ts";
 
 export interface BatchedExaminer extends Examiner<SuiteCase> {
-  /** How the program is checked by now. */
+  /** The current config: local checks until the oracle fails to confirm a case, then direct. */
   examConfig(): ExamConfig;
 }
 
 /**
- * Compares a program's outputs here, and lets the oracle decide them in batches. A case that it doesn't confirm runs again with
- * `direct`, which asks about each output; so does everything after that.
+ * Creates an examiner that compares outputs locally and has the oracle confirm them in batches.
+ * Unconfirmed cases, and all later ones, run with `direct`, which sends one request per output.
  */
 export function batchedExaminer(
   direct: ExamConfig,
@@ -54,7 +54,7 @@ export function batchedExaminer(
         if (again === undefined) return run;
         const rerun = interruption?.isOver ? null : await remote.run(again.testCase, again.plan);
         if (!interruption?.isOver) return rerun;
-        // Only the oracle can pass a case, but a report should still show what failed here.
+        // Interrupted: keep a local failure, but drop a pass, which only the oracle can grant.
         return isBad(decideCase(run.outputs).outcome) ? run : null;
       });
     },

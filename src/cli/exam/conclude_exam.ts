@@ -8,7 +8,10 @@ import type { ExamContext, Results } from "./exam_cause.ts";
 import type { ExamReportFields } from "./examine.ts";
 import { oracleVersions } from "./examine_scenario.ts";
 
-/** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
+/**
+ * Summarises one program's results: the bugs that they rule out, and a common cause of the
+ * failures.
+ */
 export async function concludeExam(
   context: ExamContext,
   results: Results,
@@ -23,7 +26,9 @@ export async function concludeExam(
   return { versions, score, ...(await findCause(context, results)) };
 }
 
-/** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
+/**
+ * Scores the exam by the known bugs it rules out. Null for a suite file: its coverage is unknown.
+ */
 async function scoreOfExam(
   lab: Lab,
   suite: Suite | null,

@@ -11,7 +11,7 @@ import { OracleError } from "../usage.ts";
 import type { ExamConfig } from "./examine_scenario.ts";
 import { firstEventIn } from "./first_event.ts";
 
-/** Finds first divergences by starting the program again. */
+/** Finds where failing runs first diverge, by rerunning the program. */
 export class DivergenceSearch extends DivergenceFinder {
   private readonly limit: { shouldContinue: () => boolean };
 
@@ -24,7 +24,7 @@ export class DivergenceSearch extends DivergenceFinder {
     this.limit = limit;
   }
 
-  /** Searches as a job does. */
+  /** Runs the same search as for the curl job, limited by `shouldContinue`. */
   searchExam(
     wrong: readonly WrongRun[],
     settings: FlagSettings,

@@ -34,21 +34,26 @@ export interface ExamContext {
   readonly capabilities: Capabilities;
   readonly jobs: number;
   readonly interruption: Interruption;
-  /** Whether followers were compared at the moment of a heal. */
+  /** Whether any case compared the followers' states right after a partition healed. */
   readonly isHealTested?: boolean;
-  /** Starts another time limit for a proof than the exam's. The result is true until it is over. */
+  /**
+   * Overrides the time limit for testing a cause. Returns a function that is true until it expires.
+   */
   readonly startProof?: () => () => boolean;
   readonly log?: StepLogger;
 }
 
 export type Results = readonly ExaminedCase<SuiteCase>[];
 
-/** No new scenario begins after this time, so that slow programs don't delay the exam. */
+/** The time limit for testing a cause, so that slow programs don't delay the exam. */
 const DIAGNOSIS_SECONDS = 120;
 /** Slower scenarios aren't rerun to find their first divergence. */
 const MAX_RERUN_SECONDS = 10;
 
-/** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
+/**
+ * Looks for a common cause of all failures, and for the first divergence. May rerun the program,
+ * also on new scenarios.
+ */
 export async function findCause(
   context: ExamContext,
   results: Results,
@@ -63,9 +68,8 @@ export async function findCause(
   );
 }
 
-/** The results that a cause must explain. */
 export function listOutcomes(results: Results): ScenarioOutcome[] {
-  // Every hypothesis would have to simulate the large run.
+  // Drop the large run if it passed, or every hypothesis would have to simulate it.
   return results
     .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
     .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
@@ -75,7 +79,7 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
   const { lab, examConfig, capabilities, jobs, interruption } = context;
   const { startProof = () => interruption.startTimeLimit(DIAGNOSIS_SECONDS) } = context;
   const { runContext } = interruption;
-  // The time for a proof starts with its first run of the program.
+  // The time limit starts when testing a cause first runs the program.
   let isInTime: (() => boolean) | null = null;
   const isOver = (): boolean => interruption.isOver || isInTime?.() === false;
   let observer = new ProgramObserver(examConfig, capabilities, isOver);
@@ -83,7 +87,7 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
   const program: RunnableProgram = {
     isOver,
     async observe(scenarios) {
-      // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
+      // Skip a program whose hashes don't match its dumps: more would rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       isInTime ??= startProof();
       const known = observer.runOutputs.length;
@@ -99,7 +103,7 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
     hashProbe: async () => hashProbeOf(examConfig, () => !interruption.isOver),
     isOver: () => interruption.isOver,
     findDifferingRuns: () => differingRunsIn(context, results),
-    // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
+    // A cause must explain all results so far, reproduce the events, and predict new scenarios.
     prove: (evidence) =>
       interruption.unlessInterrupted(async () => {
         observer = observer.fork();
@@ -116,7 +120,7 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
   };
 }
 
-/** The failed runs with their known results, so that they needn't run again. */
+/** Lists the failed runs that are fast enough to rerun, with their known results. */
 function wrongRunsIn(results: Results): WrongRun[] {
   return results.flatMap(({ testCase: { scenario }, result }) => {
     const { outcome, seconds } = result;
@@ -126,7 +130,10 @@ function wrongRunsIn(results: Results): WrongRun[] {
   });
 }
 
-/** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */
+/**
+ * Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug
+ * explains the failures.
+ */
 async function differingRunsIn(
   { examConfig, interruption }: ExamContext,
   results: Results,
@@ -143,8 +150,8 @@ async function differingRunsIn(
   const differing =
     shortest && (await findDifferingDigests(examConfig, shortest.scenario, { digests }));
   if (differing) return differing;
-  // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
-  // to agree by chance.
+  // A dump that matches its printed hash shows that two runs agree. Of the other scenarios, rerun
+  // the longest, which is the least likely to agree by chance.
   const unconfirmed = sorted.findLast(({ dump_fault }) => dump_fault !== undefined);
   if (unconfirmed === undefined) return null;
   const { scenario, report } = unconfirmed;

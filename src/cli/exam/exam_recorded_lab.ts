@@ -52,7 +52,7 @@ import {
 } from "./examine.ts";
 import { customLabPlanner } from "./planned_runs.ts";
 
-/** Parses the command line of an exam in a recorded lab. `optionNames` are the options that the command accepts. */
+/** Parses the command line of an exam in a custom lab. */
 export async function prepareRecordedExam(
   folder: string,
   call: Invocation,
@@ -101,7 +101,7 @@ export async function prepareRecordedExam(
   };
 }
 
-/** Caches the results of the latest `cases` cases. That is enough, because all programs run a case before the next one begins. */
+/** Memoises `make` for the latest few cases. That is enough, because tasks are ordered by case. */
 function cacheRecent<T>(
   cases: number,
   make: (recordedCase: RecordedCase) => Promise<T>,
@@ -115,7 +115,10 @@ function cacheRecent<T>(
   };
 }
 
-/** Collects a case's outputs, and compares each with the expected one. `expected` is null for an invalid input. */
+/**
+ * Collects a case's outputs, and compares each with the expected one. `expected` is null for an
+ * invalid input.
+ */
 export async function collectAndCompare(
   context: RecordedLabContext,
   program: UserProgram,
@@ -126,7 +129,7 @@ export async function collectAndCompare(
   const hasDigests = expected?.hasDigests === true;
   const isCovered = hasDigests && !ignoresNothing(context.settings);
   const wantsDigests = hasDigests && !isCovered;
-  // A hash would include the ignored fields.
+  // If any field is ignored, ask for the dump: fields can't be excluded from a hash.
   const asked =
     recordedCase.mayPrintHash && !ignoresNothing(context.settings)
       ? askingFor("dump", recordedCase)
@@ -183,7 +186,6 @@ export async function collectAndCompare(
   };
 }
 
-/** A program under test in a recorded lab. */
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: RecordedLabContext;
@@ -207,7 +209,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     return caseOfRun(named.name, run, decideCase(run.outputs, traits));
   }
 
-  /** The case of outputs that were collected before. */
+  /** Decides a case from outputs that were already collected. */
   caseOf(recordedCase: RecordedCase, outputs: CaseOutputs, traits: ProgramTraits): Case {
     const run = { outputs, commandFor: commandForCase(this.program, recordedCase), seconds: null };
     return caseOfRun(
@@ -239,7 +241,10 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     return decideWithValidInput(this.program, this.context.lab.cases, outputs, before);
   }
 
-  /** Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count the steps. */
+  /**
+   * Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count
+   * the steps.
+   */
   async conclude(
     results: readonly ExaminedCase<FolderCase>[],
     interruption: Interruption,
@@ -279,7 +284,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     };
   }
 
-  /** Whether the program has --dump-after, and doesn't just ignore it. */
+  /** Whether the program supports --dump-after, rather than ignoring it. */
   private async showsEarlierState(recordedCase: RecordedCase): Promise<boolean> {
     if (recordedCase.input !== undefined) return false;
     const { context, program } = this;

@@ -27,7 +27,7 @@ import type { ConcludingExaminer, ExaminedLab } from "./examine.ts";
 import { buildExamConfig, examinerOf, formatScenarioCommand } from "./examine_scenario.ts";
 import { plannerOf } from "./planned_runs.ts";
 
-/** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
+/** Parses the command line of an exam in a built-in lab. */
 export async function prepareSimulatedExam(
   call: Invocation,
   optionNames: readonly OptionName[],
@@ -49,7 +49,7 @@ export async function prepareSimulatedExam(
   const cases = named ? [...casesInSuite, named] : casesInSuite;
   if (auto || namedSuite(lab, suite))
     await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
-  // --list runs nothing, so it can't find out what the program offers.
+  // --list doesn't run the program, so its capabilities are unknown.
   if (auto && commandLine.has("list"))
     notice("assay exam: to also list the cases for optional flags, pass those flags in --require");
   return {
@@ -95,7 +95,7 @@ export async function prepareSimulatedExam(
                 ...(await concludeExam(context, results, namedSuite(lab, suite))),
                 ...findings,
               };
-            // A score compares the selection with the whole suite.
+            // Score against the whole suite, even if only some cases were selected.
             const whole = planSuite(
               await requestSuite(lab, auto, casesInSuite, settings),
               tally.probeResults,

@@ -29,7 +29,7 @@ export interface ExamConfig extends TimedProgram, FlagSettings {
   readonly digestChecker?: DigestChecker;
 }
 
-/** Applies --endpoint. */
+/** Adds the checkers to a program's settings. Digests are checked at --endpoint, if it is set. */
 export function buildExamConfig(
   commandLine: CommandLine,
   settings: TimedProgram & FlagSettings,
@@ -78,31 +78,28 @@ export function examinerOf(
   };
 }
 
-/** Examines a program on one scenario. */
 export async function examine(exam: ExamConfig, testCase: SuiteCase): Promise<Case> {
   return caseOfRun(testCase.name, await examinerOf(exam).run(testCase));
 }
 
-/** Examines a program on one scenario, and diagnoses a failure. */
 export async function examineAndDiagnose(exam: ExamConfig, testCase: SuiteCase): Promise<Case> {
   const examiner = examinerOf(exam);
   const run = await examiner.run(testCase);
   return withDiagnosis(examiner, testCase, caseOfRun(testCase.name, run), run.dump ?? null);
 }
 
-/** A note if the hash in the suite file isn't the expected one; else null. */
+/** Returns a note if the suite file's hash isn't the expected one. */
 function noteOnStatedHash({ expected, actual }: Report, stated: string | undefined): string | null {
   if (stated === undefined || stated === expected.sha256) return null;
   const which = stated === actual.sha256 ? "the program's hash" : stated;
   return `the suite file lists ${which}, but the expected hash is ${expected.sha256}`;
 }
 
-/** Replaces the contract's example in a report with the program's own command line. */
+/** Replaces the report's placeholder command with the program's real one. */
 export function withProgramCommand(report: Report, command: string): Report {
   return { ...report, reproduce: { ...report.reproduce, ...programLines(command, report.after) } };
 }
 
-/** The program's command line for a scenario. */
 export function formatScenarioCommand(program: string, scenario: Scenario): string {
   return `${program} ${scenario.flags}`;
 }
@@ -120,7 +117,7 @@ async function collectAndCompare(
   const reported = (output: GivenOutput, report: Report) =>
     withReport(output, withProgramCommand(report, formatScenarioCommand(exam.program, scenario)));
   const known = listed ?? scenario.listed;
-  // The first report names the expected hash, so the oracle is asked only once.
+  // The first report contains the expected hash, so later hashes need no request.
   let first: Report | undefined;
   const isCorrect = async (sha256: string): Promise<boolean> => {
     if (sha256 === known?.sha256) first ??= await checker.onKnownHash?.(scenario, known);
@@ -150,7 +147,7 @@ async function collectAndCompare(
   }
 }
 
-/** The versions that checked the cases. A remote oracle's may differ from the local ones. */
+/** Returns the versions of the engine that checked the cases, which may be a remote oracle's. */
 export async function oracleVersions(
   cases: readonly Pick<Case, "report">[],
   lab: Lab,

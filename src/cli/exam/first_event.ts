@@ -9,7 +9,10 @@ import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
 import { ProgramFailure, streamOutput } from "../program/program_feed.ts";
 
-/** Compares a program's --events with the correct run while they are printed. Throws a Problem for a line that isn't an event. */
+/**
+ * Compares a program's --events with the correct run while they are printed. Throws a Problem for a
+ * line that isn't an event.
+ */
 export async function checkProgramEvents(
   timed: TimedProgram,
   scenario: Scenario,
@@ -32,7 +35,10 @@ export async function checkProgramEvents(
   }
 }
 
-/** `none` if the program refuses --events, or prints something else. */
+/**
+ * Finds the first wrong event. Returns "none" if the program doesn't support --events or prints
+ * non-events, and null if the run fails.
+ */
 export async function firstEventIn(timed: TimedProgram, scenario: Scenario): Promise<FirstEvent> {
   const range = { from: 0, until: scenario.steps };
   try {

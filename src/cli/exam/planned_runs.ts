@@ -22,20 +22,23 @@ import type { Interruption } from "../interruption.ts";
 import { DeadlineError } from "../oracles/request_deadline.ts";
 import type { NamedCase } from "./cases.ts";
 
-/** Runs one program by the plan of a suite, alone or for --cross. */
+/** Runs one program according to a suite's plan, alone or for --cross. */
 
 /** A suite whose cases may depend on the results of its probes. */
 export interface Planner<TCase> {
   readonly settings: FlagSettings;
   readonly probes: SuitePlan<TCase>;
-  /** Whether a few timeouts end the exam. In a custom lab, single inputs may well hang a parser. */
+  /**
+   * Whether a few timeouts stop the exam. Not in a custom lab, where a few inputs may hang a
+   * parser.
+   */
   readonly limitsTimeouts: boolean;
   plan(capabilities: Capabilities): SuitePlan<TCase>;
 }
 
 /** The planner of an exam, whose cases are known beforehand. */
 export interface ExamPlanner<TCase> extends Planner<TCase> {
-  /** Every case that some program gets. */
+  /** Every case that any plan may include. */
   readonly candidates: readonly TCase[];
 }
 
@@ -113,13 +116,13 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
       if (error instanceof DeadlineError) return null;
       throw error;
     });
-    // The signal has ended the program too, and may have cut its output short.
+    // Discard an interrupted run: the signal killed the program, so its output may be truncated.
     if (run === null || this.cutOff.has(testCase.name)) return null;
     this.timeouts.add(run.outputs);
     return run;
   }
 
-  /** Waits for a run of a case, and notes if a signal comes meanwhile. */
+  /** Awaits a run, and records the case in `cutOff` if a signal has arrived. */
   watch<T>(testCase: TCase, run: Promise<T>): Promise<T> {
     return run.finally(() => {
       if (this.interruption?.isOver) this.cutOff.add(testCase.name);
@@ -127,7 +130,7 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
   }
 }
 
-/** The member of an exam that a signal has ended; none otherwise. */
+/** Returns the report's `interrupted` field if a signal stopped the exam. */
 export function interruptionFields(
   { isOver }: Interruption,
   ...runners: readonly { readonly cutOff: ReadonlySet<string> }[]

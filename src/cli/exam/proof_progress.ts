@@ -12,11 +12,11 @@ import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress, type StepLogger, showProgress, suggestInterrupt } from "../progress.ts";
 
-/** Shows an exam's cause before it is proven, and then how far the proof is. Uses standard error, so that reports stay clean. */
+/** Logs a provisional cause, and the progress of the runs that test it, on stderr. */
 export class ProofProgress implements ProofListener {
   private readonly lab: Lab;
   private readonly log: StepLogger;
-  /** How the evidence for the cause stands to the course. */
+  /** Whether the course's rules could account for the evidence. */
   course: CourseMarks = {};
   private isProving = false;
 
@@ -32,7 +32,7 @@ export class ProofProgress implements ProofListener {
       "the suite",
       true,
     );
-    // Only the log knows enough for the line on the course.
+    // Omit the `course` line, which needs the final report.
     const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
     const heading = `testing a possible cause with more runs${suggestInterrupt("skip them")}`;
     this.log("cause", [heading, ...lines].join("\n"));
@@ -42,7 +42,7 @@ export class ProofProgress implements ProofListener {
     this.log("withdrawn", "the extra runs didn't confirm that cause");
   }
 
-  /** Runs the program on scenarios, and counts them if they are part of a proof. */
+  /** Runs the program on scenarios, showing progress if they test a cause. */
   async observe(
     observer: ProgramObserver,
     scenarios: readonly Scenario[],

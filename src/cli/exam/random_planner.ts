@@ -11,7 +11,9 @@ import type { Lab } from "../../labs/lab.ts";
 import { randomCases, type SuiteCase } from "./cases.ts";
 import { type Planner, withEveryOutput } from "./planned_runs.ts";
 
-/** Draws `count` scenarios that the programs can take, once the probes have shown their flags. */
+/**
+ * Creates a planner that draws `count` scenarios, using only flags that the probes show to work.
+ */
 export async function randomPlanner(
   lab: Lab,
   draws: Draws,
@@ -31,7 +33,7 @@ export async function randomPlanner(
   };
 }
 
-/** Says which flags were never drawn because `who` lacks them. */
+/** Notes which flags were never drawn because `who` doesn't support them. */
 export function notesOnUndrawnFlags(
   capabilities: Capabilities,
   { without }: FlagSettings,
