@@ -2,7 +2,7 @@ import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { UsageError } from "../usage.ts";
 
-/** The scenario for checking the contract: the lab's first with a step. */
+/** Picks the scenario for contract checks: the lab's first with at least one step. */
 export function contractScenario(lab: Lab): Scenario {
   const all = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const scenario = all.find(({ steps }) => steps > 0);

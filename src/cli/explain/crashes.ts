@@ -8,7 +8,9 @@ import { shrink } from "../exam/shrink.ts";
 import { runProgram } from "../program/program.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
-/** Describes a program's crashes, with the smallest command that shows one; null without any. */
+/**
+ * Summarises a program's crashes, and shrinks the shortest crashing scenario. Null if it has none.
+ */
 export async function summariseCrashes(
   { examConfig, interruption, seconds, log }: ExplainInput,
   results: Results,
@@ -31,7 +33,7 @@ export async function summariseCrashes(
     const result = await runProgram(examConfig, flags);
     if (result.kind === "output") return false;
     const { failure } = readFailedExecution(result, output.trim() || undefined);
-    // A different exit code or signal may come from a different bug.
+    // Require the same failure: another exit code or signal may come from another bug.
     if (failure.message !== first.trouble.message) return false;
     smallest = { ...first, scenario, trouble: failure };
     return true;

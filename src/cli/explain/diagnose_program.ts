@@ -30,7 +30,7 @@ import { LongerSearch } from "./longer_search.ts";
 import { findSmallestFailure } from "./smallest_failure.ts";
 import { findWrongEvents } from "./wrong_events.ts";
 
-/** Concludes the exam of `assay explain` as any other exam, but with the longer search. */
+/** Finds the cause as any exam does, but adds the longer search. */
 export async function diagnoseProgram(
   input: ExplainInput,
   { results, tally, auto }: ExaminedProgram,
@@ -98,7 +98,7 @@ function concludeFromEvent(first_fault: RunDivergence, course: CourseMarks): Con
   return { failures: 0, ...course, diagnosis: null, explained_by: [], in_common: [], first_fault };
 }
 
-/** Presents the chosen cause in the form of the `explain` route, which the JSON report embeds. */
+/** Formats the chosen cause like a response of the HTTP `explain` route, for the JSON report. */
 async function buildExplanation(
   { lab, interruption }: ExplainInput,
   outcomes: readonly ScenarioOutcome[],
@@ -109,7 +109,7 @@ async function buildExplanation(
   const support = chosen.diagnosis?.findings[0]?.support;
   const seen =
     latest?.extent ?? (support?.kind === "evidence" ? support.extent : extentOf(evidence));
-  // A wrong hash of a correct dump is no evidence of a cause, but the scenario is still wrong.
+  // Count scenarios with a correct dump but a wrong hash as wrong, though they aren't evidence.
   const misprinted = outcomes.filter(({ result }) => result.trouble && result.dump_fault).length;
   const extent = {
     ...seen,

@@ -7,10 +7,10 @@ import type { StepLogger } from "../progress.ts";
 
 export interface ExplainInput {
   readonly lab: Lab;
-  /** A scenario to look at beside the suites, because the user says that the program fails it. */
+  /** An extra scenario to test, from the command line. */
   readonly userScenario: Scenario | null;
   readonly examConfig: ExamConfig;
-  /** The address of --endpoint; null without it. */
+  /** The --endpoint URL, if any. */
   readonly origin: string | null;
   /** The oracle of --endpoint, if it can decide cases in batches. */
   readonly batchOracle: BatchOracle | null;

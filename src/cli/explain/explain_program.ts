@@ -82,7 +82,7 @@ export async function explainProgram(request: ExplainInput): Promise<Explanation
   return { report, exam, traced };
 }
 
-/** The fields of a report on the contract and the optional flags. */
+/** Builds the report fields about the contract and the optional flags. */
 function describeProgram(
   { examConfig: { program, without } }: ExplainInput,
   checks: readonly ContractCheck[],
@@ -101,7 +101,7 @@ function describeProgram(
   return { schema_version, program, contract, ...missingFlags(capabilities, without) } as const;
 }
 
-/** Whether a case's dump breaks the contract, which the checks tried in only one scenario. */
+/** Whether a case's dump violates the contract. The contract checks cover only one scenario. */
 function hasBadDump({ outcome, dump_fault, trouble, trouble_in }: Case): boolean {
   if (outcome === "failed") return dump_fault === "other-hash";
   return trouble_in === "dump" && trouble?.kind === "bad-output";

@@ -29,7 +29,7 @@ export interface ExaminedProgram extends Pick<Exam, "auto"> {
   readonly examConfig: ExamConfig;
   readonly results: Results;
   readonly tally: SuiteTally;
-  /** How many of the results are of random scenarios. */
+  /** How many results come from random scenarios. */
   readonly randomCount: number;
 }
 

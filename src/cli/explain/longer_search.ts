@@ -14,14 +14,14 @@ import type { ExplainInput } from "./explain_input.ts";
 
 /** The limit on rounds of diagnosing and running the program. The first few are the most useful. */
 const MAX_ROUNDS = 12;
-/** How many failing scenarios give all their digests. In a single one, a bug may hide another. */
+/** How many failing scenarios contribute all their digests. In just one, a bug may mask another. */
 const DIGEST_LISTS = 16;
 
 /** The search that `explain` adds to an exam: combinations of bugs, and runs that test them. */
 export class LongerSearch {
   /** The result of the last round that finished; null before the first. */
   latest: ProgramExplanation | null = null;
-  /** How many scenarios ran after that round, with no time left to use them. */
+  /** How many scenarios ran after the last finished round, too late to be used. */
   unweighed = 0;
   /** Whether --budget has cut a search or a proof short. */
   isBudgetSpent = false;
@@ -66,7 +66,7 @@ export class LongerSearch {
     for (let round = 0; round < MAX_ROUNDS; round++) {
       const later = await this.diagnose(observer, evidence, isInTime);
       const [before, after] = [countCauses(this.latest), countCauses(later)];
-      // A round that was cut short may not have reached a cause that is already known.
+      // Keep the previous result: a round that was cut short may have missed a known cause.
       if (later === null || (after < before && !isInTime())) break;
       this.latest = later;
       this.unweighed = 0;

@@ -23,14 +23,14 @@ export async function findSmallestFailure(
   if (shortest === undefined) return null;
   const { testCase: original, result: failed } = shortest;
   const { digestChecker: _, ...withoutDigests } = input.examConfig;
-  // Comparing the digests of a long run would hash millions of states per attempt.
+  // Skip the digests of a long run, or each attempt would hash millions of states.
   const examConfig =
     original.scenario.steps > LIMITS.kept_lines ? withoutDigests : input.examConfig;
   input.log("shrink", "shrinking the shortest failing scenario");
   const isInTime = input.interruption.startTimeLimit(input.seconds / 4);
-  // A run without steps has no first wrong step.
+  // Don't shrink to zero steps, which would leave no first wrong step to report.
   const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
-  // The exam may have compared only the final state, which says less about the kind of failure.
+  // Rerun for the digests, which characterise the failure better than the final state alone.
   const compared = isInTime() ? await examine(examConfig, original) : failed;
   const smallest = await shrinkFailure(examConfig, original, compared, mayTry);
   const { listing } = smallest === original ? compared : await examine(examConfig, smallest);

@@ -26,9 +26,12 @@ import type { UserProgram } from "./user_program.ts";
 
 interface CollectOptions {
   readonly wantsDigests: boolean;
-  /** Counts the steps, if the case is known to have some. It is only called for digests that can't be read. */
+  /** Returns the case's step count, if known. Called only when the digests don't parse. */
   readonly countSteps?: (() => Promise<number | undefined>) | undefined;
-  /** False for a dump that is stored, because its ignored bytes may be uninitialised. */
+  /**
+   * Whether to set MALLOC_PERTURB_. Off for a dump that will be stored, since it would fill
+   * ignored, uninitialised bytes.
+   */
   readonly isPerturbed?: boolean;
   /** Earlier executions of this case. */
   readonly known?: CaseExecutions;
@@ -54,7 +57,7 @@ export async function collectCase(
     if (output === "digests") {
       const execution = await program.executeWith(testCase, "--digests");
       let read = await readDigestList(execution, dumpIn(before));
-      // Several lines in another format count as digests if there is one for each step.
+      // Accept digests in an unknown format if there is one line per step.
       if (countSteps && read.list === null && hasSeveralLines(execution, dumpIn(before)))
         read = await readDigestList(execution, dumpIn(before), await countSteps());
       digests = read.list;
@@ -95,7 +98,10 @@ function dumpIn(executions: CaseExecutions): Uint8Array | null {
   return execution?.kind === "output" ? execution.stdout : null;
 }
 
-/** Reads digests that decide no verdict, such as those of a reference. null for an input file, or a case that seems to have no steps. */
+/**
+ * Collects digests without judging them, as for a reference. Returns null for an input file, with
+ * --without digests, or if nothing is printed.
+ */
 export async function collectDigests(
   program: UserProgram,
   testCase: RecordedCase,
@@ -106,7 +112,7 @@ export async function collectDigests(
   return isEmpty(execution) ? null : readDigestList(execution, dump);
 }
 
-/** The digests that a program prints; null if it prints none, or none that can be read. */
+/** Runs --digests and parses the output. Returns null if it is missing or malformed. */
 export async function digestsOfProgram(
   program: UserProgram,
   testCase: RecordedCase,
@@ -124,10 +130,13 @@ export function commandForCase(
       : program.dumpCommand(shownBy === null ? testCase : askingFor(shownBy, testCase));
 }
 
-/** An unfinished program may reject some valid inputs, so several are tried. */
+/** How many valid inputs to try, since an unfinished program may reject some. */
 const MAX_VALID_INPUTS = 20;
 
-/** Decides a lab's cases that have run. If their rejections lack a valid input, first runs the program on some of `all`. */
+/**
+ * Decides a custom lab's cases. Rejections count only if the program accepts some valid input, so
+ * if none has yet, first tries a sample from `all`.
+ */
 export async function decideWithValidInput(
   program: UserProgram,
   all: readonly RecordedCase[],

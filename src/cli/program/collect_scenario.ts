@@ -18,25 +18,25 @@ import { runProgram, type TimedProgram } from "./program.ts";
 
 /** Runs a scenario's planned executions, leaving the verdict to the caller. */
 
-/** A case's outputs, with the bytes that they stand for; null where the program gave none. */
+/** A case's outputs, plus the raw dump and digests (null where unavailable). */
 export interface Collected {
   readonly outputs: CaseOutputs;
   readonly dump: Uint8Array | null;
   readonly digests: DigestList | null;
-  /** An empty answer to --digests in a custom lab. It only counts if the case is known to have steps. */
+  /** Empty --digests output in a custom lab. It counts only if the case is known to have steps. */
   readonly emptyDigests?: Output | undefined;
 }
 
-/** A line of digests is shorter than this. All lines of a run must fit into memory. */
+/** An upper bound on a digest line, for estimating whether a run's digests fit in memory. */
 const MAX_DIGEST_LINE_BYTES = 80;
 
 interface CollectOptions
   extends Partial<Pick<PlannedCase, "outputs" | "isLarge" | "isProbe" | "dumpsIfWrong">> {
   /** Share this between a program's cases to avoid repeating executions. */
   readonly collector?: OutputCollector;
-  /** Checks the hash of a final state. Without it, outputs can only be compared with each other, or with another program's. */
+  /** Checks a final state's hash. Without this, outputs can only be compared with each other. */
   readonly isCorrect?: (sha256: string) => Promise<boolean>;
-  /** Compares the digests, which then aren't kept. */
+  /** If set, digests are compared as they stream in, and aren't kept. */
   readonly digestChecker?: DigestChecker | undefined;
 }
 
@@ -94,7 +94,7 @@ export function lacksFlag(
   );
 }
 
-/** Shortens the time for the large run, which a slow program may skip. */
+/** Shortens the timeout for the large run, which a slow program may skip. */
 export function withLargeRunTimeout<Timed extends TimedProgram>(
   timed: Timed,
   effort: Effort,

@@ -21,8 +21,8 @@ const PASSED: Finding = { outcome: "kept", message: null };
 const broken = (message: string): Finding => ({ outcome: "broken", message });
 
 /**
- * Checks on one scenario that a program follows the contract: its output is well-formed and consistent, and it refuses invalid
- * flags. Doesn't check whether the results are correct. The scenario must have a step.
+ * Checks the contract on one scenario, which needs at least one step: outputs must be well-formed
+ * and consistent (not necessarily correct), and invalid flags rejected.
  */
 export async function runContractChecks(
   timed: TimedProgram,
@@ -32,7 +32,7 @@ export async function runContractChecks(
   const hash = await checkHash(runner);
   // If the program doesn't run, nothing else can be checked.
   if (hash === null) return runner.checks;
-  // A nondeterministic program would fail the consistency checks too; reporting that adds nothing.
+  // Skip the consistency checks for a nondeterministic program, which would fail them all.
   if (await checkRuns(runner)) {
     await checkOrder(runner, hash.plain);
     const hasDumpAfter = await checkDumps(runner, hash);
@@ -45,7 +45,6 @@ export async function runContractChecks(
   return runner.checks;
 }
 
-/** Runs the program under test, and collects the results of the checks. */
 class ContractRunner {
   readonly scenario: Scenario;
   readonly checks: ContractCheck[] = [];
@@ -56,13 +55,16 @@ class ContractRunner {
     this.scenario = scenario;
   }
 
-  /** Runs the program. With `onChunk`, the output is streamed instead of buffered, and may have any length. */
+  /**
+   * Runs the program. With `onChunk`, the output is streamed instead of buffered, and may have any
+   * length.
+   */
   run(args: string, onChunk?: (chunk: Buffer) => void): Promise<ProgramResult> {
     const sink = onChunk && (async (chunk: Buffer): Promise<void> => onChunk(chunk));
     return runProgram(this.timed, args, sink);
   }
 
-  /** The finding on an optional flag. It is only a fault if the program has the flag, by the rule of an exam. */
+  /** Turns a failed check into `absent` if the program doesn't support the optional flag. */
   async unlessAbsent(flag: string, execution: ProgramResult, finding: Finding): Promise<Finding> {
     const isAbsent =
       finding !== PASSED && (await lacksFlag(this.timed, this.scenario.flags, flag, execution));
@@ -78,13 +80,13 @@ class ContractRunner {
   }
 }
 
-/** The output without an output flag, and the hash in it if there is one. */
+/** What the program prints without an output flag, and the hash in it, if any. */
 interface HashOutput {
   readonly plain: Buffer;
   readonly sha256: string | null;
 }
 
-/** Returns null if the program doesn't run. */
+/** Checks the printed hash's format. Returns null if the program doesn't run. */
 async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
   const { scenario } = runner;
   const { flags } = scenario;
@@ -99,7 +101,7 @@ async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
   return { plain: plain.stdout, sha256: hash.kind === "hash" ? hash.sha256 : digitsOf(hash) };
 }
 
-/** Checks that several runs print the same. If they don't, that is reported first. */
+/** Checks that repeated runs print the same output. A failure goes first in the report. */
 async function checkRuns(runner: ContractRunner): Promise<boolean> {
   const { timed, scenario, checks } = runner;
   const differing = await findDifferingRuns(timed, scenario);
@@ -122,7 +124,7 @@ async function checkOrder(runner: ContractRunner, plain: Buffer): Promise<void> 
   );
 }
 
-/** Checks that the hash belongs to the dump. Returns whether the program has --dump-after. */
+/** Checks the dumps against the hash. Returns whether the program supports --dump-after. */
 async function checkDumps(
   runner: ContractRunner,
   hash: { readonly sha256: string | null },
@@ -195,7 +197,7 @@ async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Prom
   }
 }
 
-/** Checks that --events prints events of the lab in the order of their steps, and that a range gives only its own events. */
+/** Checks that --events prints valid events in step order, and that the range flags filter them. */
 async function checkEvents(runner: ContractRunner): Promise<void> {
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
@@ -223,7 +225,7 @@ async function checkEvents(runner: ContractRunner): Promise<void> {
   );
 }
 
-/** The hash, if it was printed in a wrong form; else null. */
+/** Recovers the hash from badly formatted output, if possible. */
 function digitsOf(printed: PrintedHash): string | null {
   if (printed.kind !== "bad-output" || printed.intended?.as !== "digits") return null;
   return printed.intended.sha256;
@@ -241,7 +243,7 @@ function failureFinding(result: ProgramResult): Finding {
   return { outcome: "trouble", message: said === "" ? message : `${message}; stderr: ${said}` };
 }
 
-/** Checks for a refusal: exit code 2, and a message on standard error. */
+/** Checks that the program rejected its flags: exit code 2, and a message on stderr. */
 function checkRefusal(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("exit code is 0, expected 2");
   const { kind, stderr } = result.trouble;
@@ -260,7 +262,7 @@ function checkRefusal(result: ProgramResult): Finding {
     : PASSED;
 }
 
-/** Whether a correct run's digest covers these dumps in this order. If not, there is nothing to compare. */
+/** Whether the step's digest hashes these dumps in this order. If not, the check is skipped. */
 async function isOrdered(parts: readonly Scenario[], step: number): Promise<boolean> {
   const run = (parts[0] as Scenario).start();
   while (run.step_index <= step) run.step();
@@ -286,14 +288,13 @@ async function agreesWithDigest(
   return broken(`the digest is ${digest}, but the SHA-256 of ${what} is ${sha256}`);
 }
 
-/** The flags in the opposite order, each with its value. */
 function reversedFlags({ flags }: Scenario): string {
   const words = flags.split(" ");
   const pairs = words.flatMap((word, i) => (i % 2 === 0 ? [`${word} ${words[i + 1]}`] : []));
   return pairs.toReversed().join(" ");
 }
 
-/** Command lines that a program must refuse, each for one reason. */
+/** Builds command lines that a program must reject, each for a different reason. */
 function invalidCommandLines({
   flags,
   lab,

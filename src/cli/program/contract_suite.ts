@@ -14,9 +14,11 @@ import type { DifferingRuns } from "./differing_runs.ts";
 import type { TimedProgram } from "./program.ts";
 import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
 
-/** The contract holds in every scenario: a dump may be corrupt only where it has a certain byte. */
+/**
+ * Checks the contract on many scenarios, since a dump may be corrupt only if it has a certain byte.
+ */
 
-/** A scenario in which a program's outputs fail, whatever the correct ones are. */
+/** A scenario where a program's outputs are malformed or inconsistent, or where it fails to run. */
 export interface BadScenario {
   readonly scenario: Scenario;
   /** Replaces the check with the same id. */
@@ -24,13 +26,15 @@ export interface BadScenario {
   readonly uninitialised: DifferingRuns | null;
 }
 
-/** The scenarios of the lab's largest suite. */
 export function contractScenarios(lab: Lab): Scenario[] {
   const largest = lab.suites.reduce((a, b) => (b.scenarios.length > a.scenarios.length ? b : a));
   return largest.scenarios.map((listed) => instantiateScenario(lab, listed));
 }
 
-/** Runs the program until a scenario fails; null if none does. Refused scenarios don't count, because their flags may be optional. */
+/**
+ * Finds the first scenario that violates the contract, or null. Rejected scenarios don't count if
+ * their flags may be optional.
+ */
 export async function findBadScenario(
   timed: TimedProgram,
   scenarios: readonly Scenario[],
@@ -77,14 +81,14 @@ function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): BadS
   const id = shownBy ?? "hash";
   return {
     id,
-    // The form of the output is what the contract is about.
+    // Malformed or inconsistent output violates the contract. Other failures are inconclusive.
     outcome: trouble === null || trouble.kind === "bad-output" ? "broken" : "trouble",
     message: trouble?.message ?? note,
     command: id === "hash" ? command : `${command} --${id}`,
   };
 }
 
-/** Corrects the check that one scenario kept, and another doesn't. */
+/** Overrides a passed or absent check if the bad scenario fails it. */
 export function withBadScenario(
   checks: readonly ContractCheck[],
   bad: BadScenario | null,

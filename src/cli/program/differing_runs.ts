@@ -17,10 +17,12 @@ import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
 /** How many runs are compared: two may agree by chance. */
 export const COMPARED_RUNS = 4;
 
-/** How the runs of one command differ. */
 export type DifferingRuns = NonNullable<Exam["differing_runs"]>;
 
-/** The hashes of the outputs of the run that failed. A rare fault may not recur, so reruns are compared with these too. */
+/**
+ * The hashes of the failed run's outputs. Reruns are compared with these too, since a rare fault
+ * may not recur.
+ */
 export type FailedOutputs = { readonly [Name in OutputName]?: string | null | undefined };
 
 export function hashesOfOutputs(outputs: CaseOutputs): FailedOutputs {
@@ -28,8 +30,8 @@ export function hashesOfOutputs(outputs: CaseOutputs): FailedOutputs {
 }
 
 /**
- * Detects nondeterminism; null if all runs agree. Digests are compared before final states, because runs that differ may still
- * end in the same state.
+ * Detects nondeterminism; null if all runs agree. Digests are compared before final states, because
+ * runs that differ may still end in the same state.
  */
 export async function findDifferingRuns(
   timed: TimedProgram,
@@ -42,7 +44,10 @@ export async function findDifferingRuns(
   );
 }
 
-/** Compares the final hashes of repeated runs, and their dumps if the failed run's dump didn't have its hash. */
+/**
+ * Compares the hashes of repeated runs, and also their dumps if the failed run's dump didn't match
+ * its hash.
+ */
 export async function findDifferingStates(
   timed: TimedProgram,
   scenario: Scenario,
@@ -52,7 +57,7 @@ export async function findDifferingStates(
   const hashes = await outputsOf(timed, flags);
   const differing = reportVariation(timed, flags, "print different hashes");
   if (new Set(hashes.map(String)).size > 1) return differing;
-  // The failed run had perturbed memory, which may be all that sets it apart.
+  // Only the failed run had perturbed memory, which may explain the difference.
   if (await differsFromFailed(hashes, failed.hash, (execution) => readHash(execution, scenario)))
     return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
   if (failed.dump == null || failed.dump === failed.hash) return null;
@@ -86,7 +91,10 @@ function reportVariation({ program }: TimedProgram, args: string, how: string): 
   return { message, command: `${program} ${args}` };
 }
 
-/** `read` must parse a rerun as the failed run was parsed, or mere formatting would count as a difference. */
+/**
+ * Whether any rerun differs from the failed run. `read` must parse both alike, or formatting would
+ * count as a difference.
+ */
 async function differsFromFailed(
   reruns: readonly Buffer[],
   failedSha256: string | null | undefined,
@@ -99,7 +107,7 @@ async function differsFromFailed(
   return outputs.some((output) => output.kind === "given" && output.sha256 !== failedSha256);
 }
 
-/** The output of each run; empty if one of them fails. */
+/** Runs the program several times and returns the outputs, or [] if any run fails. */
 async function outputsOf(
   timed: TimedProgram,
   args: string,

@@ -20,10 +20,13 @@ import type { TimedProgram } from "./program.ts";
 import { runProgram, type Sink } from "./program.ts";
 import { ProgramFailure } from "./program_feed.ts";
 
-/** No line in the contract's format is longer. */
+/** An upper bound on the length of a well-formed digest line. */
 const MAX_LINE_BYTES = 80;
 
-/** Compares a program's digests with the expected ones while it prints them, so a run may have any length. */
+/**
+ * Compares a program's digests with the expected ones while it prints them, so a run may have any
+ * length.
+ */
 export class DigestChecker {
   private readonly timed: TimedProgram;
   private readonly oracle: StateOracle;
@@ -39,7 +42,8 @@ export class DigestChecker {
     const expected_sha256 = listed?.digests_sha256 || null;
     const stream = new DigestStream(this.timed, scenario);
     try {
-      // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
+      // Most outputs match the hash in the suite, so short ones are buffered and hashed first,
+      // which avoids a simulation.
       const feed = steps > LIMITS.kept_lines ? stream.feed : await stream.buffer(expected_sha256);
       if (expected_sha256 !== null && stream.sha256 === expected_sha256)
         return {
@@ -48,7 +52,8 @@ export class DigestChecker {
         };
       const report = await this.oracle.onDigests(scenario, feed, false);
       const check = {
-        // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
+        // Too many or too few lines are a mismatch even if each is correct: the run ends in the
+        // wrong step.
         verdict: report.verdict === "match" ? "match" : "mismatch",
         expected_sha256,
         actual_sha256: stream.sha256 as string,
@@ -73,16 +78,16 @@ function uncomparedOutput(error: unknown, { execution, digests }: DigestStream):
   if (!(error instanceof OracleError || error instanceof Problem)) throw error;
   if (digests.parseError !== null) return unreadableDigests(digests.parseError, execution.stderr);
   const why = `can't check the digests: ${error.message}`;
-  // An oracle that answers may be too old for digests, or the run beyond its limits.
+  // An oracle that responds with an error may be too old or too limited, so just skip the digests.
   return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
 }
 
-/** Starts a program with --digests, and passes on its lines in the contract's format. */
+/** Runs a program with --digests, and normalises its lines to the contract's format. */
 class DigestStream {
   readonly digests = new PrintedDigests();
-  /** An empty output until the program has ended. */
+  /** A placeholder until the program exits. */
   execution: Execution = { kind: "output", stdout: new Uint8Array(), stderr: "" };
-  /** null until everything was printed. */
+  /** The hash of the normalised digests. Null until the output is complete. */
   sha256: string | null = null;
   private readonly timed: TimedProgram;
   private readonly scenario: Scenario;
@@ -93,7 +98,7 @@ class DigestStream {
     this.scenario = scenario;
   }
 
-  /** Throws a Problem if a line can't be read. */
+  /** Runs the program and streams its digests. Throws a Problem if a line doesn't parse. */
   readonly feed: Feed = async (push) => {
     const pass = async (text: Uint8Array): Promise<void> => {
       if (text.length > 0) await push(text);
@@ -102,7 +107,10 @@ class DigestStream {
     await pass(this.finish());
   };
 
-  /** Buffers the whole output, and returns a feed that replays it. Output with the expected hash needn't be parsed. */
+  /**
+   * Buffers the whole output, and returns a feed that replays it. Output with the expected hash
+   * needn't be parsed.
+   */
   async buffer(expected_sha256: string | null): Promise<Feed> {
     const unparsed: Uint8Array[] = [];
     const chunks: Uint8Array[] = [];

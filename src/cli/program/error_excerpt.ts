@@ -1,16 +1,16 @@
 import { CRASH_PATTERNS, type CrashKind } from "../../base/text/error_output.ts";
 
-/** This many bytes of the beginning are kept, and as many of the end. */
+/** How many bytes to keep from each end of stderr. */
 const END_BYTES = 2048;
-/** The most that is kept of a line that reports a crash, before the match and from it on. */
+/** How many bytes of a crash report to keep on each side of where its match starts. */
 const REPORT_BYTES = 500;
 
-/** Keeps what matters of error output of any length: both ends, and the first report of each kind of crash. */
+/** Condenses stderr of any length to both ends, plus the first report of each kind of crash. */
 export class ErrorExcerpt {
   private head = Buffer.alloc(0);
   private tail = Buffer.alloc(0);
   private bytes = 0;
-  /** The text that hasn't been searched for good, with a character for each byte. */
+  /** Recent text that is still to be searched for crash reports, in Latin-1. */
   private window = "";
   private readonly reports = new Map<CrashKind, string>();
 
@@ -21,9 +21,9 @@ export class ErrorExcerpt {
     this.tail = Buffer.concat([this.tail, chunk.subarray(missing)]).subarray(-END_BYTES);
     this.window += chunk.toString("latin1");
     if (this.window.length < 2 * END_BYTES) return;
-    // A report near the end may go on in the next chunk.
+    // Leave matches near the end for later: they may continue in the next chunk.
     this.search(this.window.length - REPORT_BYTES);
-    // The space keeps the middle of a line from counting as its beginning.
+    // Prepend a space, so that `^` can't match in the middle of a line.
     this.window = ` ${this.window.slice(-2 * REPORT_BYTES)}`;
   }
 

@@ -7,8 +7,8 @@ import { UsageError } from "../usage.ts";
 type GivenBounds = Readonly<Record<keyof EventRange, number | null>>;
 
 /**
- * Reads the range of `--events-from` and `--events-until`, or of `--from` and `--until`. `complete` fills in a missing bound; by
- * default, that is the beginning or the end of the run. Throws a UsageError if the run has no such range.
+ * Parses `--events-from` and `--events-until`, or `--from` and `--until`. `complete` fills in
+ * missing bounds, by default with the run's own. Throws a UsageError for an invalid range.
  */
 export function eventRangeOf(
   { steps }: Scenario,

@@ -2,10 +2,10 @@ import type { HashProbe } from "../../engine/shorter_runs/wrong_length.ts";
 import { readHash } from "../../engine/verdict/read_outputs.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
-/** A search by shorter runs begins no new round after this time. */
+/** A divergence search starts no new round after this time. */
 export const DIVERGENCE_SEARCH_SECONDS = 20;
 
-/** Starts a program for its hashes, once for each scenario. */
+/** Creates a probe that runs the program for a scenario's hash, and caches it. */
 export function hashProbeOf(timed: TimedProgram, shouldContinue: () => boolean): HashProbe {
   const hashes = new Map<string, string | null>();
   return {

@@ -11,17 +11,20 @@ import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
 
 /**
- * Starts programs from a small process, the launcher. Node copies the page tables of its whole process for each program that it
- * starts. An exam is a large process, where that takes ten times as long.
+ * Starts programs from a small helper process, the launcher. Each spawn copies the parent's page
+ * tables, which takes ten times as long in a large process like an exam.
+ *
+ * Requests and exit codes travel over IPC. Programs write directly to named pipes or sockets that
+ * this process reads.
  */
 
-/** A connection begins with the program's id and the number of the stream, in this many characters. */
+/** The length of the header that starts each connection: the program's id and the stream number. */
 const HEADER_BYTES = 16;
 
 /** Leaves space for the socket's name: a Unix socket path has at most 108 characters. */
 const MAX_FOLDER_LENGTH = 80;
 
-/** The less memory and the fewer threads the launcher has, the sooner a program starts. */
+/** These shrink the launcher's memory and thread count, which speeds up each spawn. */
 const MINIMAL_NODE_FLAGS = [
   "--jitless",
   "--single-threaded",
@@ -68,7 +71,7 @@ class PendingProgram {
 export class StartedProgram {
   /** Null while the program runs. */
   ending: ProcessEnd | null = null;
-  /** Set if the program was killed because the launcher failed, which is not its fault. */
+  /** Set if the program was killed because the launcher died. */
   launcherError: Error | null = null;
   readonly stdout: Socket;
   readonly stderr: Socket;
@@ -105,7 +108,7 @@ export class StartedProgram {
     } catch {
       // The group has already ended.
     }
-    // A child process that left the group could keep these open for ever.
+    // Close the streams, which a child that left the group could otherwise hold open forever.
     this.stdout.destroy();
     this.stderr.destroy();
   }
@@ -123,7 +126,7 @@ class Launcher {
   private readonly pending = new Map<number, PendingProgram>();
   private readonly programs = new Map<number, StartedProgram>();
   private lastId = 0;
-  /** Programs up to this id have to end, even if they are still starting. */
+  /** Programs up to this id must be killed, even if they are still starting. */
   private lastCancelledId = 0;
 
   constructor() {
@@ -140,7 +143,7 @@ class Launcher {
     const args = [folder, address, HEADER_BYTES].map((value) => JSON.stringify(value));
     const script = `(${runLauncher})(require, ${args})`;
     const { NODE_OPTIONS: _, ...env } = process.env;
-    // In its own session, so that Ctrl-C in a terminal doesn't end it before the programs.
+    // Detach the launcher, so that Ctrl-C in a terminal doesn't kill it before the programs.
     this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", script], {
       stdio: ["ignore", "ignore", "pipe", "ipc"],
       detached: true,
@@ -163,7 +166,7 @@ class Launcher {
     const id = ++this.lastId;
     const pending = new PendingProgram();
     this.pending.set(id, pending);
-    // Otherwise nothing would keep this process running until the program has ended.
+    // Keep this process alive until the program has exited.
     this.child.channel?.ref();
     const forget = (): void => {
       this.pending.delete(id);
@@ -207,7 +210,7 @@ class Launcher {
     const stderr = new ErrorExcerpt();
     stream?.on("data", (chunk: Buffer) => stderr.push(chunk)).unref();
     child.on("error", (error) => {
-      // Sending to a launcher that has died is an error too, but "close" has the cause.
+      // Handle only spawn errors. Sending to a dead launcher also fails, but "close" has the cause.
       if (child.pid === undefined) this.end(error);
     });
     // Keep our process running until "close".
@@ -234,7 +237,7 @@ class Launcher {
 
   private end(error: Error): void {
     if (current === this) current = null;
-    // Without the launcher, the programs' exits would never be reported.
+    // Kill all programs, since their exits would never be reported without the launcher.
     for (const program of this.programs.values()) program.launcherError = error;
     this.killAll();
     for (const { group, ending } of this.pending.values()) {
@@ -247,7 +250,10 @@ class Launcher {
 let current: Launcher | null = null;
 let isStopped = false;
 
-/** Starts a program: a line for the shell. Its standard input is the file `stdin`, or empty. Throws an InterruptedError after {@link stopPrograms}. */
+/**
+ * Starts a shell command, with the file `stdin` or nothing as its input. Throws an InterruptedError
+ * after {@link stopPrograms}.
+ */
 export async function startProgram(
   line: string,
   env: NodeJS.ProcessEnv,
@@ -259,7 +265,10 @@ export async function startProgram(
   return current.start(line, env, cwd, stdin);
 }
 
-/** Ends all programs that run, because Ctrl-C doesn't reach them. No other starts before {@link allowPrograms}. */
+/**
+ * Kills all running programs, which Ctrl-C doesn't reach, and blocks new ones until
+ * {@link allowPrograms}.
+ */
 export function stopPrograms(): void {
   isStopped = true;
   current?.killAll();

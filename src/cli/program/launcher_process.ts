@@ -6,13 +6,12 @@ import type { Socket } from "node:net";
 export interface LaunchRequest {
   readonly id: number;
   readonly line: string;
-  /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
+  /** `line` split into words, if it needs no shell. A shell costs as much as a short program. */
   readonly words: readonly string[] | null;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
-  /** The file for standard input, if any. */
   readonly stdin: string | undefined;
-  /** The paths of the pipes for standard output and standard error. A stream without one gets a connection. */
+  /** Named pipes for stdout and stderr. A null stream uses a socket instead. */
   readonly pipes: readonly (string | null)[];
 }
 
@@ -24,8 +23,8 @@ export type LauncherEvent = { readonly id: number } & (
 );
 
 /**
- * Runs in the launcher process, which gets this function as text, so it can't use anything else in this module. A program writes
- * directly into two pipes or connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
+ * The launcher's main function. It is passed as source text, so it can't use anything else in this
+ * module. When the parent exits for any reason, it kills all programs and exits.
  */
 export function runLauncher(
   load: NodeJS.Require,
@@ -66,21 +65,23 @@ export function runLauncher(
   }: LaunchRequest): Promise<void> => {
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
-    // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
+    // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's
+    // standard streams blocking again.
     const mode = constants.O_WRONLY | constants.O_NONBLOCK;
     try {
       for (const [i, path] of pipes.entries()) {
         outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
       }
       if (stdin !== undefined) input = openSync(stdin, "r");
-      // Its own process group, so that all its children can be ended with it.
+      // Give the program its own process group, so that its children can be killed with it.
       const options: SpawnOptions = {
         detached: true,
         stdio: [input ?? "ignore", ...outputs],
         cwd,
         env,
       };
-      // If the direct spawn fails, fall back to the shell, which either finds the command or prints why it can't.
+      // If the direct spawn fails, fall back to the shell, which either finds the command or prints
+      // why it can't.
       const child =
         (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
       child.on("error", ({ message }) => send({ id, error: message }));
@@ -91,7 +92,7 @@ export function runLauncher(
       }
     } finally {
       if (input !== undefined) closeSync(input);
-      // If the outputs stayed open after a failed spawn, the parent process would never exit.
+      // Close our copies even after a failed spawn, or the parent process would never exit.
       for (const output of outputs) {
         if (typeof output === "number") closeSync(output);
         else output.destroy();

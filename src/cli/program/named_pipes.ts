@@ -3,7 +3,10 @@ import { closeSync, constants, openSync, rmSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
 
-/** A named pipe for one stream of one program. It is open for reading, so a writer doesn't have to wait. */
+/**
+ * A named pipe for one stream of one program. It is open for reading, so a writer doesn't have to
+ * wait.
+ */
 export class NamedPipe {
   readonly path: string;
   private readonly fd: number;
@@ -15,7 +18,7 @@ export class NamedPipe {
     this.fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   }
 
-  /** Starts to read. The writer must have opened the pipe, or it would seem to have ended. */
+  /** Starts reading. Call this after the writer has opened the pipe, or it reads as EOF. */
   read(): Socket {
     const socket = new Socket({ fd: this.fd, readable: true, writable: false });
     return socket
@@ -33,12 +36,14 @@ export class NamedPipe {
   }
 }
 
-/** One call of mkfifo makes this many pipes, because the call costs more than a short program's run. */
+/**
+ * One call of mkfifo makes this many pipes, because the call costs more than a short program's run.
+ */
 const BATCH = 16;
 
 /**
- * Makes pipes in a folder. On Linux, a program can't open /dev/stdout if that is a socket, and Node's own "pipes" are sockets. A pipe
- * is only used again if it was read to its end: otherwise a child of an earlier program may still write into it.
+ * A pool of named pipes. Node's own "pipes" are sockets, with which Linux programs can't open
+ * /dev/stdout. A pipe is reused only after EOF, since a stray child may still write to it.
  */
 export class NamedPipes {
   private readonly folder: string;
@@ -50,7 +55,7 @@ export class NamedPipes {
     this.folder = folder;
   }
 
-  /** The next pipe; null on other systems, or if mkfifo fails. */
+  /** Takes a pipe from the pool. Returns null outside Linux, or if mkfifo fails. */
   take(): NamedPipe | null {
     if (this.unused.length === 0 && this.isPossible) {
       const paths = Array.from({ length: BATCH }, () => join(this.folder, `pipe-${this.made++}`));

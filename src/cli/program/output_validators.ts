@@ -5,11 +5,11 @@ import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Scenario } from "../../labs/lab.ts";
 
 /**
- * Validates the format of --digests output, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space, and
- * 64 lower-case hex digits. Doesn't check whether the digests are correct.
+ * Validates the format of --digests output, pushed in chunks of any size. Each step has a line,
+ * from 0 on: its number, a space, and 64 lower-case hex digits. Doesn't check whether the digests
+ * are correct.
  */
 export class DigestsValidator {
-  /** The digests of the wanted steps. */
   readonly digests = new Map<number, string>();
   private readonly wanted: ReadonlySet<number>;
   private readonly printed = new LineSplitter((line, step) => this.take(line, step));
@@ -27,7 +27,9 @@ export class DigestsValidator {
     return this.printed.count;
   }
 
-  /** The format error, or null. Read this after the last chunk. The number of lines isn't checked. */
+  /**
+   * The format error, or null. Read this after the last chunk. The number of lines isn't checked.
+   */
   get parseError(): string | null {
     if (this.lines === 0) return "the output has no lines";
     if (!this.printed.isEnded) return "the last line does not end with a newline";
@@ -57,8 +59,9 @@ export function lengthError({ lines }: DigestsValidator, steps: number): string 
 }
 
 /**
- * Validates the format of --events output, pushed in chunks of any size: each line is an event of the lab, its step is within the
- * run, and steps never decrease. Doesn't check whether the events are correct.
+ * Validates the format of --events output, pushed in chunks of any size: each line is an event of
+ * the lab, its step is within the run, and steps never decrease. Doesn't check whether the events
+ * are correct.
  */
 export class EventsValidator {
   private readonly scenario: Scenario;

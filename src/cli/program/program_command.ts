@@ -4,14 +4,16 @@ import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
 
-/** The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing. */
+/**
+ * The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing.
+ */
 export function programOf(commandLine: CommandLine): string {
   return quoteProgram(requireText(commandLine, "program", "the command that runs your program"));
 }
 
 /**
- * Quotes a command that begins with the path of a file, even if the path has spaces or quotes. Flags may follow. Any other
- * command is left to the shell.
+ * If a command starts with an existing file's path, quotes that path, which may contain spaces or
+ * quotes. Other commands are unchanged.
  */
 export function quoteProgram(command: string): string {
   const ends = [...command.matchAll(/ |$/g)].map(({ index }) => index);
@@ -19,17 +21,20 @@ export function quoteProgram(command: string): string {
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
 }
 
-/** Matches variable assignments, and shell builtins that also exist as executables, which may behave differently. */
+/**
+ * Matches variable assignments, and shell builtins that also exist as executables, which may behave
+ * differently.
+ */
 const NEEDS_SHELL = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
 
-/** The words of a line that runs in the same way without a shell; null for any other line. */
+/** Splits a command line into words if it can run without a shell. Otherwise returns null. */
 export function plainWords(line: string): string[] | null {
   if (process.platform === "win32" || shellSyntaxIn(line) !== null) return null;
   const words = splitWords(line);
   return NEEDS_SHELL.test(words[0] ?? "") ? null : words;
 }
 
-/** A shell's message on a syntax error in a command line; null if there is none. */
+/** Returns the shell's error message if a command line has a syntax error, or null. */
 export function shellSyntaxError(commandLine: string): string | null {
   if (process.platform === "win32") return null;
   const { status, stderr } = spawnSync("/bin/sh", ["-n", "-c", commandLine], { encoding: "utf8" });
@@ -42,11 +47,11 @@ export function notFoundHint(command: string): string | null {
   if (!name.includes("/")) {
     return isFile(name) ? `did you mean ./${name}?` : null;
   }
-  // If the file exists, the interpreter in its first line is missing.
+  // If the file exists, its shebang interpreter must be missing, so give no hint.
   return isFile(name) ? null : `${name} doesn't exist`;
 }
 
-/** Advice on a command that the shell finds, but may not run. */
+/** Advice on a command that the shell finds but can't execute. */
 export function notExecutableHint(command: string): string | null {
   const name = executableOf(command);
   if (isFolder(name)) {

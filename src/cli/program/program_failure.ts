@@ -5,10 +5,7 @@ import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_com
 /** A shell's exit code for a command that it can't parse. */
 const SYNTAX_ERROR_CODE = 2;
 
-/**
- * Adds what only this machine knows about a failed execution: a missing file, or a syntax error in
- * `command`.
- */
+/** Refines a run failure by checking locally for a missing file, or a syntax error in `command`. */
 export function withShellAdvice(
   failure: RunFailure,
   { code }: ProcessEnd,

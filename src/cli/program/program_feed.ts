@@ -3,7 +3,7 @@ import type { FailedExecution } from "../../engine/verdict/outputs.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
-/** A program failed before it had printed everything. */
+/** Thrown when a program fails or produces unusable output. */
 export class ProgramFailure extends Error {
   readonly trouble: RunFailure;
   readonly execution: FailedExecution;
@@ -24,7 +24,7 @@ export function failureWithFlag(flag: string, failure: RunFailure): ProgramFailu
   return new ProgramFailure({ ...failure, message: `with ${flag}, ${failure.message}` });
 }
 
-/** Passes on a program's output of any length while it runs. Throws a ProgramFailure if the program fails. */
+/** Streams a program's stdout while it runs. Throws a ProgramFailure if the program fails. */
 export function streamOutput(timed: TimedProgram, args: string): Feed {
   return async (push) => {
     const result = await runProgram(timed, args, push);

@@ -19,7 +19,10 @@ import { collectScenario, lacksFlag } from "./collect_scenario.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 interface StoredRunOutput extends RunOutput {
-  /** The digests. Only added to the run output when the oracle asks for them, as most are correct and never needed. */
+  /**
+   * The printed digests. They are exposed only through `includeDigests`, since most are never
+   * needed.
+   */
   readonly printed: readonly string[] | null;
 }
 
@@ -30,7 +33,7 @@ export class ProgramObserver {
   private readonly outputsByFlags = new Map<string, StoredRunOutput>();
   private readonly collector: OutputCollector;
   private readonly timeouts = new TimeoutLimit();
-  /** The program isn't asked again for what it lacks. */
+  /** Updated after each run, so that unsupported flags aren't tried again. */
   capabilities: Capabilities;
 
   constructor(timed: TimedProgram, capabilities: Capabilities, isOver: () => boolean) {
@@ -44,18 +47,20 @@ export class ProgramObserver {
     return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
-  /** Makes a new observer of the same program, with run outputs of its own. */
+  /** Creates an observer of the same program with no stored outputs. */
   fork(): ProgramObserver {
     return new ProgramObserver(this.timed, this.capabilities, this.isOver);
   }
 
-  /** The run output of a scenario, including any digests that the oracle hasn't asked for. */
+  /** Returns a scenario's stored output with its digests, or null if it hasn't run. */
   fullRunOutput({ flags }: Scenario): RunOutput | null {
     const { printed = null, ...runOutput } = this.outputsByFlags.get(flags) ?? {};
     return "scenario" in runOutput ? { ...runOutput, digests: printed } : null;
   }
 
-  /** Runs the program on the scenarios that have no run output yet. Interrupted runs are discarded. */
+  /**
+   * Runs the program on the scenarios that have no run output yet. Interrupted runs are discarded.
+   */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
     const fresh = scenarios.filter((scenario) => !this.outputsByFlags.has(scenario.flags));
     await inParallel(fresh, jobs, async (scenario) => {
@@ -80,7 +85,7 @@ export class ProgramObserver {
 
   private async runScenario(scenario: Scenario): Promise<StoredRunOutput> {
     const { steps } = scenario;
-    // As after a refusal, the diagnosis learns that this scenario has no output.
+    // A flag is excluded, so record no output, as if the program had rejected it.
     if (leftOutFlagOf(scenario, this.timed.without) !== undefined)
       return { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
     const isShort = steps > 0 && steps <= LIMITS.kept_lines;
@@ -90,7 +95,7 @@ export class ProgramObserver {
     });
     this.timeouts.add(outputs);
     this.capabilities = updateCapabilities(this.capabilities, outputs);
-    // A diagnosis needs a digest for each step.
+    // Keep the digests only if there is one per step, as a diagnosis requires.
     const printed = digests?.words.length === steps ? digests.words : null;
     const sha256 = givenOutput(outputs, "hash")?.sha256 ?? null;
     const digests_sha256 = printed && (givenOutput(outputs, "digests")?.sha256 ?? null);
@@ -108,8 +113,8 @@ export class ProgramObserver {
 }
 
 /**
- * The SHA-256 of a program's --events, normalised to the contract's format. `none` if the program refuses the flag or a line isn't
- * an event; null if it fails or prints too much.
+ * Hashes a program's normalised --events. Returns "none" if it rejects the flag or a line isn't an
+ * event, and null if it fails or prints too much.
  */
 async function hashProgramEvents(
   timed: TimedProgram,

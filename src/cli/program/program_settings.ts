@@ -7,7 +7,6 @@ import { type CommandLine, timeoutOf } from "../options.ts";
 import { UsageError } from "../usage.ts";
 import type { ExecutionSettings } from "./program.ts";
 
-/** How a command runs the programs under test. */
 export interface ProgramSettings extends ExecutionSettings, FlagSettings {}
 
 /** Reads --timeout, --without and --require. */
@@ -19,7 +18,7 @@ export function settingsOf(
   return { ...flags, timeoutMilliseconds: timeoutOf(commandLine) };
 }
 
-/** The members of a report that say how Assay was called, for the commands that it prints. */
+/** Returns the report fields that record how Assay was invoked, for printed commands. */
 export function invocationFields(
   commandLine: CommandLine,
 ): Pick<Exam, "assay" | "timeout_seconds"> {
@@ -30,7 +29,7 @@ export function invocationFields(
   };
 }
 
-/** Throws a UsageError if the scenario that the user names needs a flag of --without. */
+/** Throws a UsageError if the scenario needs a flag that --without excludes. */
 export function checkScenarioFlags(scenario: Scenario, { without }: ExecutionSettings): void {
   const name = leftOutFlagOf(scenario, without);
   if (name !== undefined) {

@@ -5,7 +5,9 @@ import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts"
 
 type MemoryFinding = ReturnType<typeof uninitialisedMemory>;
 
-/** Reports uninitialised memory if, and only if, switching the perturbation switches the output of `command`. */
+/**
+ * Reports uninitialised memory if the output consistently follows MALLOC_PERTURB_ being on or off.
+ */
 export async function findUninitialisedMemory(
   command: string,
   execute: (isPerturbed: boolean) => Promise<ProgramResult>,

@@ -72,7 +72,10 @@ export class UserProgram {
     return execution.kind === "output" ? execution.stdout : execution.trouble;
   }
 
-  /** `stdout` is the dump, wherever the program wrote it, or the hash that stands in for it. An empty dump is a failure, unless the case has an input. */
+  /**
+   * Runs a case for its dump. The result's `stdout` is the dump, wherever it was written, or else
+   * the printed hash. An empty dump is a failure, unless the case has an input file.
+   */
   async executeForDump(
     wanted: CaseArguments,
     { after = null, isPerturbed = false }: DumpOptions = {},
@@ -99,17 +102,15 @@ export class UserProgram {
     return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
   }
 
-  /** Whether the program writes its dump to a file, not to standard output. */
   writesFile(testCase: CaseArguments): boolean {
     return writesFile(this.command, testCase);
   }
 
-  /** Runs a case, perhaps with one more flag. */
   executeWith(testCase: CaseArguments, flag = "", isPerturbed = false): Promise<ProgramResult> {
     return this.run(testCase, flag, undefined, isPerturbed);
   }
 
-  /** Runs a case with one more flag, and gives its output to `sink` instead of keeping it. */
+  /** Runs a case with an extra flag, streaming its output to `sink`. */
   stream(testCase: CaseArguments, flag: string, sink: Sink): Promise<ProgramResult> {
     return this.run(testCase, flag, undefined, false, sink);
   }
@@ -126,17 +127,16 @@ export class UserProgram {
     return testCase.input ? commandWithInput(command, testCase.input) : command;
   }
 
-  /** A command that the user can paste to get the digests. */
   digestsCommand(testCase: CaseArguments): string {
     return this.commandWith(testCase, "--digests");
   }
 
-  /** A command that the user can paste to run a case with one more flag. */
+  /** A pasteable command that runs a case with an extra flag. */
   commandWith(testCase: CaseArguments, flag: string): string {
     return joinWords(this.command, withDumpPath(testCase), flag);
   }
 
-  /** Where the program may choose, --without dump leaves only the hash. */
+  /** Applies --without dump: a case that accepts either output then asks only for the hash. */
   private permitted(testCase: CaseArguments): CaseArguments {
     const isHashOnly =
       this.settings.without.includes("dump") && requiredOutput(this.command, testCase) === "either";
@@ -148,7 +148,9 @@ export class UserProgram {
     return isImplied ? "" : outputFlag(after);
   }
 
-  /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
+  /**
+   * Runs a case. If the program writes a dump file and `read` is given, its result replaces stdout.
+   */
   private async run(
     testCase: CaseArguments,
     flag: string,
@@ -172,7 +174,7 @@ export class UserProgram {
       const fed = testCase.input && (await provideInput(program, testCase.input, temporary));
       const timed = {
         ...this.settings,
-        // The case's own flags are the user's, whatever they are called.
+        // Don't apply --without to the case's own flags, whatever they are called.
         without: [],
         program,
         environment: this.environment,
@@ -208,7 +210,7 @@ async function provideInput(
 ) {
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
-  // The program would fail, and that would count as a rejection.
+  // Check first, or the program's failure to open the file would count as a rejection.
   if (!input.download && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
   if (input.download || !canSubstitutePath(program, file)) {
     const bytes = (await input.download?.read()) ?? readFileSync(file);
@@ -226,7 +228,10 @@ function joinWords(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
 }
 
-/** The dump that a program wrote: a file, or the files of a folder, each after a line with its name and size. */
+/**
+ * Reads a dump file. For a folder, concatenates its files, each after a line with its name and
+ * size.
+ */
 function readWrittenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -248,7 +253,7 @@ function readWrittenDump(path: string): Buffer | RunFailure {
   );
 }
 
-/** All files below a folder, in an order that depends on their names alone. */
+/** Lists a folder's files recursively, in an order that doesn't depend on the platform. */
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => statSync(join(folder, name)).isFile())
