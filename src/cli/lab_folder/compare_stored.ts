@@ -19,7 +19,9 @@ import { collectDigests } from "../program/collect_case.ts";
 import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
 import { updateCommand } from "./update_command.ts";
 
-/** Compares a program's outputs with those that a lab has stored, and says which to keep. Writes nothing. */
+/**
+ * Compares a program's outputs with the recorded ones, and chooses which to keep. Writes nothing.
+ */
 
 export interface DumpChoice {
   readonly kind: "new" | "updated" | "unchanged" | "changed";
@@ -28,7 +30,10 @@ export interface DumpChoice {
   readonly note: string;
 }
 
-/** A hash in the table decides alone: it allows any change towards it, and none away from it. */
+/**
+ * Chooses between the stored dump and the new one. If cases.tsv has a hash, keeps whichever matches
+ * it, regardless of --update, and fails if neither does.
+ */
 export async function chooseDump(
   recorder: Recorder,
   testCase: RecordedCase,
@@ -72,7 +77,7 @@ async function compareWithStored(
     if (areEqual(stored, dump)) return take("unchanged");
     return mayChange(testCase) ? take("updated") : take("changed", "", stored);
   }
-  // The manifest says what is expected. To agree with a file that was overwritten proves nothing.
+  // Trust the manifest's hash over the stored file, which may have been overwritten.
   const isDamaged = known !== undefined && (await sha256Hex(stored)) !== known.sha256;
   if (!isDamaged && areEqual(stored, dump)) return take("unchanged");
   if (!isDamaged && (await changedBetween(lab.layout, stored, dump, context.settings)) === null) {
@@ -91,7 +96,7 @@ async function compareWithStored(
 
 interface DigestsNotes {
   readonly note: string;
-  /** The note without the number of steps, if it has that. */
+  /** A variant of `note` without the step count. */
   readonly summary?: string;
 }
 
@@ -101,7 +106,10 @@ export interface DigestsChoice extends DigestsNotes {
   readonly kept: string | null;
 }
 
-/** `mayReplace` allows any change. Old digests are then removed if there are no new ones, because they may be those of another run. */
+/**
+ * Chooses between the stored digests and the new ones. With `mayReplace`, old digests are removed
+ * even if there are no new ones, because they may belong to another run.
+ */
 export async function chooseDigests(
   recorder: Recorder,
   testCase: RecordedCase,
@@ -135,7 +143,7 @@ export async function chooseDigests(
   };
 }
 
-/** The text of digests that are worth storing. New ones must come again in a second run. */
+/** Formats digests for storage. New ones are dropped if they are too many, or differ in a rerun. */
 async function usableDigests(
   { program }: Recorder,
   testCase: RecordedCase,
@@ -145,7 +153,7 @@ async function usableDigests(
   if (digests === null) return { text: null, note: "" };
   const text = digestText(digests);
   const { words } = digests;
-  // This happens with a CRC over a dump that ends with its own CRC.
+  // Flag constant digests, which result from a CRC over a dump that ends with its own CRC.
   const areSame = words.length > 1 && words.every((word) => word === words[0]);
   const remark = areSame ? ", all the same" : "";
   const note = `digests of ${plural(words.length, "step")}${remark}`;

@@ -6,7 +6,10 @@ import { UsageError } from "../usage.ts";
 
 const MEMORY_BYTES = 64 * 1024 * 1024;
 
-/** Keeps outputs until all cases have run. Those that don't fit into memory go to a file without a name, which no crash leaves behind. */
+/**
+ * Holds outputs until all cases have run. Overflow goes to an unlinked temporary file, so a crash
+ * leaves nothing behind.
+ */
 export class DumpSpool {
   private freeMemory: number;
   private descriptor: number | null = null;
@@ -16,11 +19,11 @@ export class DumpSpool {
     this.freeMemory = memoryBytes;
   }
 
-  /** Returns a function that gives the bytes back. */
+  /** Stores the bytes, and returns a function that retrieves them. */
   keep(bytes: Uint8Array): () => Uint8Array {
     if (bytes.length > this.freeMemory) return this.append(bytes);
     this.freeMemory -= bytes.length;
-    // A view would hold on to its whole buffer.
+    // Copy, because a view would retain its whole buffer.
     const copy = new Uint8Array(bytes);
     return () => copy;
   }

@@ -11,9 +11,12 @@ import {
 import { UsageError } from "../usage.ts";
 import type { ExpectedDumpSource, ExpectedOutput } from "./expected_dumps.ts";
 
-/** The expected outputs of a case. The methods take the program's output, and may throw a {@link NoExpectationError}. */
+/**
+ * The expected outputs of a case. The methods take the program's output, and may throw a
+ * {@link NoExpectationError}.
+ */
 export interface Expectation {
-  /** Enough to check a printed hash. */
+  /** The expected hash, which is enough to check a printed one. */
   readonly hash: ExpectedHash;
   readonly hasDigests: boolean;
   dumpFor(actual: Uint8Array): Promise<ReferenceDump>;
@@ -21,7 +24,7 @@ export interface Expectation {
   digestsFor(actual: DigestList | null): Promise<DigestList | null>;
 }
 
-/** The expected output of a case can't be had, so the case has no verdict. */
+/** A case's expected output is unavailable, so the case has no verdict. */
 export class NoExpectationError extends UsageError {}
 
 function orNoExpectation<T>(read: Promise<T>): Promise<T> {
@@ -39,7 +42,7 @@ export function expectationFrom({ dump, digests }: ExpectedOutput): Expectation 
   };
 }
 
-/** Reads all that a case expects at once. */
+/** Eagerly loads a case's expected dump and digests. */
 export async function readExpectation(
   source: ExpectedDumpSource,
   testCase: RecordedCase,
@@ -48,8 +51,8 @@ export async function readExpectation(
 }
 
 /**
- * For a lab that an oracle serves, where files cost requests. The manifest has the hashes of all of them, and an output with
- * such a hash is that file. So only the files that differ are read, once for all programs.
+ * Loads a served lab's expected outputs lazily, to save requests. An output that matches the
+ * manifest's hash stands in for the expected file, so only files that differ are fetched.
  */
 export async function servedExpectation(
   source: ExpectedDumpSource,

@@ -17,7 +17,6 @@ import { UsageError } from "../usage.ts";
 import { isServedLab } from "./lab_option.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 
-/** The expected output for one case. */
 export interface ExpectedOutput {
   readonly dump: ReferenceDump;
   readonly digests: DigestList | null;
@@ -25,15 +24,15 @@ export interface ExpectedOutput {
 
 /** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
 export class ExpectedDumpSource implements AnyLab<RecordedCase> {
-  /** null if recorded dumps are used. */
+  /** The --reference program; null if recorded dumps are used. */
   readonly reference: UserProgram | null;
-  /** null if no recorded dumps are used. */
+  /** Null if there is no recording, or a reference program replaces it. */
   readonly manifest: RecordedLab["manifest"];
   readonly annotate: AnyLab<RecordedCase>["annotate"];
   readonly ignored: readonly string[];
   private readonly folder: string;
   private readonly lab: RecordedLab;
-  /** Whether the reference has --digests; null while that isn't known. If it hasn't, it isn't asked again. */
+  /** Whether the reference supports --digests; null until known. If false, it isn't tried again. */
   private hasDigests: boolean | null = null;
   private readonly digestsFailures = new WeakMap<RecordedCase, RunFailure>();
 
@@ -63,7 +62,10 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     return { dump: expected, digests: await this.digestsOf(testCase, expected.dump) };
   }
 
-  /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
+  /**
+   * The expected digest of each step; null if there are none. Throws a UsageError if they can't be
+   * read.
+   */
   async digestsOf(
     testCase: RecordedCase,
     dump: Uint8Array | null = null,
@@ -86,13 +88,19 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     return null;
   }
 
-  /** Why the reference gave no digests for a case; null if it did, or has no --digests at all. */
+  /**
+   * Why the reference failed to print a case's digests; null if it succeeded or doesn't support
+   * them.
+   */
   digestsFailure(testCase: RecordedCase): string | null {
     const failure = this.digestsFailures.get(testCase) ?? null;
     return failure && describeReferenceFailure(failure);
   }
 
-  /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
+  /**
+   * The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is
+   * none.
+   */
   async dumpOf(testCase: RecordedCase, after: number | null = null): Promise<ReferenceDump> {
     if (this.reference === null) {
       if (after !== null) {

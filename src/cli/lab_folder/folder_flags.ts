@@ -5,7 +5,10 @@ import { isAbsent } from "../files.ts";
 import type { Invocation } from "../usage.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";
 
-/** Replaces `--lab FOLDER` with flags for the lab's layout and options, limited to `optionNames`. The lab needs no cases. */
+/**
+ * Replaces `--lab FOLDER` with flags for the lab's layout and options, limited to `optionNames`.
+ * The lab needs no cases.
+ */
 export async function withOptionsOfFolder(
   call: Invocation,
   optionNames: readonly string[] = ["layout"],

@@ -8,9 +8,12 @@ import { notice } from "../usage.ts";
 
 const LOCK_FILE = ".assay-record";
 const POLL_MILLISECONDS = 100;
-/** The owner touches the file this often. */
+/** How often the lock's owner touches the file. */
 const HEARTBEAT_MILLISECONDS = 5_000;
-/** An owner without a heartbeat for this long counts as dead. Its pid can't be checked on another machine or in another container. */
+/**
+ * An owner with no heartbeat for this long counts as dead. Pids don't work across machines or
+ * containers.
+ */
 const STALE_MILLISECONDS = 60_000;
 
 interface LockOptions {
@@ -19,7 +22,10 @@ interface LockOptions {
   readonly runContext?: RunContext;
 }
 
-/** Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record` holds it. Removes stale locks. */
+/**
+ * Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record`
+ * holds it. Removes stale locks.
+ */
 export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
@@ -67,7 +73,10 @@ export async function withFolderLock<T>(
   }
 }
 
-/** `known`: the lock file exists. `unwritable`: the folder is read-only, but a recording that changes nothing needs no lock. */
+/**
+ * Creates the lock file. Returns `known` if it exists, or `unwritable` for a read-only folder,
+ * where nothing can change, so no lock is needed.
+ */
 function create(file: string, text: string): "new" | "known" | "unwritable" {
   try {
     writeFileSync(file, text, { flag: "wx" });
@@ -77,7 +86,9 @@ function create(file: string, text: string): "new" | "known" | "unwritable" {
   }
 }
 
-/** The lock file's content, and a value that changes with each heartbeat; null if there is no file. */
+/**
+ * The lock file's content, and a value that changes with each heartbeat; null if there is no file.
+ */
 function readLock(file: string): { readonly text: string; readonly heartbeat: string } | null {
   try {
     const text = readFileSync(file, "utf8");
@@ -113,7 +124,7 @@ function parseOwner(text: string): Owner | null {
   }
 }
 
-/** Whether the owner ran on this machine and has ended. */
+/** Whether the owner ran on this machine and has exited. */
 function isDead(text: string): boolean {
   const owner = parseOwner(text);
   if (owner?.host !== hostname()) return false;

@@ -49,7 +49,10 @@ export const DUMP_OPTIONS = COMPARE_OPTIONS.filter(
   .sort((a, b) => Number(!a.selects) - Number(!b.selects))
   .map(({ name }) => name);
 
-/** The comparison options on the command line with their values, for commands that repeat the comparison. */
+/**
+ * The comparison options on the command line with their values, for commands that repeat the
+ * comparison.
+ */
 export function dumpOptionsIn(commandLine: CommandLine): [option: string, value: string][] {
   return DUMP_OPTIONS.flatMap((name) =>
     (name === "ignore" ? commandLine.texts(name) : commandLine.all(name)).map(
@@ -65,7 +68,7 @@ export async function createLabContext(
   lab: RecordedLab,
   isAdHocCase = false,
 ): Promise<RecordedLabContext> {
-  // Random flags come without the lab's cases.
+  // `assay random` loads no cases, so use a placeholder with the lab's output settings.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
   const flagSettings = settingsOf(commandLine, { cases });
   const typed = commandLine.text("reference");
@@ -108,7 +111,7 @@ export async function readLabContext(
     ...optionNames,
   ] as const;
   const commandLine = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
-  // The URL of a served lab already names the oracle.
+  // Allow --endpoint only for a served lab, whose URL was built from it.
   if (commandLine.text("endpoint") !== undefined && !isServedLab(folder)) {
     throw new UsageError(
       `--lab ${folder} is a folder; with --endpoint, pass the name of a lab that it serves, such as ${basename(resolve(folder))}`,
@@ -142,7 +145,7 @@ export function folderCase({ id }: RecordedLab, testCase: RecordedCase): FolderC
   return { name: `${id}/${testCase.name}`, recordedCase: testCase };
 }
 
-/** A case that isn't in the lab. */
+/** Creates an ad hoc case from flags. */
 export function caseOfFlags(flags: string, lab?: RecordedLab): RecordedCase {
   return {
     name: flags === "" ? "without flags" : flags,
@@ -173,7 +176,7 @@ export function folderInfoOf({
   };
 }
 
-/** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
+/** Reads the cases of `--suite FILE`. Returns undefined to use the lab's own cases. */
 async function selectedSuite(
   commandLine: CommandLine,
   folder: string,
@@ -197,7 +200,7 @@ async function selectedSuite(
   };
 }
 
-/** The case that a command line names. */
+/** Returns the case that --scenario selects, or the lab's only case. */
 export function selectedCase({ commandLine, lab }: RecordedLabContext): RecordedCase {
   const name = commandLine.text("scenario");
   if (name !== undefined) return recordedCase(lab, name);
@@ -206,7 +209,6 @@ export function selectedCase({ commandLine, lab }: RecordedLabContext): Recorded
   throw new UsageError(`missing --scenario; pass one of the lab's cases, such as ${only.name}`);
 }
 
-/** The step of `--after`; null for the final state. */
 export function selectedStep(commandLine: CommandLine): number | null {
   return integerOption(commandLine, "after", null, 0, Number.MAX_SAFE_INTEGER);
 }

@@ -5,7 +5,7 @@ import { isFile, isFolder } from "../files.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
 import { UsageError, warn } from "../usage.ts";
 
-/** The folder that `--lab` names; null for anything else. A name without a slash means a built-in lab if there is one. */
+/** Returns `lab` if it is a folder, or null. A built-in lab's name wins over a folder's. */
 export function labFolderOf(lab: string | undefined): string | null {
   if (lab === undefined || lab === "") return null;
   if (REGISTRY.some(({ id }) => id === lab)) {
@@ -18,10 +18,10 @@ export function labFolderOf(lab: string | undefined): string | null {
   throw new UsageError(`--lab ${lab}: ${issue}`);
 }
 
-/** A command reads `--lab` several times, but warns once. */
+/** Names already warned about, since a command reads `--lab` several times. */
 const warned = new Set<string>();
 
-/** Says so if the name of a built-in lab is also that of a lab's folder here. */
+/** Warns if a built-in lab's name hides a custom lab in the working directory. */
 export function warnOfHiddenFolder(id: string): void {
   if (warned.has(id) || !["cases.tsv", "lab.yaml"].some((file) => isFile(join(id, file)))) return;
   warned.add(id);
@@ -29,8 +29,8 @@ export function warnOfHiddenFolder(id: string): void {
 }
 
 /**
- * Finds the lab's folder in a command line, or the URL of a lab that an oracle serves. The URL is given by `--lab`, or made of
- * `--endpoint` and the lab's name.
+ * Finds the lab's folder in a command line, or the URL of a lab that an oracle serves. The URL is
+ * given by `--lab`, or made of `--endpoint` and the lab's name.
  */
 export function findLabFolder(words: readonly string[]): string | null {
   const lab = optionIn(words, "lab")?.value;
@@ -49,7 +49,9 @@ export function isServedLab(lab: string): boolean {
   return /^https?:\/\//.test(lab) && lab.includes(LABS_PATH);
 }
 
-/** Moves the value of `--lab` to the front, for a command that also takes its lab as the first word. */
+/**
+ * Moves the value of `--lab` to the front, for a command that also takes its lab as the first word.
+ */
 export function withLabFirst(words: readonly string[]): readonly string[] {
   const option = optionIn(words, "lab");
   if (option === null) return words;
@@ -61,7 +63,7 @@ export function withLabFirst(words: readonly string[]): readonly string[] {
   return [option.value, ...others];
 }
 
-/** The position of an option, and the number of words that it takes with its value. */
+/** Finds an option in unparsed arguments: its index, its length in words, and its value. */
 export function optionIn(words: readonly string[], name: string) {
   const option = `--${name}`;
   const at = words
@@ -81,7 +83,7 @@ export function optionValues(words: readonly string[], name: string): string[] {
   return [option.value, ...optionValues(words.slice(option.at + 1), name)];
 }
 
-/** The end of the options: `--`, after which flags for a program may follow. */
+/** The index of `--`, after which a program's flags may follow, or else the length. */
 export function endOfOptions(words: readonly string[]): number {
   const end = words.indexOf("--");
   return end < 0 ? words.length : end;

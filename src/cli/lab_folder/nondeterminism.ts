@@ -12,8 +12,8 @@ import type { UserProgram } from "../program/user_program.ts";
 import type { RecordedLabContext } from "./lab_context.ts";
 
 /**
- * Checks whether the program or the reference is nondeterministic, which would make the reported differences meaningless. `result`
- * is the program's failed case.
+ * Checks whether the program or the reference is nondeterministic, which would make the reported
+ * differences meaningless. `result` is the program's failed case.
  */
 export async function detectNondeterminism(
   context: RecordedLabContext,
@@ -21,7 +21,7 @@ export async function detectNondeterminism(
   testCase: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {
-  // Each further execution would wait for the timeout again.
+  // Skip this after a timeout: each rerun would time out too.
   if (result.trouble?.kind === "timed-out") return null;
   const uninitialised = await findUninitialisedMemoryOf(context, program, testCase);
   if (uninitialised !== null) return uninitialised;
@@ -68,7 +68,10 @@ export async function detectNondeterminism(
   return null;
 }
 
-/** Whether a rerun has the expected dump or hash, which the failed run didn't have. Other changes may lie in ignored fields. */
+/**
+ * Whether a rerun matches the expected output although the failed run didn't. Only that counts, as
+ * other changes may be in ignored fields.
+ */
 async function hasTurnedCorrect(
   { report, cross, dump_fault }: Case,
   rerun: Uint8Array | string,
@@ -78,7 +81,7 @@ async function hasTurnedCorrect(
   return (typeof rerun === "string" ? rerun : await sha256Hex(rerun)) === report.expected.sha256;
 }
 
-/** Bytes that the lab ignores may be uninitialised. */
+/** Checks for uninitialised memory, except in fields that the lab ignores. */
 export function findUninitialisedMemoryOf(
   { lab, settings }: RecordedLabContext,
   program: UserProgram,

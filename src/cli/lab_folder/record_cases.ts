@@ -51,7 +51,7 @@ async function runAndStore(
   const changes = recordings.flatMap(
     (recording) => ("change" in recording && recording.change) || [],
   );
-  // The old dumps may be all that shows the source.
+  // Identify the built-in source lab before storing, since only the old dumps may reveal it.
   const lab = await withSource(golden.lab, REGISTRY);
   const isStored = await golden.store(program.command, changes);
   const isRenewed = await renewOffsetTable(folder, golden);
@@ -97,13 +97,15 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly Recording
   return { outputs, verdicts, tally, recordings };
 }
 
-/** The run under the rules of 0.8, if the case may have them and they give the recorded dump; else null. */
+/**
+ * Retries a case under Assay 0.8's rules. Returns null unless that reproduces the recorded dump.
+ */
 async function reproduceByFormerRules(
   recorder: Recorder,
   testCase: RecordedCase,
 ): Promise<RecordingRun | null> {
   const { manifest } = recorder.golden.lab;
-  // Any other program may be a wrong port, which must not change the rules unasked.
+  // Trust only the original reference or --update: a buggy port must not change the rules.
   const isTrusted = recorder.program.command === manifest?.program || recorder.mayChange(testCase);
   if (!testCase.mayHaveFormerRules || !isTrusted) return null;
   const run = await recordCase(recorder, { ...testCase, ...FORMER_RULES });
@@ -112,7 +114,9 @@ async function reproduceByFormerRules(
   return entry !== undefined && entry.sha256 === known?.sha256 ? run : null;
 }
 
-/** Names the missing flags if the lab lets the program choose its outputs, and shows the first unusual answer to a flag. */
+/**
+ * Notes unsupported flags if the lab accepts either output, plus the first note on a passed case.
+ */
 function notesOnMissingFlags(
   outputs: readonly CaseOutputs[],
   { verdicts, tally }: SuiteVerdict,
@@ -141,7 +145,7 @@ function notesOnRemovals(changes: readonly CaseChange[]): string[] {
   });
 }
 
-/** Whether the program answered --dump with a hash. */
+/** Whether the recorded "dump" looks like a printed hash. */
 function mayHaveOnlyHash({ dump, input }: CaseOutputs): boolean {
   if (input !== undefined) return false;
   return dump?.kind === "given" && SHA256_DIGITS.test(dump.text?.trim() ?? "");

@@ -12,9 +12,9 @@ export interface Recorder {
   readonly context: RecordedLabContext;
   readonly golden: GoldenFolder;
   readonly program: UserProgram;
-  /** Whether what was recorded may be replaced. */
+  /** Whether --update allows replacing this case's recording. */
   readonly mayChange: (testCase: RecordedCase) => boolean;
-  /** The `assay record` command that makes this recording, for advice to add `--update`. */
+  /** The current `assay record` command, for suggesting it with `--update`. */
   readonly call: Pick<Invocation, "assay" | "args">;
   /** Whether to record a dump that the layout doesn't fit. */
   readonly isForced?: boolean;
@@ -26,7 +26,7 @@ export type Recording =
 
 interface ChangedRecording {
   readonly kind: "changed";
-  /** The hash that the program gave. */
+  /** The hash of the program's new output. */
   readonly sha256: string;
   readonly report: Report;
   readonly digestsCheck?: DigestsCheck;
@@ -54,7 +54,7 @@ export function recordingFailure(message: string): FailedRecording {
   return { kind: "trouble", trouble: badOutput(message) };
 }
 
-/** Why a case with this verdict isn't recorded; null if nothing speaks against it. */
+/** Converts a verdict's run failure, if it has one, to a failed recording. */
 export function refusalOf({ trouble, shownBy }: CaseVerdict): FailedRecording | null {
   return (
     trouble && { kind: "trouble", trouble, ...(shownBy === "digests" && { concernsDigests: true }) }

@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Recording } from "./recording.ts";
 
-/** More cases than this share one row if they have the same result. */
+/** If more cases than this have the same result, they collapse into one row. */
 const MAX_SIMILAR_ROWS = 12;
 
 /** The table that `assay record` prints. */

@@ -5,7 +5,9 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { goldenFile, needsRecording } from "../../recorded/recorded_lab.ts";
 import { fetchLabFile, fetchSmallLabFiles } from "../oracles/http_oracle.ts";
 
-/** Enough for a full batch of each kind of file, and for the files of the cases that are running. */
+/**
+ * Enough for a full batch of each kind of file, and for the files of the cases that are running.
+ */
 const KEPT_BYTES = 32 * 1024 * 1024;
 
 /** The files of one kind, such as the inputs, in the order of their cases. */
@@ -15,18 +17,18 @@ interface Series {
 }
 
 /**
- * The files of a lab that an oracle serves. An oracle limits a client's requests, and a command that reads two files of a kind
- * will likely read those of the following cases too. So from the second file on, it fetches them in batches.
+ * Fetches a served lab's files. Oracles are rate-limited, so from the second file of a kind on, it
+ * prefetches those of the following cases in batches.
  */
 export class ServedFiles implements LabFiles {
   private readonly endpoint: string;
   private readonly lab: string;
   private readonly kept = new LruCache<Uint8Array>(KEPT_BYTES);
   private readonly seriesOf = new Map<string, Series>();
-  /** The files that no further batch asks for. */
+  /** Files that were already requested, which later batches skip. */
   private readonly asked = new Set<string>();
   private hasBatches = true;
-  /** Batches go one after the other, because a running one may bring the next wanted file. */
+  /** Serialises the batches, because one in flight may bring the next file. */
   private lastBatch: Promise<void> = Promise.resolve();
 
   constructor(endpoint: string, lab: string) {
@@ -34,7 +36,7 @@ export class ServedFiles implements LabFiles {
     this.lab = lab;
   }
 
-  /** Says in which order the cases will run. */
+  /** Registers the order in which the cases will run, for prefetching. */
   expect(cases: readonly RecordedCase[]): void {
     const recorded = cases.filter(needsRecording);
     for (const paths of [
@@ -54,7 +56,7 @@ export class ServedFiles implements LabFiles {
     const bytes = this.kept.peek(path) ?? (await fetchLabFile(this.endpoint, this.lab, path));
     if (bytes === null) return null;
     this.kept.use(path, bytes, bytes.length);
-    // The caller may free its bytes.
+    // Return a copy, because the caller may free the buffer.
     return bytes.slice();
   }
 

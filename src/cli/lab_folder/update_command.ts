@@ -9,7 +9,7 @@ export function updateCommand(
   return [assay, "record", ...[...args, "--update", glob].map(shellWord)].join(" ");
 }
 
-/** Rejects `--update` without a case. Assuming all cases could overwrite dumps that the user wants to keep. */
+/** Rejects `--update` without a value. Defaulting to all cases could overwrite wanted dumps. */
 export function rejectBareUpdate(call: Invocation): void {
   const args = call.args.filter((word, i) => {
     const hasValue = call.args[i + 1]?.startsWith("--") === false;

@@ -20,7 +20,8 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const testCase = selectedCase(context);
   const after = selectedStep(commandLine);
   const actual = readDumpOrHash(commandLine, LIMITS.file_bytes);
-  // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
+  // A placeholder for printed commands: the program that wrote the dump is unknown, and is never
+  // run.
   const program = new UserProgram("PROGRAM", context.programSettings);
   const reproduce = recordedLabCommands(context, program, testCase, after);
   const expected = await expectedDumps.dumpOf(testCase, after);

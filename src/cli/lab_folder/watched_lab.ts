@@ -9,12 +9,17 @@ const CHECK_MILLISECONDS = 1_000;
 /** On some file systems, two changes within this time leave the same timestamp. */
 const TIMESTAMP_MILLISECONDS = 2_000;
 
-/** A served lab. Opening it reads all inputs, so it is opened again only after one of its files or folders has changed. */
+/**
+ * A served lab. Opening it reads all inputs, so it is reopened only after a file or folder changes.
+ */
 export class WatchedLab {
   readonly folder: string;
   private opened: Promise<RecordedLab> | null = null;
   private isOpening = false;
-  /** The time of change of everything that was read; NaN if it was too recent to rely on. */
+  /**
+   * The ctime of each path read while opening the lab. A very recent ctime could hide a second
+   * write, so it is stored as NaN, which forces a reload.
+   */
   private readonly times = new Map<string, number | undefined>();
   private checkedAt = 0;
 
@@ -22,7 +27,7 @@ export class WatchedLab {
     this.folder = folder;
   }
 
-  /** Throws a LabFileError if the lab can't be used. */
+  /** Returns the lab, reopening it if needed. Throws a LabFileError if it is invalid. */
   current(): Promise<RecordedLab> {
     if (this.opened === null || (!this.isOpening && this.hasChanged())) this.opened = this.open();
     return this.opened;

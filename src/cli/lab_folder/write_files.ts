@@ -4,21 +4,21 @@ import { UNFINISHED } from "../../recorded/lab_files.ts";
 import { statsOf } from "../files.ts";
 import { UsageError } from "../usage.ts";
 
-/** A function reads a content that is too large to keep in memory. null removes the file. */
+/** A file to write, or to delete if `content` is null. A function loads large content lazily. */
 export type FileChange = readonly [
   path: string,
   content: string | Uint8Array | (() => Uint8Array) | null,
 ];
 
 /**
- * The one writer of labs. It writes all contents beside their files, and only then renames them, in the given order. So a full disk
- * changes nothing, and no file is ever cut short.
+ * Writes a lab's files: first all to temporary names, then renames them in order. So a full disk
+ * changes nothing, and no file is ever truncated.
  */
 export function writeFiles(changes: readonly FileChange[]): void {
   let current = "";
   let isPartial = false;
   try {
-    // Backwards, so that the last file is unfinished for as long as any is.
+    // Go backwards, so that the last file's temporary copy exists whenever any other does.
     for (const [path, content] of changes.toReversed()) {
       if (content === null) continue;
       current = path;
@@ -49,6 +49,6 @@ function discard(file: string): void {
   try {
     rmSync(file, { force: true });
   } catch {
-    // The first error says more.
+    // Ignore this: the original error is more useful.
   }
 }

@@ -30,8 +30,8 @@ export async function readCaseTableBytes({ files }: RecordedLab): Promise<Uint8A
 }
 
 /**
- * Records new cases, and then writes their dumps and `cases.tsv` together. Throws without changing the lab if any case can't be added.
- * The caller holds the folder's lock.
+ * Records new cases, and then writes their dumps and `cases.tsv` together. Throws without changing
+ * the lab if any case can't be added. The caller holds the folder's lock.
  */
 export async function addCases(
   { context, reference }: RandomPlan,
@@ -48,7 +48,7 @@ export async function addCases(
     const call = { assay: context.commandLine.assay, args };
     const recorder = { call, context, golden, program: reference, mayChange: () => false };
     const { recordings } = await runCases(recorder, lab.cases.slice(addition.oldCases.length), 1);
-    // This throws after a signal, which may have cut a run short.
+    // Throws after a signal, so that a truncated run is never stored.
     await runContext.pause();
     const changes = recordings.flatMap(requireChange);
     if (Buffer.compare(await readCaseTableBytes(context.lab), addition.table) !== 0)
@@ -69,7 +69,10 @@ function openWithTable({ id, files }: RecordedLab, table: Uint8Array): Promise<R
   });
 }
 
-/** A table's format is inferred from all its lines, so a new line can change how the others are read. */
+/**
+ * Checks that the extended table parses as intended. Its format is inferred from all lines, so a
+ * new line can change how others are read.
+ */
 function checkCases(actual: readonly RecordedCase[], expected: readonly RecordedCase[]): void {
   const meaning = ({ name, flags, sha256 }: RecordedCase) => [name, splitWords(flags), sha256];
   if (!isDeepStrictEqual(actual.map(meaning), expected.map(meaning)))
@@ -84,7 +87,10 @@ function requireChange(recording: Recording): CaseChange[] {
   return recording.change === null ? [] : [recording.change];
 }
 
-/** The file is replaced by renaming, which would break a symlink and ignore write protection. */
+/**
+ * Resolves `cases.tsv` and checks that it is writable. It is replaced by renaming, which would
+ * otherwise break a symlink and bypass write protection.
+ */
 function findWritableTable(folder: string): string {
   const file = join(folder, CASES_FILE);
   if (isAbsent(file)) return file;

@@ -2,7 +2,6 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { FlagGroup, FlagPattern, PatternSegment, PatternWord } from "./flag_pattern.ts";
 
-/** The random value for one segment of a word. */
 type DrawnSegment =
   | { readonly kind: "fixed"; readonly text: string }
   | { readonly kind: "number"; readonly segment: SegmentOf<"number">; readonly value: bigint }
@@ -23,7 +22,7 @@ type SegmentOf<Kind extends PatternSegment["kind"]> = Extract<
 >;
 type DrawnWord = readonly DrawnSegment[];
 
-/** The flags of one run. Groups that the run leaves out are missing. */
+/** The flags of one run, without the optional groups that weren't drawn. */
 export type DrawnFlags = readonly DrawnGroup[];
 
 interface DrawnGroup extends Pick<FlagGroup, "isOptional"> {
@@ -46,7 +45,7 @@ function drawWord(word: PatternWord, draws: Draws): DrawnWord {
       const length = Number(
         drawNumber({ from: BigInt(segment.from), to: BigInt(segment.to) }, draws),
       );
-      // Programs often handle plain text well, so half of the texts have nothing else.
+      // Keep half of the strings plain, and mix special characters into the rest.
       const characters =
         draws.below(2) === 0 ? PLAIN_CHARACTERS : [...PLAIN_CHARACTERS, ...SPECIAL_CHARACTERS];
       return {
@@ -67,15 +66,14 @@ function drawWord(word: PatternWord, draws: Draws): DrawnWord {
 
 const PLAIN_CHARACTERS = [..."abcxyzABC019_ "];
 /**
- * Characters of two, three and four bytes in UTF-8, the last of which are two units in UTF-16, and some that need quotes. Those from
+ * Characters of two to four UTF-8 bytes (😀 and 𝄞 are surrogate pairs), and some that need quoting.
  * U+E000 to U+FFFF sort after 😀 in UTF-16, but before it in UTF-8.
  */
 const SPECIAL_CHARACTERS = [..."éßж日한€\ufb01\uff21😀𝄞'\"\\$%"];
 
-/** Powers of two up to those of 64 bits. */
 const POWERS = Array.from({ length: 65 }, (_, bit) => 1n << BigInt(bit));
 
-/** Half of the numbers are small, at an end of the range, or beside a power of two. */
+/** Draws a number in range. Half of the draws try a small value, a bound, or a power of two ± 1. */
 function drawNumber(
   { from, to }: { readonly from: bigint; readonly to: bigint },
   draws: Draws,
@@ -94,7 +92,7 @@ function drawNumber(
 
 function drawBigIntBelow(bound: bigint, draws: Draws): bigint {
   let drawn = 0n;
-  // More bits than the bound has, so that all numbers are about equally likely.
+  // Draw 16 extra bits to make the modulo bias negligible.
   for (let size = bound << 16n; size > 0n; size >>= 16n) {
     drawn = (drawn << 16n) | BigInt(draws.below(0x10000));
   }
@@ -116,7 +114,10 @@ function wordText(word: DrawnWord): string {
     .join("");
 }
 
-/** Yields every one-step simplification within the pattern, the largest first: dropping an optional flag, then simplifying a value. */
+/**
+ * Yields every one-step simplification within the pattern, the largest first: dropping an optional
+ * flag, then simplifying a value.
+ */
 export function* simplifyFlags(flags: DrawnFlags): Generator<DrawnFlags> {
   for (let i = flags.length - 1; i >= 0; i--) if (flags[i]?.isOptional) yield flags.toSpliced(i, 1);
   for (const [i, group] of flags.entries()) {
@@ -146,7 +147,10 @@ function* simplifySegment(drawn: DrawnSegment): Generator<DrawnSegment> {
   }
 }
 
-/** Yields the number in range that is nearest to 0, then numbers that halve the remaining distance to `value`. */
+/**
+ * Yields the number in range that is nearest to 0, then numbers that halve the remaining distance
+ * to `value`.
+ */
 function* simplifyNumber({
   segment: { from, to },
   value,
@@ -191,8 +195,8 @@ function simplestWord(word: PatternWord): DrawnWord {
 const MAX_RUNS = 1_000;
 
 /**
- * Looks for the simplest flags that still fail in the same way, a step at a time. Tries `jobs` candidates side by side, and takes the
- * first of them in order, so the result doesn't depend on which run ends first.
+ * Greedily simplifies flags while they still fail. Tries `jobs` candidates in parallel but picks
+ * the first in order, so the result doesn't depend on timing.
  */
 export async function shrinkFlags(
   flags: DrawnFlags,
@@ -215,7 +219,7 @@ export async function shrinkFlags(
   }
 }
 
-/** Up to `count` items. `take` would close the generator. */
+/** Takes up to `count` items without closing the generator, as `take` would. */
 function takeBatch<T>(items: Generator<T>, count: number): T[] {
   const taken: T[] = [];
   while (taken.length < count) {

@@ -21,7 +21,7 @@ import {
 /** How many failure groups are shrunk and reported for each program. All are counted. */
 const MAX_REPORTED_GROUPS = 5;
 
-/** The exam of one program: a failed case for each failure group, with the smallest flags that still reproduce it. */
+/** Builds one program's exam, with a shrunk case for each reported failure group. */
 export async function examOfRuns(
   plan: RandomPlan,
   { runs, isWhole, programs }: RandomRuns,
@@ -32,7 +32,7 @@ export async function examOfRuns(
   const program = plan.programs[index] as UserProgram;
   const { groups, agreed, both_failed, failure, tally } = programs[index] as ProgramRuns;
   const examined = new RecordedLabProgram(context, program);
-  // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
+  // Check for nondeterminism before shrinking: a hash map with few elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
     const testCase = caseOfFlags(flagText(flags), plan.context.lab);
@@ -47,7 +47,7 @@ export async function examOfRuns(
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
     const { testCase, result } = await smallestCase(plan, examined, program, group, tally);
     const { flags } = testCase;
-    // Two groups may shrink to the same flags.
+    // Skip a group that shrinks to the same flags as an earlier one.
     if (failingFlags.some((known) => known.flags === flags)) continue;
     first ??= testCase;
     cases.push(result);
@@ -75,7 +75,7 @@ export async function examOfRuns(
   };
 }
 
-/** After a signal, this is the group's first run. */
+/** Shrinks and examines a group's failure. After a signal, falls back to the group's first run. */
 async function smallestCase(
   plan: RandomPlan,
   examined: RecordedLabProgram,

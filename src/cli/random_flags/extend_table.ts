@@ -6,7 +6,7 @@ import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 
 /** Adds cases to the bytes of `cases.tsv`, in the style that the file already has. */
 
-/** A line for each case, with the table's separator and columns. */
+/** Formats a line for each case, using the table's separator and columns. */
 export function formatCaseLines(table: Uint8Array, cases: readonly RecordedCase[]): string[] {
   const parsed = readFlagTable(new InputText(table).text, (line, why) => {
     throw new LabFileError(`${CASES_FILE}:${line}: ${why}`);

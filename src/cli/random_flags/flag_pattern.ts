@@ -8,7 +8,7 @@ import { UsageError } from "../usage.ts";
 export type PatternSegment =
   | { readonly kind: "fixed"; readonly text: string }
   | { readonly kind: "number"; readonly from: bigint; readonly to: bigint }
-  /** A text of `from` to `to` characters. */
+  /** A string of `from` to `to` characters. */
   | { readonly kind: "text"; readonly from: number; readonly to: number }
   | { readonly kind: "choice"; readonly options: readonly PatternWord[] };
 
@@ -24,13 +24,13 @@ export interface FlagGroup {
 /** Describes all command lines that `assay random` may try. */
 export type FlagPattern = readonly FlagGroup[];
 
-/** The longest text that a pattern may ask for. Longer ones don't fit into a command line. */
+/** The longest string that a pattern may ask for, so that it fits on a command line. */
 const MAX_TEXT_LENGTH = 10_000;
 
-/** The pattern of a lab, unless the command line has one. */
+/** A lab's default pattern, used if no flags follow `--`. */
 export const PATTERN_FILE = "random.txt";
 
-/** Reads the pattern in a lab's folder, or that of `words` if there are any. */
+/** Parses the pattern in `words`, or else in the lab's random.txt. */
 export function readPatternOf(folder: string, words: readonly string[]): FlagPattern {
   if (words.length > 0) return readPattern(words);
   const file = join(folder, PATTERN_FILE);
@@ -42,7 +42,9 @@ export function readPatternOf(folder: string, words: readonly string[]): FlagPat
   return readPattern(wordsOfFile(file, readTextFile("random.txt", file, "expected flags")));
 }
 
-/** Reads a pattern that a shell has already divided into words. `[--snow 1..5]` may be one word or several. */
+/**
+ * Parses a pattern that a shell has split into words. `[--snow 1..5]` may be one word or several.
+ */
 export function readPattern(args: readonly string[]): FlagPattern {
   const groups: { words: PatternWord[]; isOptional: boolean }[] = [];
   let bracket: string | null = null;
@@ -76,7 +78,7 @@ export function readPattern(args: readonly string[]): FlagPattern {
   return groups;
 }
 
-/** Divides `[--snow 1..5]`, which a shell passes on as one word if it was quoted. */
+/** Splits `[--snow 1..5]`, which arrives as one word if it was quoted. */
 function splitBracketed(word: string): string[] {
   return word.startsWith("[") && word.endsWith("]") ? word.split(/\s+/) : [word];
 }
@@ -138,7 +140,7 @@ function textSegment(range: string): PatternSegment {
   return { kind: "text", from, to };
 }
 
-/** Divides the text of `random.txt` into words. Quotes keep a word together, as in a shell; `#` starts a comment. */
+/** Splits `random.txt` into words, with shell-style quotes and `#` comments. */
 export function wordsOfFile(file: string, text: string): string[] {
   return text.split("\n").flatMap((line, i) => {
     try {

@@ -12,8 +12,9 @@ import { formatCaseLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
 
 /**
- * Adds the failing flags to the lab's cases, except those for which the reference gives no dump. Returns the name of each case by its
- * flags. It never throws, because the report is still to be written: after an error or a signal, it prints the lines to add by hand.
+ * Implements --keep: adds the failing flags as cases, unless the reference has no dump for them.
+ * Returns a map from flags to case names. On failure it prints the lines to add by hand instead of
+ * throwing, because the report is still to be written.
  */
 export async function keepFindings(
   plan: RandomPlan,

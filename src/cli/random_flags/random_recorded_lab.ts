@@ -40,7 +40,10 @@ const OPTIONS = [
   ...REPORT_OPTIONS,
 ] as const;
 
-/** `assay random` for a recorded lab: compares programs with a reference on random flags. Returns the exit code. */
+/**
+ * `assay random` for a recorded lab: compares programs with a reference on random flags. Returns
+ * the exit code.
+ */
 export async function randomRecordedLab(
   folder: string,
   call: Invocation,
@@ -88,7 +91,9 @@ export async function randomRecordedLab(
   return exitCodeOf(exams, interruption.isOver);
 }
 
-/** A run that only one side survives is a finding, like a mismatch. A pass needs a compared run of every program. */
+/**
+ * A run where only one side fails counts as a mismatch. Each program needs an agreeing run to pass.
+ */
 function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
   const all = exams.flatMap(({ random }) => random ?? []);
   const passed = Math.min(...all.map(({ agreed }) => agreed));
@@ -96,7 +101,6 @@ function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
   return EXIT_CODES[suiteOutcome({ passed, failed }, isInterrupted)];
 }
 
-/** Prints the flags of the runs that `--list` asks for. */
 function list(commandLine: CommandLine, pattern: FlagPattern, draws: Draws): number {
   const count = integerOption(commandLine, "count", 20, 1, LIMITS.random_scenarios);
   for (let i = 0; i < count; i++) process.stdout.write(`${flagText(drawFlags(pattern, draws))}\n`);
@@ -115,7 +119,7 @@ function boundsOf(commandLine: CommandLine, interruption: Interruption) {
   };
 }
 
-/** Opens the lab for its layout. Its cases play no part. */
+/** Opens the lab for its layout and settings, ignoring its cases. */
 async function openLabContext(
   folder: string,
   commandLine: CommandLine,

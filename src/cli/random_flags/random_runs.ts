@@ -25,16 +25,15 @@ export interface FailureGroup {
   /** The first wrong byte or line, if that distinguishes this group from others. */
   readonly place?: string | undefined;
   readonly flags: DrawnFlags;
-  /** The outputs of the first run. After a signal, it can't be repeated. */
+  /** The first run's outputs, kept because it can't be repeated after a signal. */
   readonly outputs: CaseOutputs;
   runs: number;
 }
 
-/** The results of one program. */
 export interface ProgramRuns {
   readonly groups: FailureGroup[];
   agreed: number;
-  /** Runs that the reference and the program both refused, or in which both crashed. */
+  /** Runs in which both the reference and the program failed. */
   both_failed: number;
   /** The program's error message in the first run in which both failed. */
   failure: string | null;
@@ -61,7 +60,7 @@ export interface RandomPlan {
   readonly isInterrupted: () => boolean;
 }
 
-/** Whether to continue is only decided between batches, so the same seed gives the same runs. */
+/** Runs per batch. Time limits are checked only between batches, so a seed gives the same runs. */
 const BATCH_SIZE = 64;
 /** After this many duplicate draws in a row, the pattern counts as exhausted. */
 const MAX_REPEATS = 1_000;
@@ -111,7 +110,10 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
   };
 }
 
-/** Passes new flags to `run`, until it returns false or the plan is done. Returns whether the pattern seems exhausted. */
+/**
+ * Passes batches of untried flags to `run` until it returns false or the plan is done. Returns
+ * whether the pattern seems exhausted.
+ */
 export async function forEachBatch(
   plan: Pick<RandomPlan, "pattern" | "draws" | "count" | "isOver">,
   run: (batch: readonly DrawnFlags[]) => Promise<boolean>,
@@ -126,10 +128,13 @@ export async function forEachBatch(
   return false;
 }
 
-/** Differences at more positions than this are likely one field that moves, or that is in a list. */
+/** Failures at more offsets than this likely come from one field that moves or is in a list. */
 const MAX_PLACES = 5;
 
-/** Without a layout, failures are grouped by position. Merges those groups if there are too many positions. */
+/**
+ * Without a layout, failures are grouped by position. Merges those groups if there are too many
+ * positions.
+ */
 function mergePlaces(groups: readonly FailureGroup[]): FailureGroup[] {
   return [...Map.groupBy(groups, ({ signature }) => signature).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
@@ -138,7 +143,10 @@ function mergePlaces(groups: readonly FailureGroup[]): FailureGroup[] {
   });
 }
 
-/** Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no others. */
+/**
+ * Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no
+ * others.
+ */
 function drawNewFlags(
   { pattern, draws }: Pick<RandomPlan, "pattern" | "draws">,
   known: Set<string>,
@@ -162,7 +170,7 @@ interface RandomRun {
   readonly referenceFailure: RunFailure | null;
 }
 
-/** Runs the reference and each program with one set of flags. null if a signal has ended one of them, or came before. */
+/** Runs the reference and each program with one set of flags. Returns null after a signal. */
 export async function collectRun(
   { context, reference, isInterrupted }: RandomPlan,
   programs: readonly UserProgram[],
@@ -215,12 +223,13 @@ function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnF
   }
 }
 
-/** How a program's run compares with the reference's. */
 type ComparedRun =
   | { readonly kind: "agree" }
-  /** Both programs refused the flags or crashed, so there was nothing to compare. */
+  /** Both programs rejected the flags or crashed, so there was nothing to compare. */
   | { readonly kind: "both-failed"; readonly trouble: RunFailure }
-  /** `signature` is the same for all runs that differ in the same field, or fail in the same way. */
+  /**
+   * `signature` is the same for all runs that differ in the same field, or fail in the same way.
+   */
   | { readonly kind: "differ"; readonly signature: string; readonly place?: string };
 
 /** Throws a UsageError if the shell can't start a program: no other flags would help. */
@@ -228,7 +237,7 @@ function requireStart({ command }: UserProgram, failure: RunFailure | null): voi
   if (failure?.kind === "not-started") throw new UsageError(`${command}: ${failure.message}`);
 }
 
-/** Sorts a run by its verdict, so that runs which fail in the same way form a group. */
+/** Classifies a run, giving the same signature to runs that fail in the same way. */
 export function classifyRun(
   { outputs, referenceFailure }: RandomRun,
   traits: ProgramTraits,
