@@ -14,7 +14,9 @@ export const CARGO_FILE = "Cargo.toml";
 
 const NEW_PACKAGE = ["[package]", 'name = "conformance"', 'version = "0.1.0"', 'edition = "2021"'];
 
-/** Cargo compiles a test only as a target of a package, and runs it in that package's folder. */
+/**
+ * Works out the Cargo setup. A test must be a package's target, and runs in that package's folder.
+ */
 export function cargoSetup(
   path: string,
   nearest: ProjectFile,
@@ -50,7 +52,7 @@ export function cargoSetup(
   };
 }
 
-/** The test's name in its package, and the lines that declare it unless Cargo knows it already. */
+/** Picks the test's target name, and the Cargo.toml lines to declare it, if it needs any. */
 function targetOf(path: string, { folder, text }: ProjectFile): { name: string; lines: string[] } {
   const literal = pathLiteral(folder, path);
   const declared = text
@@ -71,7 +73,7 @@ function targetOf(path: string, { folder, text }: ProjectFile): { name: string; 
       declared.some((target) => target.name === candidate) ||
       (usualPath(candidate) !== path && isFile(usualPath(candidate))),
   );
-  // In the edition of 2015, which is the default, one declared test turns the search off.
+  // In the 2015 edition (the default), declaring any test disables automatic discovery.
   const is2015 = !/^\s*edition\b/m.test(text) || stringIn(text, "edition") === "2015";
   const searches = !/^\s*autotests\s*=\s*false/m.test(text) && !(is2015 && declared.length > 0);
   const isFound = searches && usualPath(name) === path;
@@ -87,7 +89,7 @@ function selectsMembers(workspace: ProjectFile): boolean {
   return isPackage(workspace) || /^\s*(default-members|exclude)\s*=/m.test(workspace.text);
 }
 
-/** The packages of a workspace, beginning with those that it tests by default. */
+/** Lists a workspace's packages, default members first. */
 function membersOf({ folder, text }: ProjectFile): ProjectFile[] {
   const foldersOf = (key: string) => {
     const [, list = ""] = new RegExp(`^\\s*${key}\\s*=\\s*\\[([^\\]]*)`, "m").exec(text) ?? [];

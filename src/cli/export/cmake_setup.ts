@@ -10,12 +10,15 @@ import {
 } from "./project_files.ts";
 import { type TestSetup, unusedName } from "./test_language.ts";
 
-/** The test is empty without this macro. Tests up to 0.11.0 don't use it. */
+/** The macro that enables the C++ test. Tests exported by Assay 0.11.0 or earlier don't need it. */
 export const MAIN_MACRO = "ASSAY_MAIN";
 
 const NEW_PROJECT = ["cmake_minimum_required(VERSION 3.20)", "project(conformance CXX)"];
 
-/** A new target goes into the top file: enable_testing() only works there, and a build may leave a subfolder out. */
+/**
+ * Works out the CMake setup. A new target goes in the top-level file, because enable_testing() only
+ * works there, and a build may skip a subfolder.
+ */
 export function cmakeSetup(
   path: string,
   nearest: ProjectFile,
@@ -37,7 +40,7 @@ export function cmakeSetup(
   const isEnabled = calls(top, "enable_testing") || /^\s*include\s*\(\s*CTest\b/im.test(top.text);
   const lines = [
     ...(isFile(top.path) ? [] : NEW_PROJECT),
-    // An existing call may be under a condition, so new lines bring their own.
+    // Repeat enable_testing() for a new target, since an existing call may be conditional.
     ...(owner !== undefined && isEnabled ? [] : ["enable_testing()"]),
     ...(owner === undefined ? testLines : []),
   ];
@@ -65,7 +68,7 @@ export function cmakeSetup(
   };
 }
 
-/** The target that runs the test already, if any. */
+/** Finds the target that already builds the test, if any. */
 function ownerOf(path: string, files: readonly ProjectFile[]) {
   const needsMacro = !isFile(path) || readFileSync(path, "utf8").includes(MAIN_MACRO);
   const hasMacro = (target: string) =>
@@ -75,7 +78,7 @@ function ownerOf(path: string, files: readonly ProjectFile[]) {
         ([first, ...rest]) =>
           first === target && rest.some((definition) => definition.includes(MAIN_MACRO)),
       );
-  // A target that `export` didn't name may have another main, so it never gets the macro.
+  // Only suggest the macro for targets that `export` named: others may have their own main.
   const isExported = (target: string) =>
     new RegExp(`^${basename(path, "_test.cpp")}\\d*_test$`).test(target);
   return files
@@ -92,7 +95,7 @@ function macroLine(target: string): string {
   return `target_compile_definitions(${target} PRIVATE ${MAIN_MACRO})`;
 }
 
-/** Builds the test and runs it in `folder`, as ctest would. */
+/** Returns a command that builds the test and runs it in `folder`, as ctest would. */
 function compilerCommand(path: string, folder: string): string {
   const program = basename(path, ".cpp");
   const command = `c++ -std=c++17 -D${MAIN_MACRO} -o ${program} ${fileWord(relativePath(folder, path))} && ./${program}`;
@@ -101,7 +104,9 @@ function compilerCommand(path: string, folder: string): string {
     : `(cd ${fileWord(formatRelativePath(folder))} && ${command})`;
 }
 
-/** The top file is the first project that no file above it adds as a subdirectory. */
+/**
+ * Lists CMake files up to the top level: the first project() that isn't added as a subdirectory.
+ */
 function filesUpToTop(file: ProjectFile, outer: readonly ProjectFile[]): ProjectFile[] {
   const [next, ...rest] = outer;
   const isAdded = outer.some((above) =>

@@ -27,10 +27,12 @@ export interface ExportedLab {
   readonly recorded: RecordedLab;
 }
 
-/** Lets the lab take the same programs as the built-in one. */
+/** Makes an exported lab accept the same programs as the built-in one. */
 const CONFIG_TEXT = "assay: 1\noutput: either # the dump's SHA-256, or the dump with --dump\n";
 
-/** Whether an export into this folder includes `lab.yaml`. Adding a test mustn't change how a lab starts its programs. */
+/**
+ * Whether to export `lab.yaml`. Adding a test mustn't change how an existing lab runs its programs.
+ */
 export function takesConfig(folder: string): boolean {
   const file = join(folder, CONFIG_FILE);
   return isFile(file)
@@ -38,7 +40,10 @@ export function takesConfig(folder: string): boolean {
     : !isFile(join(folder, CASES_FILE));
 }
 
-/** Builds in memory the files that `assay record` would write for a built-in suite, in a folder called `id`. */
+/**
+ * Builds in memory the files that `assay record` would write for a built-in suite, in a folder
+ * called `id`.
+ */
 export async function exportLab(
   lab: Lab,
   suite: readonly SuiteCase[],
@@ -74,7 +79,7 @@ export async function exportLab(
   }
   const program = exportedBy(lab.id);
   files.set(MANIFEST, manifestText({ program, revision: null, layout_sha256, cases }));
-  // A folder is no lab without its cases, so they are written last.
+  // Write cases.tsv last, so that a half-written folder isn't a lab.
   const ordered = [...files].sort(
     ([a], [b]) => Number(a === CASES_FILE) - Number(b === CASES_FILE),
   );

@@ -18,7 +18,9 @@ export interface FieldSpan {
 /** How many surplus bytes a test shows. */
 const SURPLUS_BYTES = 16;
 
-/** Tests use the first span that contains an offset. The spans cover every offset, including the end of the dump. */
+/**
+ * Maps every offset of a dump, including its end, to a span. Tests use the first span that matches.
+ */
 export function fieldSpans(layout: LayoutFile | null, dump: Uint8Array): FieldSpan[] {
   const { length } = dump;
   const type = layout === null && isText(dump) ? "text" : "hex";
@@ -48,7 +50,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
         hint: hintOf(parsedField),
       };
       const last = spans.at(-1);
-      // An offset can't tell apart the bit fields of one byte.
+      // Merge bit fields that share a byte, since an offset can't tell them apart.
       if (parsedField.type.kind === "bits" && last?.end === start + 1) {
         spans[spans.length - 1] = { ...last, end: start };
         const hint = [...new Set([last.hint, span.hint])].join(" ").trim();
@@ -57,7 +59,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
       } else spans.push(span);
     }
   } catch (error) {
-    // `assay record --update` takes a dump that the layout doesn't fit. The rest of it has no names.
+    // A recorded dump may not fit the layout (see `record --force`). Leave the rest unnamed.
     if (!(error instanceof DumpParseError)) throw error;
   }
   return spans.filter(({ start, end }) => start < end);

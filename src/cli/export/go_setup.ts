@@ -12,7 +12,7 @@ import type { SetupStep, TestSetup } from "./test_language.ts";
 /** The test uses `min`, `max` and `slices`, which came with Go 1.21. */
 const MIN_MINOR_VERSION = 21;
 
-/** Go runs a test in its own folder, if that belongs to a module of the workspace. */
+/** Works out the Go setup. A test runs in its own folder, whose module must be in the workspace. */
 export function goSetup(
   path: string,
   module: ProjectFile,
@@ -59,7 +59,7 @@ function isTooOld(file: ProjectFile): boolean {
   return Number(/^1\.(\d+)/.exec(version)?.[1]) < MIN_MINOR_VERSION;
 }
 
-/** Whether the pattern `./...` leaves the folder out. */
+/** Whether `go test ./...` skips the folder. */
 function isIgnored(folder: string, module: ProjectFile): boolean {
   const path = `/${relativePath(module.folder, folder)}/`;
   return (
@@ -72,7 +72,7 @@ function isIgnored(folder: string, module: ProjectFile): boolean {
   );
 }
 
-/** The values of a directive, on its own line or in a block. */
+/** Reads a go.mod or go.work directive's values, whether on one line or in a block. */
 function valuesOf({ text }: ProjectFile, directive: string): string[] {
   return [...text.matchAll(new RegExp(`^\\s*${directive}\\b\\s*(?:\\(([^)]*)|(.*))`, "gm"))]
     .flatMap(([, block, line]) => (block ?? line ?? "").split("\n"))

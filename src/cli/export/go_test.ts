@@ -6,7 +6,7 @@ import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
 import { HINTS, NO_HINT } from "./test_messages.ts";
 
-/** All files of a folder must be in one package. */
+/** Finds the package name that a folder's Go files use, since the test must share it. */
 function packageIn(folder: string): string {
   const names = globSync("*.go", { cwd: folder }).flatMap(
     (file) => packageOf(readFileSync(join(folder, file), "utf8")) ?? [],
@@ -14,7 +14,10 @@ function packageIn(folder: string): string {
   return names[0] ?? "conformance";
 }
 
-/** Only comments can precede the package clause. The one that excludes a file from the build stays, so that file has no package. */
+/**
+ * Reads a Go file's package name. Keeps a `//go:build ignore` comment, so that such a file has
+ * none.
+ */
 function packageOf(source: string): string | undefined {
   const code = source.replaceAll(/\/\/.*|\/\*[\s\S]*?\*\//g, (comment) =>
     comment.startsWith("//go:build ignore") ? comment : " ",

@@ -4,12 +4,11 @@ import { isAbsent, isFile } from "../files.ts";
 import { writeFiles } from "../lab_folder/write_files.ts";
 import { UsageError } from "../usage.ts";
 
-/** Contents by path. */
 export type NewFiles = Map<string, string | Uint8Array>;
 
 /**
- * Writes files, or none if one would replace another. Files that are already there with the same bytes are fine, so that a test can
- * be added later; but something must be written. `renewed` has generated files, which replace their earlier versions.
+ * Writes `files`, or nothing if one would overwrite another file. Identical files are skipped, so
+ * that a test can be added later, but something must be new. `renewed` files always overwrite.
  */
 export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
   const missing = [...files].filter(([path]) => isAbsent(path));
@@ -24,7 +23,7 @@ export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
   writeFiles([...renewed, ...missing]);
 }
 
-/** The path itself, or the file that stands where one of its folders should be. */
+/** Finds what blocks writing `path`: a file in place of a parent folder, or else `path` itself. */
 function blockingPath(path: string): string {
   for (let above = path; above !== dirname(above); above = dirname(above)) {
     if (isFile(above)) return above;

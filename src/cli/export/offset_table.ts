@@ -1,19 +1,20 @@
 /**
- * The table that exported tests read. Users keep their copies of those tests, so its rows can never change their meaning:
+ * The table that exported tests read. Users keep their copies of those tests, so a row's meaning
+ * can never change:
  *
  *     hint            TEXT
  *     file            PATH  CHECKSUM  REMEDY                a file that the table was made from
  *     unused          PATH                                  a file that no case needs
- *     pattern         GLOB  REMEDY                          each file that matches must have a row above
+ *     pattern         GLOB  REMEDY                          each match must have a row above
  *     note            TEXT                                  for the test's log
  *     rejection-code  CODE                                  from lab.yaml
- *     beyond-course   NAME                                  a case in which a program from the course may differ
+ *     beyond-course   NAME                                  course-based programs may differ here
  *     course          TEXT                                  for the log, if only such cases fail
  *     case            NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
- *     field           START  END  TYPE  PATH  HINT          of the case above; HINT is the index of a row
+ *     field           START  END  TYPE  PATH  HINT          for the case above; HINT is a row index
  *     total           CASES                                 the last row
  *
- * Tests skip the kinds of rows that they don't know.
+ * Tests skip unknown kinds of rows.
  */
 import { areEqual } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
@@ -55,7 +56,9 @@ interface TestCase extends RecordedCase {
   readonly file: string;
 }
 
-/** Throws a LabFileError if a test that compares bytes can't give the lab's verdicts. */
+/**
+ * Builds the table. Throws a LabFileError if comparing exact bytes can't give the lab's verdicts.
+ */
 export async function offsetTable(lab: RecordedLab): Promise<string> {
   requireExactBytes(lab);
   const cases: TestCase[] = [];
@@ -90,14 +93,14 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
   return rows.map((row) => `${row.join("\t")}\n`).join("");
 }
 
-/** Brings a lab's table up to date after a recording, if it has one. Returns whether it changed. */
+/** Regenerates a lab's table, if it has one, after a recording. Returns whether it changed. */
 export async function renewOffsetTable(folder: string, golden: GoldenFolder): Promise<boolean> {
   const before = await readLabText(golden.lab.files, OFFSET_TABLE);
   if (before === null) return false;
   const table = await offsetTable(await openLabFolder(folder)).catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
     notice(`assay record: the exported tests of ${folder} will fail: ${error.message}`);
-    // A test without cases fails, and shows this line.
+    // Write only the error: an exported test fails without cases, and prints this line.
     return `# ${oneLine(error.message)}\n`;
   });
   if (table !== before) golden.write(OFFSET_TABLE, table);
@@ -154,12 +157,12 @@ function caseRow({ name, flags, file, input }: TestCase, request: string): Row {
   return /[\t\r\n]/.test(row.join("")) ? refuse("a flag or path has a tab or a line break") : row;
 }
 
-/** The URL is pasted into a shell, which expands `!` inside double quotes. */
+/** Also escapes `!`, which a shell expands inside the double quotes around the URL. */
 function encodeForUrl(text: string): string {
   return encodeURIComponent(text).replaceAll("!", "%21");
 }
 
-/** Prefers the built-in lab, which unlike a recorded lab can diagnose causes. */
+/** Builds a case's verify URL path. Prefers the built-in lab, which can diagnose causes. */
 function requestOf(lab: RecordedLab, { name }: TestCase, builtIn: Scenario | undefined): string {
   if (builtIn === undefined) return `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(name)}`;
   return `${builtIn.lab.id}/verify?${builtIn.query.map((pair) => pair.join("=")).join("&")}`;

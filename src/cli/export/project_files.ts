@@ -6,7 +6,7 @@ import { isFile, readTextFile } from "../files.ts";
 export interface ProjectFile {
   readonly path: string;
   readonly folder: string;
-  /** Without the lines that are comments. Empty for a file that the user has yet to create. */
+  /** The content without comments. Empty if the file doesn't exist yet. */
   readonly text: string;
 }
 
@@ -30,13 +30,13 @@ export function findProjectFiles(folder: string, name: string): ProjectFile[] {
     .map((above) => readProjectFile(above, name));
 }
 
-/** Where a new project for a test in `folder` would begin. */
+/** Picks the root for a new project: `folder`, or its parent if it is named `test` or `tests`. */
 export function newProjectFolder(folder: string): string {
   const path = resolve(folder);
   return /^tests?$/.test(basename(path)) ? dirname(path) : path;
 }
 
-/** With slashes on every system. */
+/** A relative path with forward slashes on every platform. */
 export function relativePath(from: string, to: string): string {
   return relative(from, to).replaceAll(sep, "/") || ".";
 }

@@ -3,10 +3,10 @@ import type { Leaf } from "../../dumps/layout/walk.ts";
 import type { DivergenceSite, Lab, RunbookRow } from "../../labs/lab.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 
-/** Runbook rows can depend on the value. These cover zero, particular enum members, and small and large differences. */
+/** Sample values for matching runbook rows: zero, enum members, and small and large differences. */
 const PROBED_VALUES = [0, 1, 2, 100];
 
-/** The runbook as one hint for each kind of field. A hint can't depend on the wrong value, so it must be true for all of them. */
+/** Condenses the runbook to one hint per kind of field. Each must hold for any wrong value. */
 export function runbookHints({ field_map, runbook }: Lab): Map<string, string> {
   const labRows = runbook.filter((row) => !sharedRows.includes(row));
   const hints = field_map.leaves.map((leaf) => [leaf.kind, hintOf(labRows, leaf)] as const);
@@ -22,7 +22,9 @@ function hintOf(runbook: readonly RunbookRow[], leaf: Leaf): string {
   return [...new Set(texts)].join(" ");
 }
 
-/** A row that holds for only some of the values is left out, unless it can state its condition. */
+/**
+ * Returns a row's hint. Omits a row that matches only some values, unless it states its condition.
+ */
 function textOf(row: RunbookRow, places: readonly DivergenceSite[]): string[] {
   if (row.condition !== undefined) return [`If ${row.condition}: ${row.culprit}`];
   if (!places.every((place) => row.matches(place))) return [];
@@ -30,7 +32,10 @@ function textOf(row: RunbookRow, places: readonly DivergenceSite[]): string[] {
   return texts.size === 1 ? [...texts] : [row.culprit];
 }
 
-/** Ways in which a field can be wrong in a dump of the correct size. `isPermuted` says that two such fields have swapped values. */
+/**
+ * Builds sample divergences for a field, in a dump of the correct size. `isPermuted` means that two
+ * such fields swapped values.
+ */
 function wrongValuesIn({ kind, type, names }: Leaf, isPermuted: boolean): DivergenceSite[] {
   const size = isIntegerType(type) ? INTEGERS[type].bytes : 1;
   const bytesOf = (value: number) => new Uint8Array(size).with(0, value);

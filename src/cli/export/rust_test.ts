@@ -2,7 +2,10 @@ import { CARGO_FILE, cargoSetup } from "./cargo_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
 import { HINTS, NO_HINT } from "./test_messages.ts";
 
-/** Before the edition of 2021, `panic!` and `assert!` print a lone string as it is, so their messages here have arguments. */
+/**
+ * `panic!` and `assert!` get explicit arguments, because before Rust 2021 they don't format a lone
+ * string.
+ */
 export const rust: TestLanguage = {
   file: "assay_test.rs",
   projectFile: CARGO_FILE,

@@ -12,16 +12,22 @@ import { BODY_MARK, type TestLanguage, type TestSetup } from "./test_language.ts
 
 export interface TestFile {
   readonly path: string;
-  /** Null if the lab has this test already, which is then kept. */
+  /** Null if the test already exists, in which case it is kept. */
   readonly source: string | null;
   readonly setup: TestSetup;
   /** The function that the user has yet to fill in, if any. */
   readonly stub: string | null;
-  /** The lab's path in a kept test, if it is wrong for the folder in which the test runs. Both are string literals. */
+  /**
+   * Set if an existing test's path to the lab is wrong for its working folder. Both are string
+   * literals.
+   */
   readonly wrongLab: { readonly actual: string; readonly expected: string } | null;
 }
 
-/** A test in `folder` of the lab in `labFolder`. If another lab's test has the usual name, this one is named after its lab. */
+/**
+ * Plans the test in `folder` for the lab in `labFolder`. If another lab's test has the usual file
+ * name, prefixes the lab's name.
+ */
 export function testFile(language: TestLanguage, folder: string, labFolder: string): TestFile {
   const [nearest = readProjectFile(newProjectFolder(folder), language.projectFile), ...outer] =
     findProjectFiles(folder, language.projectFile);
@@ -50,14 +56,17 @@ export function testFile(language: TestLanguage, folder: string, labFolder: stri
   }
 }
 
-/** The lab's path in a test that was exported before its project had today's files. One that leads to another lab doesn't count. */
+/**
+ * Lists lab paths that a test may contain if it was exported under another project layout. Omits
+ * those that lead to a lab from `workingFolder`.
+ */
 function misplacedLiterals(folder: string, labFolder: string, workingFolder: string): string[] {
   return [".", ...foldersUpFrom(folder)]
     .map((from) => pathLiteral(from, labFolder))
     .filter((literal) => !isFolder(resolve(workingFolder, JSON.parse(literal), "golden")));
 }
 
-/** Begins with a letter, because Go skips a file that begins with `_`. */
+/** Turns a folder's name into an identifier that starts with a letter: Go skips `_` files. */
 function identifierOf(folder: string): string {
   const name = basename(resolve(folder)).toLowerCase().replaceAll(/\W+/g, "_");
   return /^[a-z]/.test(name) ? name : `lab${name}`;

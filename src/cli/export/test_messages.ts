@@ -1,6 +1,7 @@
 /**
- * The hints that an exported test chooses itself, because the bytes rule out the field's own or put it in doubt. They go into string
- * literals of all three languages as they are, so they have no double quotes, braces, backslashes or percent signs.
+ * Hints that an exported test uses when the bytes cast doubt on the field's own hint. They are
+ * pasted into Go, Rust and C++ string literals, so they can't contain double quotes, braces,
+ * backslashes or percent signs.
  */
 export const HINTS = {
   /** Followed by the name of the dump's first field. */

@@ -4,7 +4,7 @@ import { formatRelativePath } from "./project_files.ts";
 import type { TestFile } from "./test_file.ts";
 import type { SetupStep } from "./test_language.ts";
 
-/** What `export` says about a test: its project, and the steps that make it run. */
+/** Formats the instructions that `export` prints for a test. */
 export function describeTest({ path, source, setup, stub, wrongLab }: TestFile): string[] {
   const { project, notes, command, link, alternative } = setup;
   const projectNote = isFile(project.path)

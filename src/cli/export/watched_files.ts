@@ -3,7 +3,10 @@ import { readConfig } from "../../recorded/lab_config.ts";
 import { CONFIG_FILE, LAYOUT_FILE, readLabText } from "../../recorded/lab_files.ts";
 import { CASES_FILE, needsRecording, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
-/** The rows of the table at `table` by which a test notices a changed file or a new input. `used` has the files of the cases. */
+/**
+ * Builds the table rows that let a test detect changed files and new inputs. `used` has the cases'
+ * files, and `table` is the table's own path.
+ */
 export async function watchedFileRows(
   { files, cases }: RecordedLab,
   used: readonly string[],
@@ -18,7 +21,7 @@ export async function watchedFileRows(
     const bytes = await files.read(path);
     if (bytes !== null) rows.push(["file", path, String(checksum(bytes)), remedy]);
   }
-  // With a list, a new input changes that file.
+  // Inputs that come from a list file need no patterns: adding one changes that file's checksum.
   if (patterns === null || patterns.list !== null) return rows;
   const searched = searchedPatterns(patterns);
   const watchedPaths = new Set([table, ...(files.list?.(searched).paths ?? [])]);
@@ -30,7 +33,10 @@ export async function watchedFileRows(
   ];
 }
 
-/** Simple to reimplement in each test language: Rust and C++ have no standard hash. Skips carriage returns, which git may add. */
+/**
+ * A checksum that is simple to port, as Rust and C++ have no standard hash. Skips carriage returns,
+ * which git may add.
+ */
 function checksum(bytes: Uint8Array): number {
   return bytes.reduce(
     (sum, byte) => (byte === 0x0d ? sum : (Math.imul(sum, 65599) + byte) >>> 0),

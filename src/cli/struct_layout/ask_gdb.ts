@@ -4,11 +4,11 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { UsageError } from "../usage.ts";
 import { plainName, QUERY_MARK, VALUE_PREFIX } from "./type_text.ts";
 
-/** gdb may read much debug information first. */
+/** Generous, because gdb may have a lot of debug information to load. */
 const TIMEOUT_MS = 120_000;
 const MAX_BYTES = 256 * 1024 * 1024;
 
-/** By default, gdb runs scripts next to the program, and downloads debug information. */
+/** Stop gdb from running scripts next to the program, and from downloading debug information. */
 const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((setting) => [
   "-iex",
   setting,
@@ -69,7 +69,9 @@ export function findStruct(program: string, name: string): string {
   throw new UsageError(`${program} has no type ${name}; ${remedy}`);
 }
 
-/** The types whose names match a pattern. For the program's own types, gdb also prints the line in the source file. */
+/**
+ * Lists the types that match a regex. gdb prints a line number only for the program's own types.
+ */
 function typesLike(program: string, pattern: string) {
   const answer = askGdb(gdbArguments(program, [`info types ${pattern}`])) ?? "";
   return [...answer.matchAll(/^(\d+:)?\s+(.*?);?$/gm)].map(([, line, type = ""]) => ({

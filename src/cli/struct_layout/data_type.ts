@@ -1,4 +1,6 @@
-/** A type's memory layout, read from gdb's Python API or from its text output. Sizes are in bytes. */
+/**
+ * A type's memory layout, read from gdb's Python API or from its text output. Sizes are in bytes.
+ */
 export type DataType =
   | { readonly kind: "signed" | "unsigned" | "float" | "pointer"; readonly size: number }
   /** C's plain `char`, whose arrays often hold text. */
@@ -21,18 +23,18 @@ export interface EnumType {
   readonly size: number;
   readonly name: string;
   readonly isSigned: boolean;
-  /** Values are decimal text, because they may have 64 bits. */
+  /** Values are decimal strings, because they may have 64 bits. */
   readonly values: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** The members of a union may overlap. A Rust enum with data is a union of its tag and its variants. */
+/** A struct or union. A Rust enum with data is a union of its tag and its variants. */
 export interface StructType {
   readonly kind: "struct" | "union";
   readonly size: number;
   /** Empty for an anonymous type. */
   readonly name: string;
   readonly members: readonly DataMember[];
-  /** Parts whose place or size is unknown, such as virtual bases. Any gap may belong to them. */
+  /** Members whose offset or size is unknown, such as virtual bases. Any gap may belong to them. */
   readonly unplaced: readonly string[];
 }
 
@@ -46,7 +48,6 @@ export interface DataMember {
   readonly type: DataType;
 }
 
-/** A struct with the byte order of its program. */
 export interface ProgramStruct {
   readonly type: StructType;
   readonly isLittleEndian: boolean;

@@ -1,7 +1,6 @@
 import type { DataType } from "./data_type.ts";
 import { splitList } from "./type_text.ts";
 
-/** The name and type of a member. */
 export interface MemberDeclaration {
   /** Empty for an anonymous member. */
   readonly name: string;
@@ -17,7 +16,7 @@ export function readInnerName(text: string): MemberDeclaration {
   return { name, type: "", counts: countsOf(text), isPointer: /[*&]/.test(text) };
 }
 
-/** A type without a member's name: `unsigned char`, `int [4]`, `void (*)(int)`. */
+/** Parses a type without a member name: `unsigned char`, `int [4]`, `void (*)(int)`. */
 export function readTypeName(text: string): MemberDeclaration {
   return readCDeclaration(text.replace(/((?:\s*\[\d*\])*)$/, " x$1"));
 }
@@ -26,7 +25,6 @@ function countsOf(text: string): number[] {
   return [...text.matchAll(/\[(\d*)\]/g)].map(([, count]) => Number(count));
 }
 
-/** Reads a declaration of C, C++ or Rust. */
 export function readDeclaration(text: string): MemberDeclaration {
   const rust = /^(?:(\w+): )?(.*)$/.exec(text);
   const isRust = rust?.[1] !== undefined || /^[\w:<>]+$/.test(text);
@@ -42,7 +40,8 @@ function readRustDeclaration(name: string, text: string): MemberDeclaration {
     counts.push(Number(count));
     type = inner;
   }
-  // gdb prints a thin reference as `*mut T`. Other references and slices have a length beside their pointer.
+  // gdb prints a thin reference as `*mut T`. Other references and slices have a length beside their
+  // pointer.
   const isPointer = /^\*(?:mut|const) (?!\[[^;]*\]$|str$)/.test(type);
   return { name, type, counts, isPointer };
 }
@@ -54,18 +53,18 @@ function readCDeclaration(text: string): MemberDeclaration {
   if (target !== undefined) return { name: target, type: text, counts: [], isPointer: true };
   const [, before = text, arrays = ""] = /^(.*?)((?:\s*\[\d*\])*)$/.exec(text) ?? [];
   const [, type = before, name = ""] = /^(.*?[\s*&>])(\w+)(?:\s*:\s*\d+)?$/.exec(before) ?? [];
-  // `int unit::*` is an offset, and the same in each run.
+  // A pointer to member (`int unit::*`) is a stable offset, so it doesn't count as a pointer.
   const isPointer = /(?<!::)[*&]\s*(?:(?:const|volatile|restrict)\s*)*$/.test(type.trim());
   return { name, type: type.trim(), counts: countsOf(arrays), isPointer };
 }
 
-/** The bits of a bit field; null for others. */
+/** Parses a bit field's width. Returns null for other members. */
 export function bitsOf(text: string): number | null {
   const [, bits] = /[^:]:\s*(\d+)$/.exec(text) ?? [];
   return bits === undefined ? null : Number(bits);
 }
 
-/** `std::array<short, 3>` is an array of short. */
+/** Parses `std::array<short, 3>` as a plain array. Returns null for other types. */
 export function arrayOf(type: string): MemberDeclaration | null {
   const [, inside] = /^std::array<(.*)>$/.exec(type) ?? [];
   const [element, count = ""] = inside === undefined ? [] : splitList(inside);
@@ -74,7 +73,7 @@ export function arrayOf(type: string): MemberDeclaration | null {
   return { ...inner, counts: [Number.parseInt(count, 10), ...inner.counts] };
 }
 
-/** Types of C++'s library that consist of pointers, if they have the usual size. gdb's text doesn't show their members. */
+/** C++ library types that consist only of this many pointers. gdb's output hides their members. */
 const POINTER_COUNTS: readonly (readonly [RegExp, number])[] = [
   [/^std::(?:__\w+::)?vector<(?!bool\b).*>$/, 3],
   [/^std::(?:__\w+::)?(?:shared|weak)_ptr<.*>$/, 2],

@@ -5,8 +5,8 @@ import type { ProgramStruct } from "./data_type.ts";
 const MARK = "assay-answer ";
 
 /**
- * Runs inside gdb, and prints the struct NAME as a ProgramStruct in JSON. It is a string so that the bundled command line has it.
- * It only reads types: gdb 13 crashes if it formats a Rust enum with an invalid tag, so tags can't be found by trying them.
+ * Runs inside gdb, and prints the struct NAME as a ProgramStruct in JSON. It is a string so that
+ * the CLI bundle includes it. It reads only types: probing for Rust enum tags would crash gdb 13.
  */
 const SCRIPT = `
 import gdb, json

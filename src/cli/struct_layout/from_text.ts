@@ -27,7 +27,10 @@ export interface StructDeclaration {
   readonly struct: ProgramStruct | null;
   /** Names that the text doesn't explain and that gdb wasn't asked about yet. */
   readonly missing: readonly string[];
-  /** The missing names that the struct's own members need; excludes base classes and standard library types. */
+  /**
+   * The missing names that the struct's own members need; excludes base classes and standard
+   * library types.
+   */
   readonly needed: readonly string[];
 }
 
@@ -36,7 +39,12 @@ const LIBRARY = /^(?:std|alloc|hashbrown)::/;
 const MAX_TYPEDEFS = 32;
 const MIN_POINTER_BITS = 32;
 
-/** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
+/**
+ * Parses a struct from `ptype /o` output, which lacks some facts, such as base class offsets.
+ *
+ * Each member's type is resolved recursively among the types in the text. Undefined ones are listed
+ * in `missing`, so that the caller can ask gdb and try again.
+ */
 export function structFromText(text: string, name: string): StructDeclaration {
   const reader = new TextReader(text);
   const root = reader.lookUp(name, true);
@@ -54,7 +62,6 @@ export function structFromText(text: string, name: string): StructDeclaration {
   };
 }
 
-/** Where a type is used. */
 interface TypeUse {
   /** gdb's expression for the member, used to query an anonymous type. */
   readonly expression: string;
@@ -67,7 +74,7 @@ class TextReader {
   readonly needed = new Set<string>();
   private readonly types: ReadonlyMap<string, TypeText>;
   private readonly asked: ReadonlySet<string | undefined>;
-  /** The structs being read. Two types with one name could make a struct contain itself. */
+  /** The structs being parsed, to detect cycles, which two types with one name can cause. */
   private readonly open = new Set<StructText>();
 
   constructor(text: string) {
@@ -83,7 +90,7 @@ class TextReader {
     return null;
   }
 
-  /** `start` is the offset that gdb gives the struct's first byte. */
+  /** Converts a parsed struct to a StructType. `start` is gdb's offset for its first byte. */
   structOf(
     text: StructText,
     name: string,
@@ -108,7 +115,10 @@ class TextReader {
     return whole;
   }
 
-  /** A single base class is at offset 0, unless a vtable pointer comes first. Other bases stay unplaced. */
+  /**
+   * Places a single base class at offset 0, unless a vtable pointer precedes it. Other bases stay
+   * unplaced.
+   */
   private withBases(struct: StructType, { bases }: StructText): StructType {
     const unplaced = {
       ...struct,
@@ -229,7 +239,9 @@ class TextReader {
     );
   }
 
-  /** gdb can't look up the members of these types. */
+  /**
+   * Resolves standard containers and smart pointers by name, since gdb can't look up their members.
+   */
   private libraryType(name: string, size: number, use: TypeUse): DataType | null {
     if (isLibraryPointer(name, size)) return { kind: "pointer", size };
     const array = arrayOf(name);
@@ -257,7 +269,7 @@ class TextReader {
   }
 }
 
-/** The parts of a struct for which gdb's text gives no place or no size. */
+/** Lists the members for which gdb's output gives no offset or size. */
 function unplacedIn(
   { size, holeBits, paddingBits }: StructText,
   members: readonly DataMember[],
@@ -266,7 +278,7 @@ function unplacedIn(
   const names = members
     .filter(({ type }) => type.kind === "opaque" && type.size === 0)
     .map(({ name }) => name);
-  // From the first member on, gdb reports each gap.
+  // gdb reports every gap after the first member, so any remainder is a hidden member.
   const first = Math.min(...members.map(({ offsetBits }) => offsetBits));
   const explained = members.reduce(
     (sum, { widthBits, type }) => sum + (widthBits ?? 8 * type.size),
@@ -297,7 +309,10 @@ function applyDeclarator(
   return { kind: "array", size, count, element: elementType };
 }
 
-/** Adds the vtable pointer, the only member that gdb doesn't print. Without bases, nothing else precedes the first member. */
+/**
+ * Adds the vtable pointer, the only member that gdb doesn't print. Without bases, nothing else
+ * precedes the first member.
+ */
 function withVirtualPointer(type: StructType): StructType {
   const size = Math.min(type.size, ...type.members.map((member) => member.offsetBits / 8));
   if (size !== 4 && size !== 8) return type;
@@ -310,7 +325,10 @@ function withVirtualPointer(type: StructType): StructType {
   return { ...type, members: [pointer, ...type.members] };
 }
 
-/** In an array of unnamed structs, gdb counts offsets from an arbitrary place. The struct's end tells where it starts. */
+/**
+ * Infers where an unnamed struct in an array starts from its end: gdb's offsets have an arbitrary
+ * base.
+ */
 function startInArray({ members, size, paddingBits }: StructText): number {
   const ends = members.map(
     (member) =>
@@ -320,7 +338,10 @@ function startInArray({ members, size, paddingBits }: StructText): number {
   return Math.ceil((Math.max(...ends) + paddingBits) / 8) - (size ?? 0);
 }
 
-/** The prefix of gdb expressions for a named type's members. In C, a struct's only name may be that of a typedef. */
+/**
+ * The prefix of gdb expressions for a named type's members. In C, a struct's only name may be that
+ * of a typedef.
+ */
 function memberPrefix({ name }: StructText, other: string): string {
   return `((${name === "" ? other : `struct ${name}`} *)0)->`;
 }

@@ -14,8 +14,8 @@ export type Part =
   | (Span & { readonly kind: "unexplained"; readonly owners: readonly string[] });
 
 /**
- * Cuts a struct into parts that cover it exactly, with the members of its bases among them. null if the members of a union overlap.
- * Throws if the members of a struct don't add up to its size.
+ * Splits a struct, including its bases, into members and gaps that cover it exactly. Returns null
+ * if a union's members overlap. Throws if members don't fit the size.
  */
 export function partsOf(type: StructType): Part[] | null {
   const { members, unplaced } = flattened(type);
@@ -66,7 +66,7 @@ function endOf({ offsetBits, widthBits, type }: DataMember): number {
   return offsetBits + (widthBits ?? 8 * type.size);
 }
 
-/** The members with data. Bases, anonymous structs and structs that share bytes are replaced by their members. */
+/** Lists the non-empty members, inlining bases, anonymous structs and structs that share bytes. */
 function flattened(type: StructType): Pick<StructType, "members" | "unplaced"> {
   const members: DataMember[] = [];
   const unplaced = [...type.unplaced];
@@ -97,7 +97,7 @@ function flattened(type: StructType): Pick<StructType, "members" | "unplaced"> {
   return { members, unplaced };
 }
 
-/** An empty class has a byte in C++, but may share it with another member. */
+/** Whether a type holds no data. An empty C++ class has size 1, but may overlap another member. */
 function isEmpty(type: DataType): boolean {
   if (type.kind === "opaque") return type.size === 0;
   if (type.kind !== "struct" && type.kind !== "union") return false;

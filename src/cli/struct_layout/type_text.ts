@@ -1,17 +1,19 @@
-/** A member of a struct, as gdb describes it. */
 export interface StructMember {
-  /** The source declaration: `int16_t hp[2][3]`, in Rust `hp: [i16; 3]`. For an inner struct, only its name. */
+  /**
+   * The source declaration: `int16_t hp[2][3]`, in Rust `hp: [i16; 3]`. For an inner struct, only
+   * its name.
+   */
   readonly declaration: string;
   /** In bytes from the start of the outermost struct. */
   readonly offset: number;
-  /** The bit at which a bit field begins; null for others. */
+  /** The bit at which a bit field begins; null for other members. */
   readonly bit: number | null;
   readonly size: number;
   /** A struct that is described in place; null if there is only the name of a type. */
   readonly inner: StructText | null;
 }
 
-/** A struct, or something whose members share bytes: a union, or in Rust an enum with data. */
+/** A struct or union. A Rust enum with data counts as a union. */
 export interface StructText {
   readonly kind: "struct" | "union";
   /** Empty for an anonymous type. */
@@ -20,9 +22,9 @@ export interface StructText {
   /** The parameters of a template: `T = double`. */
   readonly templateArguments: ReadonlyMap<string, string>;
   readonly members: readonly StructMember[];
-  /** null if gdb printed none. */
+  /** The total size in bytes; null if gdb printed none. */
   readonly size: number | null;
-  /** The gaps that gdb reports between its members, and after the last one. */
+  /** The gaps that gdb reports between members (holes), and after the last one (padding). */
   readonly holeBits: number;
   readonly paddingBits: number;
   /** The text after the closing brace: a member's name, or the `*` or `[4]` of a typedef. */
@@ -66,7 +68,7 @@ export function readTypes(text: string): Map<string, TypeText> {
   return types;
 }
 
-/** `const struct unit` is `unit`. */
+/** Strips qualifiers and keywords: `const struct unit` becomes `unit`. */
 export function plainName(type: string): string {
   return type
     .replace(/\b(?:const|volatile)\b\s*/g, "")
@@ -101,7 +103,7 @@ function readType(start: string, lines: Lines): TypeText {
   return readEnum(`${start}${others.join(" ")}}${type.declarator}`) ?? type;
 }
 
-/** An enum of C or C++; null for other text. */
+/** Parses a C or C++ enum. Returns null for other text. */
 function readEnum(text: string): EnumText | null {
   const [, inside] = /^(?:(?:const|volatile) )*enum\b[^{]*\{([^{}]*)\}$/.exec(text) ?? [];
   if (inside === undefined) return null;

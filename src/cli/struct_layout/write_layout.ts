@@ -13,10 +13,13 @@ type Keys = Readonly<Record<string, string | number | boolean>>;
 
 const POINTER_REASON = "a pointer differs in each run";
 
-/** Wrappers of the standard libraries, whose one member has no name that users know: `std::array`, `Cell`. */
+/** Standard library namespaces. Their single-member wrappers, such as `Cell`, are unwrapped. */
 const LIBRARY = /^(?:std|core|alloc)::/;
 
-/** Writes the layout of a struct. It ignores only pointers and known padding; all other bytes are compared. */
+/**
+ * Writes the layout of a struct. It ignores only pointers and known padding; all other bytes are
+ * compared.
+ */
 export function writeLayout(name: string, { type, isLittleEndian }: ProgramStruct): StructLayout {
   if (type.size === 0) throw new UsageError(`${name} is empty; expected a struct with data`);
   const writer = new LayoutWriter();
@@ -108,7 +111,7 @@ class LayoutWriter {
     for (; element.kind === "array"; element = unwrapped(element.element))
       counts.push(element.count);
     const { size } = type;
-    // Not strz: nothing says that the characters end at a zero.
+    // Use str, not strz: the array may not be NUL-terminated.
     if (element.kind === "char" && counts.length === 1) return { type: "str", size };
     if (element.size === 1 && ["char", "signed", "unsigned"].includes(element.kind))
       return { size };
@@ -138,7 +141,10 @@ class LayoutWriter {
     return { type: this.types.idOf(type.name || lastName(path), body) };
   }
 
-  /** Defines an enum with its values as read from `width` bits. If two names share a value, the first wins. */
+  /**
+   * Defines an enum with its values as read from `width` bits. If two names share a value, the
+   * first wins.
+   */
   private keysOfEnum(type: EnumType, width: number, signed: boolean, path: string): Keys {
     const names = new Map<bigint, string>();
     for (const { name, value } of type.values) {
@@ -178,7 +184,7 @@ class Definitions {
   }
 }
 
-/** A gap as fields: the bits up to a whole byte, the whole bytes, and the bits after them. */
+/** Splits a gap into fields: leading bits, whole bytes and trailing bits. */
 function gapFields({ kind, from, to }: Part): [name: string, extent: Keys][] {
   const name = (bit: number) => `${kind}_${Math.floor(bit / 8)}`;
   const first = Math.min(to, 8 * Math.ceil(from / 8));
@@ -211,7 +217,7 @@ function identifier(name: string): string {
   return /^[A-Za-z]/.test(id) ? id : `x${id}`;
 }
 
-/** A struct called `u2` or `str` must not be read as the built-in type. */
+/** Converts a type's name to an id, adding `_type` if it clashes with a built-in one like `u2`. */
 function typeId(name: string): string {
   const id = identifier(name.replace(/\w+::/g, ""));
   return /^(?:[usfb]\d+(?:le|be)?|strz?)$/.test(id) ? `${id}_type` : id;
