@@ -40,7 +40,10 @@ import {
 import { linesBefore } from "./lines_before.ts";
 import { type SkippedSteps, searchUnproven, unprovenSteps } from "./unproven_steps.ts";
 
-/** Bisects a case of a recorded lab: against the states of a reference program if possible, else by digests alone. */
+/**
+ * Bisects a case of a recorded lab: against the states of a reference program if possible, else by
+ * digests alone.
+ */
 export function bisectRecordedLab(
   context: RecordedLabContext,
   program: UserProgram,
@@ -53,7 +56,7 @@ export function bisectRecordedLab(
     : bisectCase(new ReferenceSteps(context, program, testCase, steps, budget));
 }
 
-/** Without the dumps after steps, there is nothing to search. A normal exam of the case finds the first wrong digest. */
+/** Finds the first wrong step from the digests alone, when intermediate dumps are unavailable. */
 async function bisectByDigests(
   context: RecordedLabContext,
   program: UserProgram,
@@ -115,7 +118,10 @@ async function bisectByDigests(
   return { ...result, text };
 }
 
-/** Why digests alone can't decide a run in which some fields may differ; null if they are all equal. */
+/**
+ * If some fields may differ, only identical digests are conclusive. Returns null if they are
+ * identical, and otherwise the reason to give up.
+ */
 async function doubtOnDigests(
   program: UserProgram,
   testCase: RecordedCase,
@@ -182,41 +188,48 @@ function digestMismatchResult(command: string, { step, expected, actual }: Diges
   };
 }
 
-/** Comparing the dumps of more steps may take a while, so it is announced. */
+/** Print a notice before comparing the dumps of more steps than this, as it may take a while. */
 const QUIET_STEPS = 100;
 const DIGESTS_DISAGREE = "the digests and the dumps disagree";
 
-/** The expected and the actual state after a step. */
 interface StatePair {
   readonly step: number;
   readonly expected: ReferenceDump;
   readonly dump: Uint8Array;
 }
 
-/** Bisects against a reference program. Uses digests if both programs compute them in the same way. */
+/**
+ * Bisects against a reference program.
+ *
+ * Digests locate the wrong step if both programs compute them alike and the dumps confirm it.
+ * Otherwise it searches the --dump-after dumps. If some fields may differ, it compares dumps only
+ * where the digests differ. If all values match, a second search looks for formatting differences.
+ */
 class ReferenceSteps implements SteppedCase {
   readonly command: string;
   readonly step_name = "step";
   private readonly context: RecordedLabContext;
   private readonly program: UserProgram;
   private readonly testCase: RecordedCase;
-  /** The number of steps that the user gives; null to take it from the digests. */
+  /** The value of --steps; null to count the digests instead. */
   private readonly steps: number | null;
-  /** The seconds for comparing the dumps of steps that the digests don't prove. */
+  /** The seconds allowed for comparing the dumps of steps whose digests differ. */
   private readonly budget: number;
-  /** Says which steps that budget left uncompared; null if there are none. */
+  /** A note on the steps that the budget left uncompared, if any. */
   private skipped: string | null = null;
   /** Whether a difference in formatting alone makes a state wrong. */
   private comparesFormatting = false;
   /** The lowest step that had equal values but different formatting. */
   private reformattedStep: number | null = null;
-  /** The last pair of states that differed. After a search, they belong to the step that it found. */
+  /**
+   * The last pair of states that differed. After a search, they belong to the step that it found.
+   */
   private wrong: StatePair | null = null;
-  /** The comparison of the digests, if both programs make them in the same way. */
+  /** The digest comparison, if both programs compute digests alike. */
   private digests: Pick<Case, "listing"> = {};
   /** The first wrong digest, if the dumps of its step are equal. */
   private digestMismatch: DigestMismatch | null = null;
-  /** Why the digests can't stand for the states; null if one of the programs has none. */
+  /** Why the digests can't replace the dumps; null if no reason is known. */
   private whyDigestsFail: string | null = null;
   /** Appended to the sentence that names the wrong step. */
   private remark = "";
@@ -291,7 +304,7 @@ class ReferenceSteps implements SteppedCase {
     if (reformattedStep === null) return null;
     this.comparesFormatting = true;
     const { step } = await searchDumps(this, run);
-    // The search misses a difference that is gone by the last step.
+    // The search misses a difference that vanishes by the last step, so recheck the known one.
     if (step === null && !(await this.isWrongAfter(reformattedStep))) return null;
     const values = this.skipped === null ? "all values" : "the compared values";
     const when = step === null ? `in step ${reformattedStep}` : `from step ${step} on`;
@@ -338,7 +351,7 @@ class ReferenceSteps implements SteppedCase {
     );
   }
 
-  /** The search if some fields may differ: it compares the dumps of the steps that the digests don't prove. */
+  /** Searches a run where some fields may differ, comparing dumps only where the digests differ. */
   private async searchBesideDigests(
     run: RunSteps,
     expected: DigestList,
@@ -367,7 +380,10 @@ class ReferenceSteps implements SteppedCase {
     return { step, isComplete: skipped === null };
   }
 
-  /** Whether the dumps confirm the step that the digests found. Digests may cover more or less state than dumps. */
+  /**
+   * Whether the dumps confirm the step that the digests found. Digests may cover more or less state
+   * than dumps.
+   */
   private async dumpsConfirm({ first, steps }: RunSteps, step: number | null): Promise<boolean> {
     if (step === null) return !(await this.isWrongAfter(first + steps - 1));
     return (
@@ -394,8 +410,9 @@ class ReferenceSteps implements SteppedCase {
   }
 
   /**
-   * Detects a program that ignores --dump-after and writes its final state for every step. Throws if the reference does so, or a
-   * program whose final state is correct. Otherwise a state that never changes may be the bug, so this only returns a warning.
+   * Detects a program that ignores --dump-after and always writes its final state. Throws if that
+   * is the reference, or a program whose final state is correct. Otherwise an unchanging state may
+   * be the bug, so this only returns a warning.
    */
   private async checkDumpAfterSupport(
     { first, steps }: RunSteps,
@@ -404,7 +421,7 @@ class ReferenceSteps implements SteppedCase {
     const last = first + steps - 1;
     const agree = async (a: Uint8Array, b: Uint8Array) =>
       (await stateDifference(this.context, a, b)) === null;
-    // Compares with two steps: a state that alternates is the same after every second step.
+    // Compare with two steps, since an alternating state repeats every second step.
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
     const start = await this.statesAfter(first);

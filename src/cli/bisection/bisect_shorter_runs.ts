@@ -67,7 +67,7 @@ export async function bisectByShorterRuns(
       note: `${known}no failing run could be shortened${advice}`,
     };
   }
-  // A correct final state leaves only the digests to be wrong.
+  // If the final state matches, only digests are wrong, so judge by the first wrong step.
   const marks =
     report?.verdict === "match" ? courseMarkOfState(scenario, listing?.first_step ?? 0) : report;
   const courseFacts = {

@@ -32,7 +32,6 @@ import {
   type StepSearchResult,
 } from "./bisection.ts";
 
-/** The program under test, and the oracles that check it. */
 interface BisectTarget extends TimedProgram {
   readonly checker: Checker;
   readonly oracle: StateOracle;
@@ -51,19 +50,18 @@ interface WrongState {
   readonly diagnosis: DiagnosisDocument | null;
 }
 
-/** A scenario of a simulated lab. Gets all digests from one run of the program. Falls back to dumps if the program refuses --digests. */
+/** Bisects a built-in lab's scenario: by its digests, or by dumps if --digests is unsupported. */
 export class SimulatedSteps implements SteppedCase {
   readonly step_name: string;
   readonly command: string;
   private readonly target: BisectTarget;
   private readonly scenario: Scenario;
-  /** How many times the program has been run. */
   private runs = 0;
   /** The final hash that the program printed. */
   private hash = "";
   /** The dumps that were compared. */
   private readonly known: KnownState[] = [];
-  /** The first wrong state, once the oracle has named it. */
+  /** The first wrong state, once the oracle has found it. */
   private wrong: WrongState | null = null;
 
   constructor(target: BisectTarget, scenario: Scenario) {
@@ -119,14 +117,16 @@ export class SimulatedSteps implements SteppedCase {
       : ". To be sure, add --digests to your program";
     const remark = isComplete ? wrong.remark : `; earlier ones may be wrong too${advice}`;
     const note = `${place} (${this.runs} runs of the program)${remark}`;
-    // If the layout is wrong, the step's events are irrelevant.
+    // Omit the step's events if fields have shifted, since the bug is then in the encoding.
     const account = hasMoved(report)
       ? ""
       : `${stepSummaryLines(scenario.lab, wrong.account).join("\n")}\n`;
     return mismatchResult(command, note, { ...report, diagnosis }, account);
   }
 
-  /** The final hash may be wrong although all states are correct, if the program hashes something else. */
+  /**
+   * Checks the last dump and the printed hash, which is wrong if the program hashes something else.
+   */
   async checkEnd() {
     const last = await this.reportAfter(this.scenario, this.scenario.steps - 1);
     const final = last.verdict === "match" ? await this.reportOnHash() : last;
@@ -146,7 +146,7 @@ export class SimulatedSteps implements SteppedCase {
     throw failureWithFlag(output === "" ? "the hash" : output, result.trouble);
   }
 
-  /** Returns null if the program refuses --digests, or never gets it. */
+  /** Compares all digests. Returns null if --digests is unsupported or excluded. */
   private async byDigests(): Promise<StepSearchResult | null> {
     const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
@@ -170,7 +170,8 @@ export class SimulatedSteps implements SteppedCase {
         if (await lacksFlag(target, flags, "--digests", error.execution)) return null;
         throw failureWithFlag("--digests", error.trouble);
       }
-      // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes an OracleError.
+      // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes
+      // an OracleError.
       if (!(error instanceof Problem) || error.code !== "invalid-body") throw error;
       refuse(`--digests printed invalid output: ${error.message}`);
     }
@@ -191,7 +192,7 @@ export class SimulatedSteps implements SteppedCase {
         `--digests printed ${listing.lines} lines; expected one for each of the ${steps} ${step_name}s`,
       );
     }
-    // A nondeterministic program may reach the same final state through different intermediate ones.
+    // Check again for nondeterminism: runs with the same final hash may differ on the way.
     const digests = hash.update(printed.finish()).digest("hex");
     const differing = await findDifferingDigests(target, scenario, { digests });
     if (differing !== null) refuse(differing.message);
@@ -218,8 +219,8 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   /**
-   * Finds the dump behind a wrong digest: the scenario's own, or, if that is correct and the digest covers several dumps, the first
-   * wrong one of the others. Throws if the dumps contradict the digest.
+   * Finds the wrong dump behind a wrong digest. A digest may cover several dumps, of which the
+   * scenario's own is checked first. Throws if the dumps contradict the digest.
    */
   private async reportOnWrongDigest(
     step: number,
@@ -247,9 +248,9 @@ function refuse(message: string): never {
 }
 
 /**
- * The diagnosis of all compared states. If no single bug or mutation explains them all, uses the findings on the first wrong state
- * instead: partial explanations, and pairs of bugs that also give the program's final hash. Single bugs are left out then, as they
- * don't explain the other states.
+ * Returns the run's diagnosis if one bug or mutation explains all compared states. Otherwise uses
+ * the first wrong state's findings: partial explanations, and pairs of bugs that also give the
+ * final hash. Single bugs are dropped, as they don't explain the other states.
  */
 function mergeDiagnoses(
   runDiagnosis: DiagnosisDocument | null,

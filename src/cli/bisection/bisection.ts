@@ -6,18 +6,22 @@ import type { Paint } from "../../report/text_parts/labelled.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
-/** Searches for a program's first wrong step. bisect_simulated.ts and bisect_recorded_lab.ts implement SteppedCase. */
+/**
+ * Searches for a program's first wrong step. bisect_simulated.ts and bisect_recorded_lab.ts
+ * implement SteppedCase.
+ */
 
-/** One program in one case. Methods throw a ProgramFailure if the program gives no usable answer. */
+/** One program on one case. Methods throw a ProgramFailure if its output is unusable. */
 export interface SteppedCase {
   readonly step_name: string;
-  /** The command that runs the case. */
   readonly command: string;
-  /** Checks that the program can be bisected, and compares its digests. `byDigests` is null if they are missing or inconclusive. */
+  /**
+   * Checks that the program can be bisected, and compares its digests. `byDigests` is null if they
+   * are missing or inconclusive.
+   */
   begin(): Promise<RunSteps & { readonly byDigests: StepSearchResult | null }>;
   /** Compares the program's dump after a step with the expected dump. */
   isWrongAfter(step: number): Promise<boolean>;
-  /** Reports on the wrong state that was found. */
   divergence(step: number, isComplete: boolean): Promise<BisectResult>;
   /** Searches again, for correct values with different formatting. Applies only to text dumps. */
   findFormatDifference?(run: RunSteps): Promise<BisectResult | null>;
@@ -31,8 +35,8 @@ export interface RunSteps {
 }
 
 /**
- * `step` is a wrong step that follows a correct one; null if none was found. `isComplete` is true if all earlier steps were compared
- * (all steps, if `step` is null).
+ * `step` is a wrong step that follows a correct one; null if none was found. `isComplete` is true
+ * if all earlier steps were compared (all steps, if `step` is null).
  */
 export interface StepSearchResult {
   readonly step: number | null;
@@ -43,9 +47,9 @@ interface FinalOutput extends Pick<Case, "listing"> {
   readonly report: Report;
   /** Appended to the summary sentence. */
   readonly remark?: string;
-  /** Why the digests don't show that every state is correct, if both programs have them. */
+  /** Why some states weren't compared, if the reason isn't a lack of --digests. */
   readonly whyIncomplete?: string | undefined;
-  /** Whether a budget ended the comparison of the states. Then the run can't pass. */
+  /** Whether the budget ran out before all states were compared. The run then can't pass. */
   readonly isBudgetSpent?: boolean;
   /** The result if the final output is correct, and the digests differ although no dump does. */
   readonly wrongDigests?: Pick<BisectResult, "command"> &
@@ -90,7 +94,7 @@ export async function searchDumps(
   }
 }
 
-/** The result if no wrong state was found. Its note says which states were compared. */
+/** Builds the result when no wrong state was found. Its note says which states were compared. */
 async function checkFinalOutput(
   stepped: SteppedCase,
   { steps }: RunSteps,
@@ -120,7 +124,7 @@ async function checkFinalOutput(
     : { ...failedCase, ...wrongDigests };
 }
 
-/** `note` says what was found; `more` is text that follows the report. */
+/** Builds a failed result whose text is `note`, the report, and then `more`. */
 export function mismatchResult(
   command: string,
   note: string,

@@ -1,6 +1,6 @@
 const SHOWN_LINES = 3;
 
-/** The lines before a line of a text, and the heading above them, each with its number. */
+/** Returns numbered context for a line of a text dump: its heading and the few lines before it. */
 export function linesBefore(text: Uint8Array, line: number): string[] {
   const lines = new TextDecoder().decode(text).split(/\r?\n/);
   const at = line - 1;
@@ -18,7 +18,10 @@ export function linesBefore(text: Uint8Array, line: number): string[] {
 /** What headings look like: `[units]`, `# units`, `== units ==`, `units:`. */
 const HEADING = /^\s*([[#=*<]|.*:\s*$)/;
 
-/** The last line before `at` that looks like a heading, else the last that is less indented; null if there is neither. */
+/**
+ * The last line before `at` that looks like a heading, else the last that is less indented; null if
+ * there is neither.
+ */
 function headingAbove(lines: readonly string[], at: number): number | null {
   const depthOf = (text: string): number => text.search(/\S/);
   const depth = depthOf(lines[at] ?? "");

@@ -1,15 +1,18 @@
 import type { DigestList } from "../../labs/any_lab.ts";
 import { type RunSteps, type SteppedCase, searchDumps } from "./bisection.ts";
 
-/** Searches a run in which some fields may differ. Equal digests prove a step. Unequal ones prove nothing, so its dumps decide. */
+/**
+ * Searches a run in which some fields may differ. Equal digests prove a step correct. Other steps
+ * are "unproven", so their dumps must be compared.
+ */
 
-/** Steps in ascending order. It is no array, because --steps may go far beyond the digests. */
+/** Steps in ascending order. Not an array, because --steps can be huge. */
 export interface StepList {
   readonly count: number;
   at(index: number): number;
 }
 
-/** `count` of the steps from `from` to `to`. */
+/** `count` steps within the inclusive range from `from` to `to`. */
 export interface SkippedSteps {
   readonly count: number;
   readonly from: number;
@@ -19,7 +22,7 @@ export interface SkippedSteps {
 export interface UnprovenSearch {
   /** A wrong step that follows a correct one; null if none was found. */
   readonly step: number | null;
-  /** The steps before it that the budget left uncompared; null if there are none. */
+  /** The earlier steps that the budget left uncompared, if any. */
   readonly skipped: SkippedSteps | null;
 }
 
@@ -37,7 +40,7 @@ export function unprovenSteps(
   };
 }
 
-/** Compares the dumps of these steps in order. Once the budget is spent, the others only get a binary search. */
+/** Compares these steps' dumps in order, switching to binary search once the budget is spent. */
 export async function searchUnproven(
   stepped: Pick<SteppedCase, "isWrongAfter">,
   { count, at }: StepList,

@@ -19,9 +19,12 @@ export interface BatchedCase {
   readonly outputs: CaseOutputs;
 }
 
-/** A remote oracle with our specification. It decides many cases in one request, and leaves their reports to the engine here. */
+/**
+ * A remote oracle with the same specification as ours. It confirms many verdicts per request, and
+ * the reports are built locally.
+ */
 export class BatchOracle {
-  /** Writes the reports that the oracle would. Their verdicts only count after {@link confirm}. */
+  /** Builds the oracle's reports locally. Their verdicts count only after {@link confirm}. */
   readonly checker: LocalChecker;
   private readonly endpoint: string;
   private readonly lab: Lab;
@@ -32,14 +35,17 @@ export class BatchOracle {
     this.checker = new LocalChecker(undefined, undefined, { origin, versions });
   }
 
-  /** null if the oracle has another specification, is too old for batches, or doesn't answer. */
+  /** Connects, or returns null if the oracle has another specification, is too old, or is down. */
   static async at(url: string, lab: Lab): Promise<BatchOracle | null> {
     const endpoint = readEndpoint(url);
     const answer = await ask(endpoint, lab, []);
     return answer && new BatchOracle(endpoint, lab, answer);
   }
 
-  /** For each case, whether the oracle gives every output the verdict that it has. Without an answer, it doesn't. */
+  /**
+   * Returns for each case whether the oracle confirms all local verdicts; false if it doesn't
+   * respond.
+   */
   async confirm(cases: readonly BatchedCase[]): Promise<boolean[]> {
     const asked = cases.filter(({ outputs }) =>
       OUTPUT_NAMES.some((name) => givenOutput(outputs, name)),
@@ -61,7 +67,7 @@ export class BatchOracle {
 function hashedCase({ scenario, outputs }: BatchedCase): HashedCase {
   const hashOf = (name: OutputName) => givenOutput(outputs, name)?.sha256 ?? null;
   return {
-    // An id may mean another scenario in another version.
+    // Send parameters, since an id may mean another scenario in another version.
     parameters: Object.fromEntries(scenario.query),
     hash: hashOf("hash"),
     dump: hashOf("dump"),
@@ -73,14 +79,15 @@ function agrees(outputs: CaseOutputs, name: OutputName, verdicts?: OutputVerdict
   const output = givenOutput(outputs, name);
   if (output === undefined) return true;
   if (verdicts === undefined) return false;
-  // Asked alone, the oracle might skip digests beyond its limits, and the case would pass.
+  // With no remote verdict, trust only a local digest mismatch: a direct request might skip those
+  // digests and pass the case.
   if (verdicts[name] === null) return name === "digests" && output.isExpected === false;
   return output.isExpected === (verdicts[name] === "match");
 }
 
 const bodyOf = (cases: readonly string[]): string => `{"cases":[${cases.join(",")}]}`;
 
-/** As many cases as fit into a request, but at least one. */
+/** Takes as many cases as fit in a request, but at least one. */
 function firstBatch(cases: readonly string[]): string[] {
   let bytes = bodyOf([]).length;
   return cases.slice(0, LIMITS.verdict_cases).filter((text, at) => {
@@ -89,7 +96,10 @@ function firstBatch(cases: readonly string[]): string[] {
   });
 }
 
-/** null unless the answer is for these cases, by our specification. Single requests will then say what is wrong. */
+/**
+ * Posts a batch. Returns null on an error or an unsuitable response; single requests then report
+ * why.
+ */
 async function ask(endpoint: string, lab: Lab, cases: readonly string[]): Promise<Verdicts | null> {
   const request = { path: "verdicts", body: bodyOf(cases), type: "application/json" };
   try {

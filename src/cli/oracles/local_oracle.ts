@@ -18,7 +18,9 @@ export const PROJECT_ROOT = join(import.meta.dirname, "../../..");
 
 type Warn = (warning: string) => void;
 
-/** Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module. */
+/**
+ * Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module.
+ */
 export async function bundle(main: string, warn?: Warn): Promise<string> {
   try {
     buildApart(main);
@@ -35,7 +37,10 @@ export async function bundle(main: string, warn?: Warn): Promise<string> {
   }
 }
 
-/** The Worker's compatibility date and flags in wrangler.toml. Importing wrangler to read them would take a quarter of the start. */
+/**
+ * Reads the compatibility date and flags from wrangler.toml by hand. Importing wrangler would take
+ * a quarter of the startup time.
+ */
 export function compatibility(): Compatibility {
   const toml = readFileSync(join(PROJECT_ROOT, "wrangler.toml"), "utf8");
   const texts = (key: string): string[] => {

@@ -14,7 +14,9 @@ type MismatchCallback = (report: Report) => void;
 
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
-  /** The report on a hash that a suite lists as correct. A remote checker asks anyway. */
+  /**
+   * Builds the report for a hash that a suite lists as correct. Remote checkers omit this shortcut.
+   */
   onKnownHash?(scenario: Scenario, listed: SuiteScenario): Promise<Report>;
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
   onHash(
@@ -31,7 +33,7 @@ export interface Checker {
   ): Promise<Report>;
 }
 
-/** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */
+/** Creates a checker for `--endpoint`, or else a local one, whose budget `runContext` sets. */
 export async function checkerOf(
   commandLine: CommandLine,
   runContext?: RunContext,
@@ -52,7 +54,7 @@ export async function batchOracleOf(
   return (await import("./batch_oracle.ts")).BatchOracle.at(endpoint, lab);
 }
 
-/** Loads the oracle when it is first asked: an exam that passes doesn't need it. */
+/** Creates a lazily loaded StateOracle, since a passing exam doesn't need one. */
 export function stateOracleOf(endpoint: string | undefined): StateOracle {
   const url = endpoint === undefined ? null : readEndpoint(endpoint);
   const load = async (): Promise<StateOracle> => {

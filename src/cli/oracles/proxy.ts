@@ -4,7 +4,10 @@ import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
 import { warn } from "../usage.ts";
 
-/** The proxy that curl would take for a URL's protocol; null if there is none. Like curl, it ignores HTTP_PROXY in upper case. */
+/**
+ * The proxy that curl would take for a URL's protocol; null if there is none. Like curl, it ignores
+ * HTTP_PROXY in upper case.
+ */
 export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | null {
   const { http_proxy, https_proxy, HTTPS_PROXY, all_proxy, ALL_PROXY } = env;
   const specific = protocol === "https:" ? https_proxy || HTTPS_PROXY : http_proxy;
@@ -13,7 +16,9 @@ export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | nul
   return proxy.includes("://") ? proxy : `http://${proxy}`;
 }
 
-/** Whether a host is an address in a range such as `10.0.0.0/8`. Like curl, it resolves no names. */
+/**
+ * Whether a host is an address in a range such as `10.0.0.0/8`. Like curl, it resolves no names.
+ */
 export function isInRange(hostname: string, range: string): boolean {
   const address = hostname.replace(/^\[|\]$/g, "");
   const [, network = "", bits] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
@@ -26,11 +31,11 @@ export function isInRange(hostname: string, range: string): boolean {
   return list.check(address, family);
 }
 
-/** Loaded on demand: importing it also loads Node's whole `fetch`, which commands without an endpoint don't need. */
+/** Loads the HTTP client on demand, since importing it also loads Node's whole `fetch`. */
 const loadClient = (protocol: string): typeof import("node:http") =>
   createRequire(import.meta.url)(protocol === "https:" ? "node:https" : "node:http");
 
-/** By origin; null if it needs no proxy. */
+/** Cached agents by origin; null means to use plain `fetch`. */
 const agents = new Map<string, Agent | null>();
 
 /** Sends one request, through the environment's proxy if there is one. Follows no redirect. */
@@ -41,34 +46,40 @@ export function fetchWithProxy(address: string, init: RequestInit): Promise<Resp
   return agent ? fetchWithAgent(url, init, agent) : fetch(address, { ...init, redirect: "manual" });
 }
 
-/** The notices don't quote the proxy's URL, which may hold a password. */
+/**
+ * Creates an origin's agent, or null for `fetch`. Warnings omit the proxy URL, which may hold a
+ * password.
+ */
 function createAgent({ protocol, hostname }: URL): Agent | null {
   const { no_proxy, NO_PROXY, NODE_USE_ENV_PROXY } = process.env;
   const proxy = proxyFor(protocol, process.env);
   if (proxy === null) return null;
   const { Agent } = loadClient(protocol);
   const bypassed = (no_proxy || NO_PROXY || "").match(/[^\s,]+/g) ?? [];
-  // Node doesn't read ranges, so with NODE_USE_ENV_PROXY its `fetch` would take the proxy.
+  // Connect directly ourselves: Node ignores no_proxy ranges, so `fetch` might use the proxy.
   if (bypassed.some((range) => isInRange(hostname, range))) return new Agent({ keepAlive: true });
   if (NODE_USE_ENV_PROXY === "1") return null;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
     warn("assay: connecting without the proxy, which isn't an http(s) URL");
     return null;
   }
-  // Agents of older versions may ignore `proxyEnv`.
+  // Older versions of Node may ignore `proxyEnv`.
   if (!("setGlobalProxyFromEnv" in loadClient("http:"))) {
     warn(
       "assay: connecting without the proxy; use Node 24.14, or Node 22.21 with NODE_USE_ENV_PROXY=1",
     );
     return null;
   }
-  // For curl, a name also stands for its subdomains.
+  // Like curl, also bypass each name's subdomains.
   const names = bypassed.map((name) => name.replace(/^\.?(\w.*)/, "$1,.$1"));
   const proxyEnv = { http_proxy: proxy, https_proxy: proxy, no_proxy: names.join() };
   return new Agent({ keepAlive: true, proxyEnv });
 }
 
-/** Node's `fetch` asks the proxy for a tunnel even for plain HTTP, unlike curl. Many proxies allow tunnels only to port 443. */
+/**
+ * Sends a request without `fetch`, which tunnels even plain HTTP. Many proxies tunnel only to port
+ * 443.
+ */
 async function fetchWithAgent(url: URL, init: RequestInit, agent: Agent): Promise<Response> {
   const { method, signal, body } = init;
   const headers = Object.fromEntries(new Headers(init.headers));

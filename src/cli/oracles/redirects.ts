@@ -1,19 +1,19 @@
 import { fetchWithProxy } from "./proxy.ts";
 
-/** As in `fetch`. */
+/** The same limit as in `fetch`. */
 const MAX_REDIRECTS = 20;
 const REPEATING_STATUSES = [307, 308];
 const REDIRECTING_STATUSES = [301, 302, 303, ...REPEATING_STATUSES];
 
 export interface FinalResponse {
   readonly response: Response;
-  /** The address that gave the response. */
+  /** The URL after any redirects. */
   readonly url: string;
 }
 
 /**
- * Follows redirects as `fetch` does, but chooses the proxy for each address. Returns the redirect itself if it can't be followed, or
- * after `max` of them.
+ * Follows redirects like `fetch`, but chooses a proxy for each URL. Returns the redirect itself if
+ * it can't be followed, or after `max` of them.
  */
 export async function followRedirects(
   url: string,

@@ -8,17 +8,15 @@ import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";
 
-/** The last stage to run when checking a submission. */
 export type Depth = Extract<CheckStage, "place" | "bugs" | "diagnosis">;
 
-/** The values of the query parameter for each depth. */
 const DIAGNOSIS_VALUES: Readonly<Record<Depth, string>> = {
   place: "0",
   bugs: "bugs",
   diagnosis: "1",
 };
 
-/** Asks the oracle at `endpoint`. Throws an OracleError if it gives no report. */
+/** Checks hashes and dumps at `endpoint`. Throws an OracleError if it gets no report. */
 export class RemoteChecker {
   private readonly endpoint: string;
 
@@ -42,13 +40,13 @@ export class RemoteChecker {
   ): Promise<Report> {
     const query = `${formatScenarioQuery(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
     const sent = { path: `verify?${query}`, body, type };
-    // The report becomes a case of an exam, which gets its own answer.
+    // Drop `answer` and `cause`: the report becomes a case in an exam, which chooses its own.
     const {
       answer: _,
       cause: __,
       ...report
     } = await postForScenario(this.endpoint, scenario, sent, reportSchema);
-    // Older oracles leave out `step_name`.
+    // Fill in `step_name`, which older oracles omit.
     return { ...report, step_name: scenario.lab.step_name };
   }
 }
@@ -60,7 +58,10 @@ interface PostRequest {
   readonly type: string;
 }
 
-/** Posts to a lab's endpoint and parses the response. Throws an OracleError if the request fails or the response doesn't fit `schema`. */
+/**
+ * Posts to a lab's endpoint and parses the response. Throws an OracleError if the request fails or
+ * the response doesn't fit `schema`.
+ */
 export async function postToLab<T>(
   endpoint: string,
   lab: Lab,

@@ -1,18 +1,17 @@
 import { NoResponseError } from "../usage.ts";
 
-/** After Ctrl-C or SIGTERM, a busy or silent oracle must not hold up the reports. */
+/** Aborts requests after Ctrl-C or SIGTERM, so that a slow oracle can't delay the reports. */
 
-/** The deadline has ended a request. */
 export class DeadlineError extends NoResponseError {}
 
 let deadline = new AbortController();
 
-/** Aborts requests to oracles, and the pauses between their tries. */
+/** The signal that aborts requests to oracles, and the waits between retries. */
 export function requestDeadline(): AbortSignal {
   return deadline.signal;
 }
 
-/** Ends all requests after this time, also those that begin later. Returns a function that lifts the deadline. */
+/** Aborts all current and future requests after this time. Returns a function that undoes this. */
 export function endRequestsIn(milliseconds: number): () => void {
   const timer = setTimeout(() => deadline.abort(), milliseconds).unref();
   return () => {

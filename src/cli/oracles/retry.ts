@@ -10,7 +10,7 @@ const MAX_WAITS = 10;
 
 /** A failure worth retrying: 429, 5xx or a lost connection. */
 export class TransientError extends NoResponseError {
-  /** The seconds that the oracle asks us to wait; null if it names none. */
+  /** The Retry-After header in seconds, if any. */
   readonly retryAfter: number | null;
 
   constructor(message: string, retryAfter: number | null = null) {
@@ -25,7 +25,10 @@ export class Retrier {
   private readonly sleep: (milliseconds: number) => Promise<unknown>;
   /** All parallel requests wait until this timestamp. */
   private busyUntil = 0;
-  /** Once a request has used up its tries, others get one try until one succeeds. Otherwise every case would wait for a dead oracle. */
+  /**
+   * Once a request has used up its tries, others get one try until one succeeds. Otherwise every
+   * case would wait for a dead oracle.
+   */
   private hasGivenUp = false;
 
   constructor(endpoint: string, sleep: Retrier["sleep"] = waitBeforeDeadline) {
@@ -59,7 +62,7 @@ export class Retrier {
   }
 }
 
-/** At the deadline it returns early, and the following request fails at once. */
+/** Sleeps, but wakes at the request deadline, so that the next request fails at once. */
 function waitBeforeDeadline(milliseconds: number): Promise<unknown> {
   return wait(milliseconds, null, { signal: requestDeadline() }).catch(() => null);
 }

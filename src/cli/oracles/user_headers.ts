@@ -4,13 +4,18 @@ const VARIABLE = "ASSAY_HEADERS";
 
 let userHeaders = "";
 
-/** Removes the user's headers from the environment, so that programs under test don't inherit them: they may be secrets. */
+/**
+ * Removes the user's headers from the environment, so that programs under test don't inherit them:
+ * they may be secrets.
+ */
 export function extractUserHeaders(environment: NodeJS.ProcessEnv): void {
   userHeaders = environment[VARIABLE] ?? "";
   delete environment[VARIABLE];
 }
 
-/** Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value. */
+/**
+ * Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value.
+ */
 export function withUserHeaders(requestHeaders: RequestInit["headers"]): Headers {
   const headers = new Headers(requestHeaders);
   for (const [i, line] of userHeaders.split("\n").entries()) {
@@ -35,7 +40,6 @@ export function loginAdvice(): string {
     : `Either it rejected the headers in ${VARIABLE}, or the URL is wrong`;
 }
 
-/** Whether requests carry the user's headers, which no other host may see. */
 export function hasUserHeaders(): boolean {
   return userHeaders.trim() !== "";
 }

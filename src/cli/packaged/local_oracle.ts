@@ -17,13 +17,15 @@ export const PAGE = "web";
 const OLDEST_NODE = "22.19";
 
 /**
- * Starts the oracle that was built with the package, where this file replaces cli/oracles/local_oracle.ts. The Workers runtime
- * takes 150 MB, so it isn't part of the package; only `serve` needs it. Throws a UsageError if it isn't installed, or Node is too old.
+ * Starts the package's prebuilt oracle; there, this file replaces cli/oracles/local_oracle.ts. The
+ * 150 MB Workers runtime is installed separately. Throws a UsageError if it is missing, or Node is
+ * too old.
  */
 export async function startOracle(settings: OracleSettings = {}): Promise<MiniflareOracle> {
   const { startWorker } = await import("../oracles/miniflare_oracle.ts").catch((error) => {
     const { node } = process.versions;
-    // Checked only after a failure, because Miniflare also loads on some versions that it doesn't support.
+    // Checked only after a failure, because Miniflare also loads on some versions that it doesn't
+    // support.
     if (node.localeCompare(OLDEST_NODE, "en", { numeric: true }) < 0) {
       throw new UsageError(`the oracle needs Node ${OLDEST_NODE} or later; this is Node ${node}`);
     }
