@@ -3,9 +3,10 @@ import { isAbsolute, join, relative, sep } from "node:path";
 import { isFile, isTextFile } from "./files.ts";
 
 /**
- * The user's file that a GitHub alert points at; null if there is none. GitHub shows a line of the file, so text files are
- * preferred: the script under test, one of `others`, or the running workflow. The path uses forward slashes. It is relative to the
- * repository on GitHub's runner, else to the working directory; files outside that folder are skipped.
+ * Picks the file that a GitHub alert points at, or null. The candidates are the words of `program`,
+ * `others` and the running workflow. Text files win, because GitHub shows a line. The path has
+ * forward slashes and is relative to the GitHub workspace (else the working directory); files
+ * outside it are skipped.
  */
 export function findArtifact(
   program: string,
@@ -19,7 +20,7 @@ export function findArtifact(
   return file === undefined ? null : workspacePath(file);
 }
 
-/** The file of the running workflow; "" outside GitHub. Its runner gives it as OWNER/REPOSITORY/PATH@REF. */
+/** The running workflow's file, or "" outside GitHub. The variable is OWNER/REPOSITORY/PATH@REF. */
 function workflowFile(): string {
   const path = /^[^/]+\/[^/]+\/([^@]+)@/.exec(process.env["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
   return path === undefined ? "" : join(workspaceRoot(), path);

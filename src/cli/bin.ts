@@ -6,14 +6,14 @@ import { EXIT } from "./usage.ts";
 installSyncStdout();
 for (const stream of [process.stdout, process.stderr]) {
   stream.on("error", (error: NodeJS.ErrnoException) => {
-    // A reader may stop early: `assay … | head`.
+    // Ignore a reader that stops early, as in `assay … | head`.
     if (error.code === "EPIPE") return;
     process.stderr.write(`assay: can't write the output: ${error.message}\n`);
     process.exit(EXIT.noVerdict);
   });
 }
 const assay = typedCommand(process.env, process.argv[1]);
-// The program under test may be another assay process, started by a different command.
+// Don't pass this on: the program under test may be another assay, started differently.
 delete process.env["ASSAY_COMMAND"];
 extractUserHeaders(process.env);
 const { main } = await import("./main.ts");

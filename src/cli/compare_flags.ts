@@ -21,7 +21,7 @@ export function compareOptionsIn(commandLine: CommandLine): CompareOptions {
   });
 }
 
-/** Reads the file of an option. Its imports are read from the disk when they are needed. */
+/** Reads the file that an option names. Its imports are read on demand. */
 function optionFile(
   commandLine: CommandLine,
   option: string,
@@ -43,7 +43,7 @@ function optionFile(
   return { name, text: readTextFile(`--${option}`, name, `expected ${expected}`), open };
 }
 
-/** The folder of a file, and those above it. An import such as `/common/date` begins at the root of a collection. */
+/** Lists a file's folder and all above it: any may be the root of an import like `/common/date`. */
 function ancestorFolders(file: string): string[] {
   const folders = [dirname(file)];
   for (let at = resolve(dirname(file)); at !== dirname(at); at = dirname(at)) {

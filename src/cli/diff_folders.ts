@@ -28,7 +28,10 @@ import type { CommandLine } from "./options.ts";
 import { protectInput } from "./output_files/check_files.ts";
 import { EXIT, messagesOf, UsageError } from "./usage.ts";
 
-/** Compares all files of two folders in pairs. Shows the first that differ, and a table of all. Returns the exit code. */
+/**
+ * Compares two folders file by file, reports the first differing pair, and lists the others.
+ * Returns the exit code.
+ */
 export async function diffFolders(
   a: string,
   b: string,
@@ -67,7 +70,7 @@ export async function diffFolders(
         partly.push({ name, notes: [], ...report.files });
       }
     } catch (error) {
-      // Other files can still be compared.
+      // Record the error and go on with the other files.
       if (!(error instanceof UsageError || error instanceof Problem)) throw error;
       errors.push(error);
       const message = messagesOf(error).join("; ");
@@ -89,7 +92,8 @@ export async function diffFolders(
   const [first, ...others] = wrong;
   const agree =
     first === undefined ? describeMatchingFolders(agreeing, partly) : describeAgreeing(agreeing);
-  // Several wrong files get a table, and a single mismatch has its report. A single uncompared file is only named here.
+  // Several wrong files get a table, and one mismatch gets its report. A single uncompared file
+  // appears only in this note.
   const singleFileNote = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   // Files that weren't compared aren't known to differ.
   const isUndecided = wrong.length === errors.length;

@@ -1,23 +1,28 @@
 import { LIMITS } from "../base/limits.ts";
 
-/** Higher limits for a diagnosis than on a server, where other requests wait. */
+/** Diagnosis limits. They are higher than on a server, where other requests would wait. */
 export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
 
-/** The bounds of a command's searches. Tests pass their own, so that no result depends on the machine's speed. */
+/**
+ * The bounds of a command's searches. Tests pass their own, so that no result depends on the
+ * machine's speed.
+ */
 export interface Effort {
-  /** The clock of the time budgets in a built-in lab, in milliseconds. A program's timeout doesn't use it. */
+  /** The clock for time budgets, in milliseconds. A program's timeout doesn't use it. */
   readonly now: () => number;
   /** The timeout of the large run, unless --timeout is shorter. */
   readonly largeRunSeconds: number;
-  /** The time between two lines of progress in a log. */
+  /** The interval between progress lines in a log. */
   readonly progressSeconds: number;
   /** How many random scenarios `explain` draws for a program that passes all suites. */
   readonly extraScenarios: number;
-  /** How many simpler scenarios are tried for a failure. Each takes up to four runs of the program. */
+  /**
+   * How many simpler scenarios are tried for a failure. Each takes up to four runs of the program.
+   */
   readonly shrinkAttempts: number;
   /** The work that `explain` spends on combinations of mutations. */
   readonly combinationWork: number;
-  /** The steps to simulate when choosing scenarios for a proof. With 0, nothing is proven. */
+  /** How many steps to simulate when choosing scenarios that test a cause. 0 skips that test. */
   readonly proofWork: number;
 }
 

@@ -8,8 +8,8 @@ import { type TextRenderer, writeRendered } from "./output.ts";
 const EXAM_FORMATS = { ...REPORT_FORMATS, html: HTML };
 
 /**
- * Writes an exam in every requested format. `text` renders the text format. `beginning` is the part of that text that
- * `printBeginning` has already printed.
+ * Writes an exam in every requested format. `text` renders the text format, of which
+ * `printBeginning` has already printed `beginning`.
  */
 export function writeOutputs(
   commandLine: CommandLine,

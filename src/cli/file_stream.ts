@@ -5,8 +5,8 @@ const PAUSE_MILLISECONDS = 5;
 const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
 /**
- * Synchronous standard output to a file or a pipe. Node's own file stream ignores a partial write, so a full disk goes unnoticed.
- * Its pipe stream buffers all unread output in memory, and notices too late that the reader has closed the pipe.
+ * Synchronous stdout for a file or pipe. Node's file stream ignores partial writes, so a full disk
+ * goes unnoticed. Its pipe stream buffers all unread output, and notices a closed pipe too late.
  */
 class FileStream extends Writable {
   private readonly descriptor: number;
@@ -30,7 +30,7 @@ class FileStream extends Writable {
     try {
       return writeSync(this.descriptor, chunk, at);
     } catch (error) {
-      // The pipe is full, and another process that shares it has made it non-blocking.
+      // Retry on EAGAIN: the pipe is full, and a process that shares it made it non-blocking.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
       Atomics.wait(sleepCell, 0, 0, PAUSE_MILLISECONDS);
       return 0;
@@ -38,7 +38,7 @@ class FileStream extends Writable {
   }
 }
 
-/** From here on, output to a file or a pipe is written in full or ends in an error. */
+/** Replaces stdout, if it is a file or pipe, with a stream that writes everything or fails. */
 export function installSyncStdout(): void {
   const output = fstatSync(1);
   if (!output.isFile() && !output.isFIFO()) return;

@@ -4,8 +4,9 @@ import type { Socket } from "node:net";
 import type { Writable } from "node:stream";
 
 /**
- * A watchdog script. The line `+ ID` registers a process, and `- ID` unregisters it. Its input closes when Assay exits for any
- * reason; the script then kills the processes that are still registered.
+ * A watchdog script. The line `+ ID` registers a process, and `- ID` unregisters it. Its input
+ * closes when Assay exits for any reason; the script then kills the processes that are still
+ * registered.
  */
 const GUARD_SCRIPT = `
 left=
@@ -19,10 +20,10 @@ for one in $left; do kill -s KILL -- "$one"; done`;
 
 let input: Writable | null = null;
 
-/** Starts the guard if it isn't running. Takes a while, so call it before you start what it guards. */
+/** Starts the watchdog if it isn't running. That is slow, so call this before spawning a child. */
 function startGuard(): void {
   if (input !== null || process.platform === "win32") return;
-  // In its own session, so that it survives when the whole group is ended.
+  // Detach the watchdog, so that it survives when our process group is killed.
   const child = spawn("sh", ["-c", GUARD_SCRIPT], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
@@ -35,8 +36,8 @@ function startGuard(): void {
 }
 
 /**
- * Makes sure that a process ends with this one, even after kill -9. `-ID` stands for a process group. Call the result when the
- * process has ended.
+ * Has the watchdog kill process `id` (a group, if negative) when Assay exits, even by kill -9. Call
+ * the returned function once that process has exited.
  */
 function guardProcess(id: number): () => void {
   startGuard();
@@ -44,7 +45,10 @@ function guardProcess(id: number): () => void {
   return () => void input?.write(`- ${id}\n`);
 }
 
-/** Runs `work`, and guards each workerd that it starts. Other processes may belong to a user's test, so they aren't guarded. */
+/**
+ * Runs `work`, and guards each workerd that it starts. Other processes may belong to a user's test,
+ * so they aren't guarded.
+ */
 export async function withGuardedRuntime<T>(work: () => Promise<T>): Promise<T> {
   const onChild = (message: unknown): void => {
     const { process: child } = message as { readonly process: ChildProcess };

@@ -2,7 +2,9 @@ import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** `assay serve` stores its address here, so that an exam in another terminal can link to its web UI. */
+/**
+ * `assay serve` stores its URL here, so that an exam in another terminal can link to the web UI.
+ */
 const ADDRESS_FILE = join(tmpdir(), `assay-serve-${process.getuid?.() ?? "user"}`);
 
 /** Stores the URL of the local web UI until this process ends. */
@@ -30,7 +32,7 @@ export function localWebUiUrl(): string | null {
   }
 }
 
-/** Empty if the file is missing, or if another user wrote it. */
+/** Returns "" if the file is missing or belongs to another user. */
 function readAddressFile(): string {
   try {
     const user = process.getuid?.();

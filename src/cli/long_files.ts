@@ -13,7 +13,6 @@ export function longText(name: string): LongText {
   return { name, open: () => new FileLineReader(name) };
 }
 
-/** The lines of a file, which is read in chunks. */
 class FileLineReader implements TextLines {
   readonly name: string;
   private readonly descriptor: number;

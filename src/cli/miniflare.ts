@@ -6,22 +6,23 @@ import { NODE_PROBLEM } from "./old_node.js";
 /** `assay/miniflare`: starts the oracle of `assay serve` from a test. */
 
 export interface ServeOptions {
-  /** A port of 127.0.0.1. The default, 0, takes a free one. */
+  /** The port on 127.0.0.1. The default, 0, picks a free one. */
   readonly port?: number | undefined;
-  /** The folders of your own labs. Each is served under its folder's name. */
+  /** Custom lab folders. Each is served under its folder's name. */
   readonly labs?: readonly string[] | undefined;
 }
 
 export interface RunningOracle extends AsyncDisposable {
-  /** Such as `http://127.0.0.1:40237`, without a slash at the end. */
+  /** Such as `http://127.0.0.1:40237`, without a trailing slash. */
   readonly url: string;
-  /** Ends the oracle. Until then it keeps the process alive, like any server. */
+  /** Stops the oracle. Until then it keeps the process alive, like any server. */
   stop(): Promise<void>;
 }
 
-/** Starts an oracle under Miniflare, which must be installed. It ends with this process at the latest. */
+/** Starts an oracle under Miniflare, which must be installed. It never outlives this process. */
 export async function serve(options: ServeOptions = {}): Promise<RunningOracle> {
-  // Assay's other modules are imported after this check, because an old Node rejects them with a SyntaxError.
+  // Assay's other modules are imported after this check, because an old Node rejects them with a
+  // SyntaxError.
   if (NODE_PROBLEM !== null) throw new Error(NODE_PROBLEM);
   const { port, folders } = readOptions(options);
   const { serveLabFolders } = await import("./lab_folder/open_folder.ts");
@@ -33,7 +34,7 @@ export async function serve(options: ServeOptions = {}): Promise<RunningOracle> 
   return { url, stop: stopOnce, [Symbol.asyncDispose]: stopOnce };
 }
 
-/** Callers in JavaScript have no types, so this throws a TypeError for what those would reject. */
+/** Validates the options, since JavaScript callers have no type checks. Throws a TypeError. */
 function readOptions(options: ServeOptions): { port: number; folders: string[] } {
   if (typeof options !== "object") refuse("expected options, such as { port: 8787 }");
   const { port = 0, labs = [], ...others } = options;
@@ -44,7 +45,7 @@ function readOptions(options: ServeOptions): { port: number; folders: string[] }
   if (!Array.isArray(labs)) refuse("labs must be an array of folders");
   const missing = labs.filter((lab) => typeof lab !== "string" || !isFolder(lab));
   if (missing.length > 0) refuse(`${JSON.stringify(missing[0])} in labs isn't a folder`);
-  // Files are read at each request, and a test may change its directory meanwhile.
+  // Make the paths absolute: files are read on each request, and a test may change directory.
   return { port, folders: labs.map((lab) => resolve(lab)) };
 }
 

@@ -1,9 +1,13 @@
 // @ts-check
-/** Adds what Node 20 lacks, and recognises versions that are too old. Entry points import it first, so it must load on any Node. */
+/**
+ * Adds what Node 20 lacks, and recognises versions that are too old. Entry points import it first,
+ * so it must load on any Node.
+ */
 
 const { node } = process.versions;
 const [major = 0, minor = 0] = node.split(".").map(Number);
-// The package promises Node 22, but runs wherever util.styleText exists. A clone relies on that for Node 20.
+// The package promises Node 22, but runs wherever util.styleText exists. A clone relies on that for
+// Node 20.
 const canRun = major >= 22 || (major === 21 && minor >= 7) || (major === 20 && minor >= 12);
 
 /** Why Assay can't run on this Node; null if it can. */

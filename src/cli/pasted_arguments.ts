@@ -15,7 +15,10 @@ type ArgumentKind = "bytes" | "either" | "name";
 
 const MAX_NAME_LENGTH = 20;
 
-/** The pasted text for each argument that names no file, and null for the others. Throws a UsageError for a likely name. */
+/**
+ * Wraps pasted arguments as files. A null in `words` stands for a real file, and stays null. Throws
+ * a UsageError for a word that looks like a mistyped file name.
+ */
 export function pastedArguments(
   words: readonly (string | null)[],
   as: string | undefined,
@@ -45,7 +48,7 @@ function classifyArgument(word: string, as: string | undefined): ArgumentKind {
   if (BASE64_PREFIX.test(word) || /^(0x|\\x|b?["'])/i.test(word)) return "bytes";
   if (form === BASE64) {
     if (word.endsWith("=") || word.includes("\n")) return "bytes";
-    // Base64 changes its case at every other letter, and the words of a name don't.
+    // Base64 switches case often, so runs of lower-case letters suggest a file name.
     const hasWords = matchesFraction(word, /[A-Za-z][a-z]{2,}/g, 3, 5);
     const hasCases = /[A-Z]/.test(word) && (/[a-z]/.test(word) || encoding === "base64");
     return hasCases && !hasWords && !/\.\w/.test(word) ? "either" : "name";

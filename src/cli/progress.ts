@@ -2,9 +2,12 @@ import type { Case } from "../report/exam/exam.ts";
 import { caseSummary, formatName, isBad } from "../report/exam/summary.ts";
 import { warn } from "./usage.ts";
 
-/** Prints a command's progress on standard error. A terminal gets one line that changes. A log gets lines that stay, in case the job is killed. */
+/**
+ * Prints progress on stderr. A terminal gets one line that updates. A log gets separate lines,
+ * which survive if the job is killed.
+ */
 
-/** Null while nothing is counted, as in the search for a cause. */
+/** Such as "3 of 8 done". Null in uncounted phases, such as the cause search. */
 let count: string | null = null;
 
 export function showProgress(done: number, total: number): void {
@@ -13,7 +16,7 @@ export function showProgress(done: number, total: number): void {
   process.stderr.write(done === total ? "\r\u001b[K" : `\r${done}/${total}\u001b[K`);
 }
 
-/** Runs a command, and gives a log its progress at every multiple of `seconds`. */
+/** Runs a command, logging its progress every `seconds` unless stderr is a terminal. */
 export async function withLoggedProgress<T>(
   command: string,
   seconds: number,
@@ -32,7 +35,10 @@ export async function withLoggedProgress<T>(
   }
 }
 
-/** Returns a function that logs the first failure that it gets. A row has a case for each program; `names` are empty for a single one. */
+/**
+ * Returns a function that logs the first failure it sees, except on a terminal. A row has one case
+ * per program; `names` is empty for a single program.
+ */
 export function createFirstFailureLogger(
   command: string,
   names: readonly string[] = [],
@@ -48,7 +54,7 @@ export function createFirstFailureLogger(
   };
 }
 
-/** A sentence that says what Ctrl-C does, with a full stop before it; empty in a log, where nobody can press it. */
+/** Returns ". Press Ctrl-C to …" on a terminal, and "" in a log, where nobody can press it. */
 export function suggestInterrupt(purpose: string): string {
   return process.stderr.isTTY ? `. Press Ctrl-C to ${purpose}` : "";
 }

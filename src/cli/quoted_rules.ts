@@ -29,7 +29,8 @@ export function brokenRuleOf(
   const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, divergence?.rule ?? null];
   if (cause === undefined) return shown;
   if (broken === null || shown === null) return broken;
-  // A mutation only names its rule. If the divergence is in the same rule, prefer its quote, which has the relevant steps.
+  // A mutation only identifies its rule. For the same rule, prefer the divergence's quote, which
+  // has the relevant steps.
   const isSame = shown.path.includes(broken.path.at(-1) as string);
   return cause?.bug === null && isSame ? shown : broken;
 }

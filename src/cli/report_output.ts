@@ -7,8 +7,9 @@ import { type TextRenderer, writeRendered } from "./output.ts";
 import { EXIT } from "./usage.ts";
 
 /**
- * Writes the report on one dump in every requested format, as an exam with the single case `name`. `command` reproduces the result,
- * and a GitHub alert points at one of `files`. Returns the exit code.
+ * Writes the report on one dump in every requested format, as an exam with the single case `name`.
+ * `command` reproduces the result, and a GitHub alert points at one of `files`. Returns the exit
+ * code.
  */
 export async function writeReport(
   commandLine: CommandLine,
@@ -19,7 +20,7 @@ export async function writeReport(
   if (commandLine.outputs.every(({ format }) => format === "text")) {
     writeRendered(commandLine, () => "", text, beginning);
   } else {
-    // The other formats take longer to load than two small files take to compare.
+    // Import lazily: loading the other formats takes longer than comparing two small files.
     const { writeOutputs } = await import("./exam_output.ts");
     writeOutputs(
       commandLine,

@@ -5,8 +5,8 @@ if (NODE_PROBLEM !== null) {
   console.error(NODE_PROBLEM);
   process.exitCode = 2;
 } else {
-  // Each start reuses what the last one compiled. This file is JavaScript so that all TypeScript comes from that cache: loading
-  // Node's type stripping takes 60 ms.
+  // Cache compiled code between starts. This file is JavaScript so that all TypeScript comes from
+  // that cache: loading Node's type stripping takes 60 ms.
   module.enableCompileCache?.();
   await import("./bin.ts");
 }

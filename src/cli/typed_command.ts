@@ -3,8 +3,9 @@ import { basename, delimiter, dirname, join, relative, resolve, sep } from "node
 import { shellWord } from "../base/text/shell_word.ts";
 
 /**
- * How assay was called, for commands that users can paste: `bin/assay` in a checkout (which sets ASSAY_COMMAND), `npx assay`, or
- * `assay` if it is in the PATH. A package installed elsewhere, usually for one run, gives `npx --package SOURCE assay`.
+ * Returns how the user invokes Assay, for printed commands: `bin/assay` in a checkout (which sets
+ * ASSAY_COMMAND), `npx assay`, or `assay` if it is on the PATH. A package installed elsewhere,
+ * usually for one run, gives `npx --package SOURCE assay`.
  */
 export function typedCommand(
   { ASSAY_COMMAND, npm_command, PATH = "" }: Readonly<Record<string, string | undefined>>,
@@ -20,8 +21,8 @@ export function typedCommand(
 }
 
 /**
- * Where npm installed the package from: a file, a URL, or a scoped name. Null if the source is unknown, or is the plain name
- * `assay`, which doesn't belong to this project on npm.
+ * Where npm installed the package from: a file, a URL, or a scoped name. Null if the source is
+ * unknown, or is the plain name `assay`, which doesn't belong to this project on npm.
  */
 function sourceOf(file: string): string | null {
   const folder = resolve(dirname(file), "../..");

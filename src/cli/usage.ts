@@ -5,21 +5,23 @@ import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/text_parts/visible.ts";
 import type { Effort } from "./effort.ts";
 
-/** How a command was called. */
 export interface Invocation {
-  /** What the user typed for Assay, such as `npx assay`. Printed commands begin with it, so that they can be pasted. */
+  /**
+   * What the user typed for Assay, such as `npx assay`. Printed commands begin with it, so that
+   * they can be pasted.
+   */
   readonly assay: string;
   /** The words after the command's name. */
   readonly args: readonly string[];
   readonly effort: Effort;
 }
 
-/** A wrong command line. Exits with 2, and says what was expected. */
+/** An invalid command line. Exits with 2. */
 export class UsageError extends Error {
   override name = "UsageError";
 }
 
-/** The oracle is unreachable, or its response has no report. Exits with 2, since no program was found wrong. */
+/** The oracle is unreachable, or its response has no report. Exits with 2: there is no verdict. */
 export class OracleError extends Error {
   override name = "OracleError";
 }
@@ -39,7 +41,6 @@ export function messagesOf(error: Error): string[] {
   return error instanceof Problem ? error.items.map(({ detail }) => detail) : [error.message];
 }
 
-/** Exit codes of every command. */
 export const EXIT = { match: 0, divergence: 1, noVerdict: 2 } as const;
 
 export const EXIT_CODES = { passed: EXIT.match, failed: EXIT.divergence, trouble: EXIT.noVerdict };
@@ -49,14 +50,17 @@ export function exitCodeOf(...exams: readonly Exam[]): number {
 }
 
 /**
- * Writes a message to standard error. It may quote file names, HTTP responses and program output, so control characters are escaped:
- * a terminal or a CI runner would interpret them.
+ * Writes a message to stderr. It may quote untrusted text, so control characters are escaped: a
+ * terminal or CI runner would interpret them.
  */
 export function notice(text: string): void {
   process.stderr.write(`${text.replace(/[^\n\t]+/g, (part) => visible(part))}\n`);
 }
 
-/** A notice after which the command goes on. It is a comment, because users save standard error as their corrected known-failing list. */
+/**
+ * Prints a warning as a `#` comment, because users save stderr as their corrected known-failing
+ * list.
+ */
 export function warn(text: string): void {
   notice(`# ${text.replaceAll("\n", "\n#   ")}`);
 }

@@ -61,7 +61,7 @@ async function print<Case>(
     if (format === "dump") return dump;
     if (format === "annotated") return lab.annotate?.(dump) ?? [];
     if (digests !== null && format === "digests") return digestText(digests);
-    // On a terminal, the prompt would otherwise follow on the same line.
+    // Add a newline only on a terminal, to keep the prompt off the hash's line.
     return file === null && process.stdout.isTTY === true ? `${sha256}\n` : sha256;
   });
   if (isAskedFor("hash") && lab.ignored.length > 0) {

@@ -63,7 +63,7 @@ export async function run(call: Invocation): Promise<number> {
 }
 
 function adviceOnRecording(folder: string): string[] {
-  // A bare name may be that of a built-in lab.
+  // Add ./ so that the name can't be mistaken for a built-in lab.
   const lab = shellWord(folder.includes("/") ? folder : `./${folder}`);
   return [
     "They follow Assay's specification. To use one of your ports as the reference instead, run:",

@@ -84,12 +84,14 @@ function fromSavedText(file: string, name: string): ProgramStruct | null {
   return struct;
 }
 
-/** `State.units.pos` for `((struct State *)0)->units[0].pos[0]`, the expression that we ask gdb about if a struct has no name. */
+/**
+ * Shortens a gdb expression such as `((struct State *)0)->units[0].pos[0]` to `State.units.pos`.
+ */
 function memberName(expression: string): string {
   return expression.replace(/^\(\((?:struct )?(.*?) \*\)0\)->/, "$1.").replaceAll("[0]", "");
 }
 
-/** Whether the file is text, and so the output of gdb. */
+/** Whether the file is text, in which case it is treated as saved gdb output. */
 function isText(file: string): boolean {
   try {
     return isTextFile(file);

@@ -13,7 +13,6 @@ import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
-/** The bugs to inject into a correct program. */
 interface InjectedBugs {
   readonly options: RunOptions;
   readonly encoding: BugVariant | undefined;
@@ -65,7 +64,9 @@ async function scenarioIn(lab: Lab, flags: string): Promise<Scenario> {
   }
 }
 
-/** Gives specific errors for --format and a leftover --scenario, where the generic unknown-flag error would mislead. */
+/**
+ * Rejects --format, and a repeated or empty --scenario, where "unknown flag" alone would mislead.
+ */
 function rejectMisusedFlags(flags: string): void {
   const names: readonly string[] = flags.match(/(?<=^|\s)--[^\s=]+/g) ?? [];
   if (names.includes("--format")) throw new UsageError("unknown flag --format; use --dump");
@@ -102,7 +103,7 @@ function parseBugVariant(
   return { bug, bugVariant: { bug: id, variant } };
 }
 
-/** Separates the scenario's flags from the flag for the output. */
+/** Separates the output flag, such as --dump, from the scenario's flags. */
 function splitOutputFlag(words: readonly string[]): {
   flags: string;
   output: string;

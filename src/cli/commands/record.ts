@@ -127,7 +127,7 @@ async function recordIn(
   return exitCodeOf(exam);
 }
 
-/** How many cases are shown in full. */
+/** How many changed or failed cases are shown in full. */
 const FULL_REPORTS = 3;
 
 interface RecordingResult {

@@ -1,4 +1,7 @@
-/** The data behind both `--help` and the command-line reference. Prose is unwrapped, and marks code with backticks. */
+/**
+ * The data behind both `--help` and the command-line reference. Prose is unwrapped, and marks code
+ * with backticks.
+ */
 
 export type OptionHelp = readonly [syntax: string, description: string];
 

@@ -1,5 +1,3 @@
-/** Help for the options that several commands share. */
-
 import { REGISTRY } from "../../labs/registry.ts";
 import { labNames } from "../options.ts";
 import { FORMAT_LIST } from "../output.ts";

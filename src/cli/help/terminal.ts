@@ -1,12 +1,13 @@
-/** Lays out help text for a terminal. */
-
 import { paragraphs, wrapped } from "../../report/text_parts/labelled.ts";
 import { type CommandHelp, formatUsage, type OptionHelp } from "./command_help.ts";
 
 const WIDTH = 100;
 const NO_BREAK_SPACE = "\u00a0";
 
-/** Wraps prose without splitting code. Flags and placeholders stand out anyway, so they lose their backticks. */
+/**
+ * Wraps prose without splitting code. Flags and placeholders stand out anyway, so they lose their
+ * backticks.
+ */
 export function wrapProse(prose: string, width = WIDTH): string[] {
   const plain = prose.replace(/`([^`]+)`/g, (span, code: string) =>
     (/^--\w|^[A-Z]+$/.test(code) ? code : span).replaceAll(" ", NO_BREAK_SPACE),

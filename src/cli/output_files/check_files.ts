@@ -8,7 +8,10 @@ import { findStream } from "./streams.ts";
 
 /** Checks the files of `--output` before anything runs. Nothing here changes the disk. */
 
-/** Throws a UsageError if an output is also an input, or can't be written. `files` are the positional inputs. */
+/**
+ * Throws a UsageError if an output is also an input, or can't be written. `files` are the
+ * positional inputs.
+ */
 export async function checkOutputFiles(
   args: readonly string[],
   commandLine: CommandLine,
@@ -26,7 +29,7 @@ export async function checkOutputFiles(
   for (const output of outputs) checkWritable(output);
 }
 
-/** The same check for an input that the arguments don't name, such as a layout's import. */
+/** Throws if an output would overwrite an input that was found later, such as a layout's import. */
 export function protectInput(commandLine: CommandLine, input: string, role: string): void {
   for (const output of outputFilesOf(commandLine).filter(isOverwritten)) {
     if (outputIdentity(output) === fileIdentity(input)) throw inputConflict(output, role);
@@ -42,7 +45,10 @@ export function isOverwritten(output: string): boolean {
   return outputIdentity(output) !== null && findStream(output) === null;
 }
 
-/** `new/../dump.bin` leads nowhere now, but to an existing file once its folder is created. */
+/**
+ * Identifies the file that an output will overwrite, even for `new/../dump.bin` before `new`
+ * exists.
+ */
 function outputIdentity(output: string): string | null {
   return fileIdentity(isAbsent(dirname(output)) ? normalize(output) : output);
 }

@@ -8,15 +8,21 @@ import { findInputs, withoutNames } from "./find_inputs.ts";
 import { findPathsIn } from "./program_files.ts";
 import { isOldReport } from "./recognise_report.ts";
 
-/** If a run ends without a report, a CI system with a reused workspace would show the previous one. So `exam` and `random` clear it. */
+/**
+ * Clears output files up front. Otherwise, after a run that writes no report, CI with a reused
+ * workspace would show the previous one.
+ */
 
-/** Call this before parsing. The command line may still be rejected, so it clears only Assay's reports, and none that may be an input. */
+/**
+ * Clears old reports before the command line is parsed. It may be invalid, so this touches only
+ * Assay's own reports, and none that may be an input.
+ */
 export async function clearStaleReports(args: readonly string[]): Promise<void> {
   const reports = optionValues(args, "output").filter(
     (file) => file !== "-" && isOverwritten(file) && isOldReport(file),
   );
   if (reports.length === 0) return;
-  // After a mistyped option or missing quotes, any other word may be meant as an input.
+  // Treat every other argument as a possible input, in case of a typo or missing quotes.
   const others = args.filter(
     (word, i) => !word.startsWith("--output=") && args[i - 1] !== "--output",
   );
@@ -26,12 +32,14 @@ export async function clearStaleReports(args: readonly string[]): Promise<void> 
     try {
       truncateSync(file);
     } catch {
-      // checkOutputs says why it can't be written.
+      // checkOutputs reports an unwritable file later.
     }
   }
 }
 
-/** Call this after the last check of the command line, and before the first run. It clears all output files, and creates their folders. */
+/**
+ * Clears all output files and creates their folders. Call this after validation, before any run.
+ */
 export function clearOutputs(commandLine: CommandLine): void {
   for (const file of outputFilesOf(commandLine)) {
     try {

@@ -13,8 +13,9 @@ const FILE_OPTIONS = [
 ];
 
 /**
- * Maps the identity of each file that a command may read to its role, such as "the --layout file". `files` are its positional
- * inputs. It takes unparsed arguments, so that it also works for a command line that will be rejected.
+ * Maps the identity of each file that a command may read to its role, such as "the --layout file".
+ * `files` are its positional inputs. It takes unparsed arguments, so that it also works for a
+ * command line that will be rejected.
  */
 export async function findInputs(
   args: readonly string[],
@@ -45,7 +46,9 @@ export async function findInputs(
   return roles;
 }
 
-/** A plain word, such as `json` or `auto`, is a name and not a path if the file of that name is only an old report. */
+/**
+ * Drops plain words, such as `json` or `auto`, that only happen to be the name of an old report.
+ */
 export function withoutNames(words: readonly string[]): string[] {
   return [...new Set(words)].filter((word) => !(/^[\w-]+$/.test(word) && isOldReport(word)));
 }

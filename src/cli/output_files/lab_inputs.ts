@@ -17,7 +17,10 @@ interface LabInputs {
   readonly flags: readonly string[];
 }
 
-/** Finds a lab's files by watching what is read to open it. That includes imports and lists outside its folder. */
+/**
+ * Finds a lab's files by watching what is read to open it. That includes imports and lists outside
+ * its folder.
+ */
 export async function findLabInputs(folder: string): Promise<LabInputs> {
   const paths = [CASES_FILE, CONFIG_FILE, LAYOUT_FILE, PATTERN_FILE, ...listGoldenFiles(folder)];
   let matches: readonly string[] = [];
@@ -34,14 +37,14 @@ export async function findLabInputs(folder: string): Promise<LabInputs> {
   try {
     const { cases } = await openRecordedLab(folder, watched).catch((error) => {
       if (!(error instanceof LabFileError)) throw error;
-      // `random` and `--suite FILE` use a lab that has no table of cases.
+      // Retry without cases: `random` and `--suite FILE` accept a lab that has none.
       return openRecordedLab(folder, watched, () => []);
     });
     const flags = cases.map((testCase) => testCase.flags);
     return { files: paths.map(locate), matches: matches.map(locate), flags };
   } catch (error) {
     if (!(error instanceof LabFileError)) throw error;
-    // The command reports the broken lab. Until it is repaired, any match may be a case.
+    // The command will report the broken lab. Meanwhile, protect every match as a possible input.
     return { files: [...paths, ...matches].map(locate), matches: [], flags: [] };
   }
 }

@@ -3,10 +3,15 @@ import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
 import { isFile } from "../files.ts";
 import { quoteProgram } from "../program/program_command.ts";
 
-/** Text between quotes, shell operators, the `=` of an option and the brackets of a random pattern. */
+/**
+ * Matches a quoted string, or a run of characters without spaces, shell operators, `=` or brackets.
+ */
 const FRAGMENT = /"([^"]*)"|'([^']*)'|[^\s"'=<>;|&()[\]]+/g;
 
-/** The parts of a shell command, or of some flags, that may be paths. Variables and globs aren't expanded. */
+/**
+ * The parts of a shell command, or of some flags, that may be paths. Variables and globs aren't
+ * expanded.
+ */
 export function findPathsIn(command: string): string[] {
   const words = [command, ...splitLeniently(command)];
   return words.flatMap((word) => [
@@ -16,7 +21,9 @@ export function findPathsIn(command: string): string[] {
   ]);
 }
 
-/** Like {@link findPathsIn}, with the executable, which may have spaces in its path or be on the PATH. */
+/**
+ * Like {@link findPathsIn}, but adds the executable, which may contain spaces or be on the PATH.
+ */
 export function findProgramPaths(command: string): string[] {
   const [executable = ""] = splitLeniently(quoteProgram(command));
   const folders = executable.includes("/") ? [] : (process.env["PATH"] ?? "").split(delimiter);

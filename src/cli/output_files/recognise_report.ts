@@ -1,7 +1,10 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { statsOf } from "../files.ts";
 
-/** Recognises the reports of `exam` and `random` by their content. `is_old_report` in post_dumps.sh does the same for the curl job. */
+/**
+ * Recognises the reports of `exam` and `random` by their content. `is_old_report` in post_dumps.sh
+ * does the same for the curl job.
+ */
 
 /** How much of each end of a file is read. */
 const SAMPLE_BYTES = 4096;
@@ -9,7 +12,9 @@ const SAMPLE_BYTES = 4096;
 const TOTALS =
   /(\d passed, \d+ failed, \d+ in trouble|\d random runs? agree;|Nothing was compared:).*\n$/;
 
-/** Both ends must match, because a log or a job summary may have a report among other text. */
+/**
+ * How each format starts and ends. Both must match, because a log may embed a report in other text.
+ */
 const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>> = {
   // A text report starts with a count, a score, a table or a padded label.
   text: [
@@ -28,7 +33,10 @@ const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>
   html: [/^<!doctype html>\n(<.*\n)+<title>Assay: /, /<\/html>\n$/],
 };
 
-/** Whether a file is an earlier run's report, or is empty, as a cleared report is. False if in doubt. */
+/**
+ * Whether a file is an earlier run's report, or is empty, as a cleared report is. False if in
+ * doubt.
+ */
 export function isOldReport(file: string): boolean {
   const stats = statsOf(file);
   if (!stats?.isFile()) return false;

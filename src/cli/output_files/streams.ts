@@ -1,11 +1,14 @@
 import { readlinkSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
-/** A path such as /dev/stdout names a stream that is already open. It may be redirected to a job's log, so it is never truncated. */
+/**
+ * Recognises paths like /dev/stdout. These may be redirected to a CI log, so they must never be
+ * truncated.
+ */
 
 const STANDARD_STREAMS = ["/dev/stdin", "/dev/stdout", "/dev/stderr"];
 const DESCRIPTOR_PATH = /^\/(?:dev|proc\/self|proc\/(?<owner>.+))\/fd\/(?<number>\d+)$/;
-/** As in Linux. It ends a cycle of symlinks. */
+/** Linux's limit on chained symlinks, which also ends a cycle. */
 const MAX_LINKS = 40;
 
 interface Stream {
