@@ -69,7 +69,7 @@ TIMED_OUT=124
 TOO_LARGE=153
 TOOLS='curl sh cat cut grep head mkdir mktemp mv rm sed sleep tail wc'
 DISK_FULL="can't write the job's temporary files; free some disk space, or set TMPDIR"
-CPU_LIMIT='Cloudflare ended the request at a limit of CPU or memory (error 1102)'
+CPU_LIMIT='the request hit a Cloudflare CPU or memory limit (error 1102)'
 CPU_LIMIT+='; deploy the oracle with its Durable Object or on the paid plan'
 CPU_LIMIT+=' (see its /docs/deploy.html)'
 
@@ -235,7 +235,7 @@ check_takes_arguments() {
     last=$(untraced become sh -c "printf %s \"\${$last:-}\"")
   fi
   if [[ "$program " =~ $beginning$ || $last != *[![:space:]]* ]]; then
-    fail "PROGRAM doesn't end in a command; expected one that takes arguments, such as ./zabctl"
+    fail "PROGRAM must end with a command that takes arguments, such as ./zabctl"
   fi
 }
 
@@ -321,12 +321,12 @@ check_report() {
   local descriptor format=${1%%=*} file=${1#*=}
   [[ $1 == ?*=?* ]] || fail "$1: expected FORMAT=FILE, such as junit=assay.xml"
   [[ $format != *' '* && " $FORMATS " == *" $format "* ]] ||
-    fail "there is no format $format; expected one of $FORMATS"
-  [[ $file != */* || -d ${file%/*}/ ]] || fail "there is no folder ${file%/*}; create it first"
+    fail "unknown format $format; expected one of $FORMATS"
+  [[ $file != */* || -d ${file%/*}/ ]] || fail "folder ${file%/*} doesn't exist; create it"
   if find_descriptor "$file"; then
-    is_open "$descriptor" || fail "$file isn't open; name another file"
+    is_open "$descriptor" || fail "$file isn't open; use another file"
   elif is_overwritten "$file" && is_input "$file"; then
-    fail "$1 would overwrite this script or a file named in PROGRAM; name another file"
+    fail "$1 would overwrite this script or a file named in PROGRAM; use another file"
   fi
 }
 
@@ -427,14 +427,15 @@ watch_starts() {
     read -r pid began name label <"$work/running"
     [ -n "$pid" ] || continue
     if ((SECONDS - began > max_seconds)); then
-      stop_start "$pid" $TIMED_OUT "no end after $max_seconds s (TIMEOUT sets that) in $label"
+      stop_start "$pid" $TIMED_OUT \
+        "timed out after $max_seconds s (raise TIMEOUT to allow longer) in $label"
     elif is_too_large "$work/outputs/$name" "$max_mib" ||
       is_too_large "$work/dump.bin" "$max_mib" || is_too_large "$work/stderr" 256; then
       stop_start "$pid" $TOO_LARGE "more than $max_mib MiB of output in $label"
     elif ((SECONDS - shown >= 10)); then
       shown=$SECONDS
       if ((SECONDS - began >= 5)); then
-        say "for $((SECONDS - began)) s in $label"
+        say "$((SECONDS - began)) s into $label"
       else
         say "${label%%:*}"
       fi
@@ -507,7 +508,7 @@ print_report() {
 print_ends() {
   head -c 2048 "$work/stderr"
   if (($(wc -c <"$work/stderr") > 4096)); then
-    printf '\n(more is left out here)\n'
+    printf '\n(output truncated)\n'
   fi
   tail -c +2049 "$work/stderr" | tail -c 2048
 }
@@ -598,7 +599,7 @@ describe_problem() {
   fi
   case $detail in
     *'paths in /openapi.json'* | *'is not a parameter here'*)
-      echo "the oracle doesn't know this script's request; check ORACLE, or update the oracle"
+      echo "the oracle didn't recognise the request; check ORACLE, or update the oracle"
       ;;
     *) echo "the oracle says: $detail" ;;
   esac
@@ -606,7 +607,8 @@ describe_problem() {
 
 # describe_answer FILE: prints what is wrong with the last answer, and the remedy.
 describe_answer() {
-  local type none='no answer from the oracle' remedy='check ORACLE, and ASSAY_HEADERS for a login'
+  local type none='no response from the oracle'
+  local remedy='check ORACLE, or log in with ASSAY_HEADERS'
   type=$(header '[Cc]ontent-[Tt]ype' 2>/dev/null)
   # Cloudflare's errors come as text, as a page, or as JSON.
   if [[ $status == 5* ]] && grep -q -E '([Ee]rror|code)[^0-9]{1,12}1102([^0-9]|$)' "$1"; then
@@ -614,9 +616,9 @@ describe_answer() {
     return
   fi
   case $status:$type in
-    000:*) echo "$none: $(head -n 1 "$work/curl"); check ORACLE, and that the oracle runs" ;;
+    000:*) echo "$none: $(head -n 1 "$work/curl"); check ORACLE, or start the oracle" ;;
     *problem+json*) describe_problem "$1" ;;
-    3*) echo "$none: HTTP $status leads to $(header '[Ll]ocation' | cut -d '?' -f 1); $remedy" ;;
+    3*) echo "$none: HTTP $status redirect to $(header '[Ll]ocation' | cut -d '?' -f 1); $remedy" ;;
     429:* | 5*) echo "$none: HTTP $status; try again later" ;;
     *) echo "$none: HTTP $status with ${type:-no content type}; $remedy" ;;
   esac
@@ -625,7 +627,7 @@ describe_answer() {
 # ask HEADER_PATTERN PATH FILE [CURL_ARGUMENT...]: fails unless the answer has such a header.
 # Tries again after 429, 5xx or a lost connection.
 ask() {
-  local pause
+  local pause reason
   for pause in 1 2 4 none; do
     request "${@:2}"
     [[ $status == 20[02] && $(<"$work/headers") =~ $1 ]] && return
@@ -633,7 +635,9 @@ ask() {
     if [[ $status != 000 && $(header '[Rr]etry-[Aa]fter') =~ ^[12]?[0-9]{1,2}$ ]]; then
       pause=${BASH_REMATCH[0]}
     fi
-    say "waits $pause s to ask the oracle again (HTTP status: ${status/000/none})"
+    reason="HTTP $status"
+    [ "$status" != 000 ] || reason='no response from the oracle'
+    say "$reason; retrying in $pause s"
     sleep "$pause" &
     await $!
   done
@@ -657,7 +661,7 @@ post() {
 # Sets `instructions` to the lines of the last answer. It checks each as bash has read it, because
 # another tool may see other lines, for example if they have a NUL.
 read_instructions() {
-  local line form LC_ALL=C remedy='check ORACLE, or copy the script again from its /post_dumps.sh'
+  local line form LC_ALL=C remedy='check ORACLE, or download its /post_dumps.sh again'
   instructions=()
   while IFS= read -r line || [ -n "$line" ]; do
     for form in "${INSTRUCTION_FORMS[@]}"; do
@@ -699,7 +703,7 @@ follow_instructions() {
   done
   [ -z "$has_arguments" ] || check_takes_arguments
   accept_job
-  ((planned < 100)) || say "runs the program $planned times"
+  ((planned < 100)) || say "running the program $planned times"
   posted=(starts sums notes)
   for line in "${instructions[@]}"; do
     # shellcheck disable=SC2206 # Its words have no spaces, and globbing is off.
@@ -725,7 +729,7 @@ exam() {
     [ "$verdict" = pending ] || return 0
     answer=$(<"$work/answer")
     [ "$answer" != "$previous" ] ||
-      fail 'the oracle repeats its instructions; update it, and copy its /post_dumps.sh again'
+      fail 'the oracle repeated its instructions; update it, then download its /post_dumps.sh'
     previous=$answer
     follow_instructions
   done
@@ -739,13 +743,13 @@ write_report() {
     # A server may end the search for the cause. The verdicts don't need it.
     [[ -s $work/starts && -z $shortcut && $status =~ 000|413|42.|5.. ]] ||
       fail "$(describe_answer "$work/answer")"
-    say 'asks for the verdicts alone, without their cause'
+    say 'retrying without the search for a cause'
     shortcut='&diagnosis=0'
     posted=(starts sums notes)
   done
   accept_job
   # A reader of standard output may stop early.
-  save_answer "$2" || [ "$2" = - ] || fail "can't write $2; name another file"
+  save_answer "$2" || [ "$2" = - ] || fail "can't write $2; use another file"
 }
 
 # ---- The job
@@ -753,7 +757,7 @@ write_report() {
 remove_work() {
   local pid label
   read -r pid _ _ label <"$work/running"
-  [ -z "$pid" ] || say "the job was ended in $label"
+  [ -z "$pid" ] || say "interrupted during $label"
   # shellcheck disable=SC2046,SC2086 # Each is a list of numbers.
   set -- $pid $awaited $(list_strays)
   [ $# = 0 ] || kill_families "$@"
@@ -800,7 +804,7 @@ main() {
   done
   make_work_folder
   start_watcher
-  say "runs the suite $suite of $LAB"
+  say "running the $suite suite for $LAB"
   for report in text=- "$@"; do
     write_report "${report%%=*}" "${report#*=}"
   done
