@@ -33,7 +33,7 @@ function problemOf(error: unknown, origin: string): Problem {
   // Only the message tells a spent quota from other errors.
   if (/free tier/i.test(String(message))) {
     return unavailable(
-      "the account has used up today's free quota of Durable Objects; try again after midnight UTC, or run your own oracle: npm start",
+      "the account has used up today's free Durable Objects quota; try again after midnight UTC, or run your own oracle with npm start",
     );
   }
   if (overloaded === true) {
@@ -44,6 +44,6 @@ function problemOf(error: unknown, origin: string): Problem {
   }
   // With `.html`, the platform serves the page without the Durable Object.
   return unavailable(
-    `the oracle's Durable Object was reset or can't be reached; try again, and see ${origin}${manualPageOf("deploy")}.html if that lasts`,
+    `the oracle's Durable Object was reset or can't be reached; try again, and see ${origin}${manualPageOf("deploy")}.html if this persists`,
   );
 }

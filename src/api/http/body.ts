@@ -95,11 +95,11 @@ interface StreamKind {
 
 const WIRE: StreamKind = {
   size: "",
-  broken: "the body broke off: the connection was lost, or its framing is not valid",
+  broken: "the body is truncated: the connection was lost, or its framing is invalid",
 };
 const INFLATED: StreamKind = {
   size: " after decompression",
-  broken: "the body is not one complete gzip stream, as Content-Encoding says it is",
+  broken: "Content-Encoding is gzip, but the body is not one complete gzip stream",
 };
 
 /** Forwards chunks to a sink, enforces the size limit, and periodically yields to other requests. */
@@ -121,7 +121,7 @@ class LimitedSink {
     const { limit } = this;
     this.total += chunk.length;
     if (this.total > limit) {
-      const detail = `the body has more than ${limit} bytes${this.kind.size}; expected at most ${limit}`;
+      const detail = `the body exceeds the limit of ${limit} bytes${this.kind.size}`;
       throw new Problem("body-too-large", [{ detail, offset: limit }]);
     }
     await this.sink(chunk);

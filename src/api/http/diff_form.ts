@@ -54,10 +54,10 @@ export async function readDiffForm(
 ): Promise<DiffForm> {
   const type = request.headers.get("Content-Type");
   if (type === null) {
-    const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${exampleDiffRequest(originOf(request.url))})`;
+    const detail = `missing Content-Type; expected ${MULTIPART_TYPE} (${exampleDiffRequest(originOf(request.url))})`;
     throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
   }
-  const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER_FILES_HINT}`;
+  const remedy = `each dump is limited to ${LIMITS.diffed_dump_bytes} bytes. ${LARGER_FILES_HINT}`;
   const body = await readWholeBody(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
   const partsByName = Map.groupBy(parts, ({ name }) => name);
@@ -92,10 +92,10 @@ export function fileOf({ filename }: FormPart): string | null {
   return filename?.startsWith("-") ? `./${filename}` : filename || null;
 }
 
-const LARGER_FILES_HINT = "assay diff takes larger files";
+const LARGER_FILES_HINT = "Use assay diff for larger files";
 
 function missing(name: string): string {
-  return `is missing; expected -F ${name}=@FILE`;
+  return `is missing; pass -F ${name}=@FILE`;
 }
 
 function partIssue(name: string, what: string): ProblemItem {
@@ -105,25 +105,21 @@ function partIssue(name: string, what: string): ProblemItem {
 /** Validates all form parts with this name. */
 function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (QUERY_ONLY_NAMES.includes(name)) {
-    return [
-      partIssue(name, `was sent as a form field; expected it in the URL: /v1/diff?${name}=…`),
-    ];
+    return [partIssue(name, `was sent as a form field; put it in the URL: /v1/diff?${name}=…`)];
   }
   const limits = PARTS.get(name);
   if (limits === undefined) {
-    return [partIssue(name, `is not known; expected one of ${[...PARTS.keys()].join(", ")}`)];
+    return [partIssue(name, `is unknown; expected one of ${[...PARTS.keys()].join(", ")}`)];
   }
   const { max, bytes, option } = limits;
   if (parts.length > max) {
     const times = max === 1 ? "once" : `at most ${max} times`;
-    return [partIssue(name, `is given ${parts.length} times; expected it ${times}`)];
+    return [partIssue(name, `appears ${parts.length} times; send it ${times}`)];
   }
   const total = parts.reduce((sum, part) => sum + part.bytes.length, 0);
   if (option?.kind === "file" && parts.length > 1 && total > bytes) {
     const expected = `expected at most ${bytes} (layout_characters)`;
-    return [
-      partIssue(name, `has ${total} bytes in all its files; ${expected}. ${LARGER_FILES_HINT}`),
-    ];
+    return [partIssue(name, `has ${total} bytes in total; ${expected}. ${LARGER_FILES_HINT}`)];
   }
   return parts.flatMap((part) => {
     const { length } = part.bytes;
@@ -141,7 +137,9 @@ function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] 
       return [partIssue(name, missing(name))];
     }
     const sent = part.filename === null ? asFileName(part.bytes) : null;
-    const remedy = `expected a file, with its name: -F ${name}=@${sent}`;
-    return sent === null ? [] : [partIssue(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
+    const remedy = `to upload the file, pass -F ${name}=@${sent}`;
+    return sent === null
+      ? []
+      : [partIssue(name, `is the string ${JSON.stringify(sent)}; ${remedy}`)];
   });
 }

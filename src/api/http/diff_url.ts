@@ -7,4 +7,4 @@ export function diffUrl(origin: string): string {
 
 /** An example of a correct request, for error messages. */
 export const exampleDiffRequest = (origin: string): string =>
-  `two files, as by curl -F expected=@A -F actual=@B ${diffUrl(origin)}`;
+  `two files, as in curl -F expected=@A -F actual=@B ${diffUrl(origin)}`;

@@ -40,7 +40,7 @@ export function parseContentDigest(header: string): DeclaredDigest[] {
   try {
     dictionary = parseDictionary(header);
   } catch {
-    throw malformed("is not a dictionary of RFC 9651");
+    throw malformed("is not an RFC 9651 dictionary");
   }
   const declared: DeclaredDigest[] = [];
   for (const [name, [value]] of dictionary) {
@@ -53,7 +53,7 @@ export function parseContentDigest(header: string): DeclaredDigest[] {
     }
     declared.push({ algorithm, digest: new Uint8Array(value) });
   }
-  if (declared.length === 0) throw malformed("names neither sha-256 nor sha-512");
+  if (declared.length === 0) throw malformed("has neither sha-256 nor sha-512");
   return declared;
 }
 
@@ -103,7 +103,7 @@ export function checkDigest({ algorithm, digest }: DeclaredDigest, actual: Uint8
   throw new Problem("digest-mismatch", [
     {
       header: "Content-Digest",
-      detail: `Content-Digest promises ${algorithm} ${hex(digest)}; the body has ${hex(actual)}`,
+      detail: `Content-Digest has ${algorithm} ${hex(digest)}, but the body hashes to ${hex(actual)}`,
     },
   ]);
 }

@@ -20,7 +20,7 @@ export async function notFound(c: AppContext, [first]: Registry): Promise<Respon
   const url = first && exampleHashUrl(new URL(c.req.url).origin, await first.load());
   const example = url ? `. For an expected hash, try ${url}&format=text` : "";
   // post_dumps.sh looks for "paths in /openapi.json".
-  const detail = `there is no ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}${example}`;
+  const detail = `unknown path ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}${example}`;
   return problemResponse(new Problem("not-found", [{ detail }]));
 }
 
@@ -29,6 +29,6 @@ export function errorResponse(error: Error, c: AppContext): Response {
   // A client disconnect isn't a server error, so don't log it.
   if (c.req.raw.signal.aborted) return new Response(null, { status: CLIENT_GONE });
   console.error(error);
-  const detail = "the oracle failed; your request is not the cause";
+  const detail = "the oracle had an internal error; your request is not at fault";
   return problemResponse(new Problem("internal-error", [{ detail }]));
 }

@@ -17,7 +17,7 @@ export interface HashField {
 export const SCENARIO_IN_URL =
   "the scenario belongs in the URL, as in /v1/labs/{lab}/verify?scenario=ID";
 
-export const FORM_EXPECTED = "one file, as by curl -F dump=@FILE, or the field sha256";
+export const FORM_EXPECTED = "one file (curl -F dump=@FILE) or a sha256 field";
 
 /** As by `curl -F sha256=@hash.txt`. */
 export const HASH_FILE: HashField = {
@@ -80,7 +80,7 @@ async function resemblesExpected(
 
 export function refuseUnknownField(name: string, text: string): never {
   refuse(
-    `the part ${quoteHashField(name)} is the text ${quoteHashField(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
+    `part ${quoteHashField(name)} is the string ${quoteHashField(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
   );
 }
 

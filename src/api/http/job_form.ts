@@ -21,7 +21,7 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
   const files = new Map<string, Uint8Array>();
   for (const { name, bytes } of parts) {
     if (!name.startsWith(":") || files.has(name.slice(1)))
-      refuse(`${JSON.stringify(name.slice(0, 80))} is unknown or given twice`);
+      refuse(`${JSON.stringify(name.slice(0, 80))} is unknown or repeated`);
     files.set(name.slice(1), bytes);
   }
   const take = (name: string): Uint8Array => {
@@ -57,9 +57,12 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
 }
 
 function readProtocol(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) refuse(":protocol is no version; copy /post_dumps.sh again");
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    refuse(":protocol is not a version; download /post_dumps.sh again");
   if (Number(text) > PROTOCOL)
-    refuse(`the script has protocol ${text}, and the oracle only ${PROTOCOL}; update the oracle`);
+    refuse(
+      `the script uses protocol ${text}, but the oracle supports up to ${PROTOCOL}; update the oracle`,
+    );
   return Number(text);
 }
 
@@ -72,7 +75,7 @@ function readExecutions(bytes: Uint8Array, sums: Uint8Array): Map<string, Posted
   let at = 0;
   const next = (): [start: number, end: number] => {
     const [start, end] = [at, bytes.indexOf(0, at)];
-    if (end < 0) refuse(":starts breaks off");
+    if (end < 0) refuse(":starts is truncated");
     at = end + 1;
     return [start, end];
   };
@@ -81,9 +84,7 @@ function readExecutions(bytes: Uint8Array, sums: Uint8Array): Map<string, Posted
     const [name, code] = [byteString(bytes, ...next()), byteString(bytes, ...next())];
     const [head, errors] = [bytes.subarray(...next()), bytes.subarray(...next())];
     if (executions.has(name) || !/^\d{1,3}$/.test(code))
-      refuse(
-        `the record of the run ${JSON.stringify(name.slice(0, 80))} is damaged or given twice`,
-      );
+      refuse(`the record for run ${JSON.stringify(name.slice(0, 80))} is malformed or repeated`);
     if (executions.size === LIMITS.job_starts)
       refuse(`more than ${LIMITS.job_starts} runs of the program`);
     const [sha256, size] = [hashes.get(name), sizes.get(name)];
@@ -111,5 +112,5 @@ function* wordPairs(bytes: Uint8Array): Generator<[string, string]> {
 }
 
 function refuse(what: string): never {
-  throw new Problem("invalid-body", [{ detail: `the job's form can't be used: ${what}` }]);
+  throw new Problem("invalid-body", [{ detail: `invalid form from the curl job: ${what}` }]);
 }

@@ -86,8 +86,8 @@ function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
       isName = false;
       const name = JSON.parse(token) as string;
       level.part = name;
-      if (level.names.has(name)) refuse("is given twice");
-      else if (name === "__proto__") refuse("is not known");
+      if (level.names.has(name)) refuse("appears twice");
+      else if (name === "__proto__") refuse("is an unknown field");
       level.names.add(name);
     }
   }
@@ -98,7 +98,7 @@ function describeIssue(json: unknown, { path, what }: ValidationIssue): string {
   const name = nameOf(path);
   if (what !== null && "unknown" in what) {
     const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, MAX_NAME_LENGTH)));
-    return `${name} has ${keys.slice(0, 5).join(", ")}, which is not known`;
+    return `${name} has unknown field${keys.length === 1 ? "" : "s"} ${keys.slice(0, 5).join(", ")}`;
   }
   if (what !== null)
     return `${name} has ${what.entries} entries, more than the limit of ${what.max}`;

@@ -22,8 +22,7 @@ export function readParts(
 ): FormPart[] {
   const boundary = /;\s*boundary=(?:"([^"]{1,200})"|([^\s;,"]{1,200}))/i.exec(contentType ?? "");
   if (boundary === null) {
-    const detail =
-      "Content-Type has no boundary; leave this header to your HTTP client, which makes one";
+    const detail = "Content-Type has no boundary; let your HTTP client set this header";
     throw new Problem("invalid-header", [{ header: "Content-Type", detail }]);
   }
   const delimiter = new TextEncoder().encode(`--${boundary[1] ?? boundary[2]}`);
@@ -33,9 +32,9 @@ export function readParts(
   for (;;) {
     const start = at + delimiter.length;
     if (body[start] === DASH && body[start + 1] === DASH) return parts;
-    if (parts.length === max) throw malformed(`more than ${max} parts; expected fewer`, at);
+    if (parts.length === max) throw malformed(`the form has more than ${max} parts`, at);
     const next = delimiterAfter(body, start, delimiter);
-    if (next < 0) throw malformed("the form breaks off: its last boundary is missing", start);
+    if (next < 0) throw malformed("the form is truncated: its last boundary is missing", start);
     // The line break before a boundary isn't part of the content.
     parts.push(readPart(body.subarray(start, next - 2), start));
     at = next;
@@ -61,7 +60,7 @@ function delimiterAfter(body: Uint8Array, from: number, delimiter: Uint8Array): 
 function readPart(part: Uint8Array, offset: number): FormPart {
   // Decode one character per byte, so that `end` is an offset in bytes.
   const end = new TextDecoder("latin1").decode(part.subarray(0, HEADER_BYTES)).indexOf("\r\n\r\n");
-  if (end < 0) throw malformed("the headers of a part have no end", offset);
+  if (end < 0) throw malformed("a part has no blank line after its headers", offset);
   const headers = new TextDecoder().decode(part.subarray(0, end));
   const [, disposition = ""] = /^content-disposition:(.*)$/im.exec(headers) ?? [];
   const name = parameterOf(disposition, "name");
@@ -69,7 +68,7 @@ function readPart(part: Uint8Array, offset: number): FormPart {
   const [, encoding] =
     /^content-transfer-encoding:\s*(base64|quoted-printable)/im.exec(headers) ?? [];
   if (encoding !== undefined) {
-    throw malformed(`${name} is encoded as ${encoding}; expected the bytes themselves`, offset);
+    throw malformed(`${name} is encoded as ${encoding}; expected raw bytes`, offset);
   }
   const filename = parameterOf(disposition, "filename")?.replace(/^.*[\\/]/, "") ?? null;
   return { name, filename, bytes: part.subarray(end + 4) };

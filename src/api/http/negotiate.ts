@@ -42,7 +42,7 @@ export function negotiate<Name extends string>(
   if (best !== null) return best.name;
   const known = representations.map(({ mediaType }) => mediaType).join(", ");
   throw new Problem("not-acceptable", [
-    { header: "Accept", detail: `Accept allows no available format; expected one of ${known}` },
+    { header: "Accept", detail: `Accept matches no supported format; expected one of ${known}` },
   ]);
 }
 

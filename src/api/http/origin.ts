@@ -37,7 +37,8 @@ function invalidHost(): Problem {
   return new Problem("invalid-header", [
     {
       header: "Host",
-      detail: "Host is not a plain name; expected at most 253 letters, digits, dots and hyphens",
+      detail:
+        "Host is not a valid host name; expected at most 253 letters, digits, dots and hyphens",
     },
   ]);
 }
@@ -59,6 +60,6 @@ export function requireOwnOrigin(origin: string | undefined, url: string): void 
   if (origin === undefined || isOwnOrigin(origin, url)) return;
   const shown = JSON.stringify(origin.slice(0, 80));
   throw new Problem("origin-not-allowed", [
-    { header: "Origin", detail: `Origin is ${shown}; expected the oracle's own, or no Origin` },
+    { header: "Origin", detail: `Origin is ${shown}; expected the oracle's own origin, or none` },
   ]);
 }

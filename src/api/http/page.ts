@@ -50,7 +50,7 @@ export async function builtDocument(c: AppContext, path: string, type: string): 
   const assetResponse = await asset(c, path, new Headers());
   if (assetResponse === null || assetResponse.body === null) {
     throw new Problem("not-found", [
-      { detail: `this oracle was built without ${path}; npm run page builds it` },
+      { detail: `this oracle was built without ${path}; build it with npm run page` },
     ]);
   }
   return apiResponse(assetResponse.body, 200, { "Content-Type": type, ...DOCUMENT_CACHE });

@@ -85,12 +85,12 @@ export function readQuery<D extends QueryDeclaration>(
     } else if (texts.length > 1) {
       problems.push({
         parameter: name,
-        detail: `${name} is given ${texts.length} times; expected it once`,
+        detail: `${name} appears ${texts.length} times; pass it once`,
       });
     } else if (declared !== name && queryValues.has(declared)) {
       problems.push({
         parameter: name,
-        detail: `${name} is an older name of ${declared}, and both are given; expected one of them`,
+        detail: `${name} is the old name for ${declared}; pass only one of them`,
       });
     } else if (others.includes(name)) {
       rest.set(name, text);

@@ -42,10 +42,7 @@ export function resolveStepRange(
     );
   }
   if (from > until) {
-    throw invalidQueryParameter(
-      "from",
-      `from is ${from}; expected at most until, which is ${until}`,
-    );
+    throw invalidQueryParameter("from", `from (${from}) must not be greater than until (${until})`);
   }
   return { from, until, stride };
 }

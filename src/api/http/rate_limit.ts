@@ -22,7 +22,7 @@ export async function enforceRateLimit(c: AppContext): Promise<void> {
     "too-many-requests",
     [
       {
-        detail: `too many requests from your address; try again in ${RATE_PERIOD_SECONDS} seconds, or run your own oracle: npm start`,
+        detail: `too many requests from your IP address; try again in ${RATE_PERIOD_SECONDS} seconds, or run your own oracle with npm start`,
       },
     ],
     { "Retry-After": String(RATE_PERIOD_SECONDS) },

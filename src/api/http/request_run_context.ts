@@ -217,12 +217,12 @@ export class RequestRunContext implements RunContext {
     this.task.isCostly ||= claim !== null && claim.pool !== BODY_POOL;
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
-    if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);
+    if (!isGranted) throw busy(`this request was queued for ${LIMITS.waiting_seconds} seconds`);
   }
 }
 
 function busy(why: string): Problem {
-  const detail = `the oracle is busy: ${why}; try again in ${RATE_PERIOD_SECONDS} seconds`;
+  const detail = `the oracle is busy (${why}); try again in ${RATE_PERIOD_SECONDS} seconds`;
   return new Problem("too-many-requests", [{ detail }], {
     "Retry-After": String(RATE_PERIOD_SECONDS),
   });

@@ -142,7 +142,8 @@ export function problemResponse(problem: Problem): Response {
     .slice(0, LISTED_ERRORS)
     .map((item) => ({ ...item, detail: visible(item.detail) }));
   const more = problem.items.length - items.length;
-  if (more > 0) items.push({ detail: `and ${more} more errors of this kind` });
+  if (more > 0)
+    items.push({ detail: `and ${more} more error${more === 1 ? "" : "s"} of this kind` });
   const body = {
     type: `/v1/problems#${problem.code}`,
     title,

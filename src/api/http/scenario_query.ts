@@ -1,11 +1,12 @@
 import { Problem } from "../../base/errors.ts";
+import { joinList } from "../../base/text/lists.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { describeScenarioNames, resolveScenario } from "../../labs/named_scenarios.ts";
 
 /** The query parameter that asks for a state within a run. */
 export const AFTER = "after";
 
-export const NO_SCENARIO = "no scenario is given";
+export const NO_SCENARIO = "missing scenario";
 
 /** The query parameters that name a run of a lab, or a state within one. */
 export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): string[] {
@@ -34,7 +35,7 @@ export async function resolveQueryScenario(
 export async function noScenarioProblem(lab: Lab, missing = NO_SCENARIO): Promise<Problem> {
   const ids = await describeScenarioNames(lab);
   const names = Object.keys(lab.parameters).filter((name) => lab.parameters[name]?.required);
-  const detail = `${missing}; expected scenario= ${ids}, or the parameters ${names.join(", ")}`;
+  const detail = `${missing}; pass ${joinList(names)}, or set scenario to ${ids}`;
   return new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 

@@ -49,7 +49,7 @@ export async function readPostedSubmission(
       readWhole: (max, remedy) => readWholeBody(request, max, runContext, remedy),
     };
   }
-  const remedy = `send a larger dump as the whole body, with the type ${BYTES_TYPE}`;
+  const remedy = `send a larger dump as the raw body, with Content-Type ${BYTES_TYPE}`;
   const body = await readWholeBody(request, LIMITS.wrapped_dump_bytes, runContext, remedy);
   const fields =
     mediaType === JSON_TYPE
@@ -88,7 +88,7 @@ export async function extractCustomLabHash(
 async function requireMatchingHash(dump: Uint8Array, sha256: string): Promise<void> {
   const actual = await sha256Hex(dump);
   if (actual === sha256) return;
-  const detail = `sha256 is ${sha256}, but the dump has the hash ${actual}; expected only one of them, or two that agree`;
+  const detail = `sha256 is ${sha256}, but the dump hashes to ${actual}; send only one, or make them agree`;
   throw new Problem("invalid-body", [{ detail }]);
 }
 

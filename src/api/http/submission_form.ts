@@ -23,7 +23,7 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   const fields = parts.filter((part) => !isFile(part));
   const unknown = fields.find(({ name }) => name !== "sha256");
   if (unknown !== undefined) refuseUnknownField(unknown.name, asFileName(unknown.bytes) ?? "");
-  if (fields.length > 1) refuse("sha256 is given twice; expected it once");
+  if (fields.length > 1) refuse("sha256 appears twice; send it once");
   const [[file], [hash]] = [files, fields];
   const sha256 = hash === undefined ? null : HASH_FILE.read(hash.bytes);
   if (file !== undefined) return { dump: file.bytes, sha256 };

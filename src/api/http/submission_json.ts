@@ -56,7 +56,8 @@ export async function readSubmissionJson(
   if (submission.dump === null) return { dump: null, sha256: submission.sha256 };
   const dump = bytesOfBase64(submission.dump);
   if (dump !== null) return { dump, sha256: submission.sha256 };
-  const detail = "dump is not base64; expected the alphabet of RFC 4648, section 4, with + and /";
+  const detail =
+    "dump is not base64; use the standard alphabet, with + and / (RFC 4648, section 4)";
   throw new Problem("invalid-body", [{ pointer: "/dump", detail }]);
 }
 
@@ -64,6 +65,6 @@ export async function readSubmissionJson(
 function requireSmallApartFromDump(json: string): void {
   const [dump = ""] = /"dump"\s*:\s*"[^"]*/.exec(json) ?? [];
   if (json.length - dump.length <= LIMITS.json_body_bytes) return;
-  const detail = `the body has more than ${LIMITS.json_body_bytes} bytes that aren't the base64 of a dump; expected ${EXPECTED}`;
+  const detail = `the body has more than ${LIMITS.json_body_bytes} bytes besides the base64 dump; expected ${EXPECTED}`;
   throw new Problem("body-too-large", [{ detail }]);
 }

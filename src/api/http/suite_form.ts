@@ -72,8 +72,7 @@ function groupByCase(
       continue;
     }
     const fields = cases.get(index) ?? new Map<string, FormPart>();
-    if (fields.has(field))
-      problems.push({ detail: `${part.name} is given twice; expected it once` });
+    if (fields.has(field)) problems.push({ detail: `${part.name} appears twice; send it once` });
     cases.set(index, fields.set(field, part));
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);

@@ -53,5 +53,5 @@ export async function readTextBody(
 ): Promise<InputText> {
   const input = new InputText(await readWholeBody(request, max, runContext));
   if (input.isUnicode) return input;
-  throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
+  throw new Problem("invalid-body", [{ detail: "the body is not valid UTF-8 text" }]);
 }

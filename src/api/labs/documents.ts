@@ -49,7 +49,7 @@ export const scenarioSchema = z
     digests_sha256: sha256Schema
       .nullable()
       .describe(
-        "The SHA-256 of a correct program's complete --digests output. Always computed. null for labs with recorded dumps, for the large run, and for cases that are only in the `auto` suite",
+        "The SHA-256 of a correct program's complete --digests output. Always computed. null for custom labs, for the large run, and for cases that are only in the `auto` suite",
       ),
     provenance: servedProvenanceSchema,
     expected: z.string().describe("The path that returns the expected hash"),
@@ -113,7 +113,7 @@ export const labSchema = z
     layout_files: z
       .array(z.string())
       .optional()
-      .describe("A recorded lab's layout file and its imports, available from GET /v1/lab-files"),
+      .describe("A custom lab's layout file and its imports, available from GET /v1/lab-files"),
     options: z
       .array(z.strictObject({ name: z.string(), value: z.string() }))
       .optional()
@@ -188,7 +188,7 @@ export const expectedSchema = z
       .array(z.string())
       .optional()
       .describe(
-        "Fields that are allowed to differ (recorded labs only). If there are any, compare dumps instead of hashes",
+        "Fields that are allowed to differ (custom labs only). If there are any, compare dumps instead of hashes",
       ),
     provenance: servedProvenanceSchema,
     command: z.string().describe("The command line of the program under test"),

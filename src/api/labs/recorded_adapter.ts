@@ -131,20 +131,20 @@ function caseOf(
   missing: string,
 ): RecordedCase {
   if (parameters.has("after")) {
-    const detail = `after needs a simulation; ${lab.id} has only final dumps`;
+    const detail = `${lab.id} has only final dumps, so it doesn't support after=`;
     throw new Problem("needs-simulation", [{ parameter: "after", detail }]);
   }
   if ([...parameters.keys()].some((name) => name !== "scenario")) {
     const testCase = caseOfParameters(lab, parameters);
     if (testCase !== null) return testCase;
-    const detail = `no case of ${lab.id} has these parameters; /v1/labs/${lab.id}/scenarios lists those that are recorded`;
+    const detail = `no case of ${lab.id} has these parameters; see /v1/labs/${lab.id}/scenarios for the recorded cases`;
     throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
   }
   const name = parameters.get("scenario");
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases;
   if (only !== undefined && others.length === 0) return only;
-  const detail = `${missing}; expected scenario= one of ${describeCases(lab.cases)}`;
+  const detail = `${missing}; set scenario to one of ${describeCases(lab.cases)}`;
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 
@@ -198,7 +198,7 @@ function recordedRun(
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
     async check(posted) {
-      const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
+      const remedy = 'send its hash with --json \'{"sha256": "…"}\'';
       const isHash = typeof posted === "string";
       const body = isHash ? posted : await posted.readWhole(LIMITS.recorded_body_bytes, remedy);
       const isBytes = typeof body !== "string";

@@ -18,7 +18,7 @@ export function readSubmittedPart(
   const { first, words } = actual;
   if (first < asked.from || (first - asked.from) % stride !== 0) {
     throw invalidBody(
-      `the first line is of step ${first}; expected step ${asked.from}, as the query asks`,
+      `the first line is for step ${first}, but the query starts at step ${asked.from}`,
     );
   }
   const from = asked.from + stride * Math.ceil(Math.max(0, expected.first - asked.from) / stride);

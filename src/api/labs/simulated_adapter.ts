@@ -149,7 +149,7 @@ function resolveLimitedRange(scenario: Scenario, query: RangeQuery): StepRange {
   if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {
     throw invalidQueryParameter(
       "until",
-      `the range from ${from} until ${until} has more than ${LIMITS.digest_lines} digests; expected a smaller range or a larger stride`,
+      `the range from ${from} until ${until} has more than ${LIMITS.digest_lines} digests; use a smaller range or a larger stride`,
     );
   }
   return range;

@@ -57,11 +57,11 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
 /** Describes the first constraint that the value violates; null if it is valid. Doesn't check nested values. */
 function violatedConstraint(schema: ArgumentSchema, value: unknown): string | null {
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
-  if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;
+  if (type !== undefined && !TYPES[type](value)) return `type ${type}`;
   if (choices?.includes(value as string) === false) return `one of ${choices.join(", ")}`;
   // Digits that were read from a file or a pipe end in a newline.
   if (pattern !== undefined && !new RegExp(pattern).test(`${value}`.replace(/\r?\n$/, "")))
-    return `the form ${pattern}`;
+    return `a match for ${pattern}`;
   if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;
   const missed = anyOf?.map((alternative) => violatedConstraint(alternative, value));
   return missed === undefined || missed.includes(null) ? null : missed.join(" or ");

@@ -67,7 +67,7 @@ async function resultOf(
     const tool = tools.find((candidate) => candidate.name === name);
     if (tool !== undefined && isObject(args)) return callTool(tool, args, callApi);
     const names = tools.map((candidate) => candidate.name).join(", ");
-    throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
+    throw new RpcError("params", `name must be one of ${names}, and arguments must be an object`);
   }
   if (!isModern && method === "ping") return {};
   if (!isModern && method === "initialize") {
@@ -93,7 +93,7 @@ async function callTool(tool: Tool, args: Arguments, callApi: CallApi): Promise<
     const text = await textOf(response);
     if (text === null) {
       return failure(
-        `the answer has more than ${LIMITS.mcp_answer_bytes} bytes; expected a smaller window (from, until), or a smaller scenario`,
+        `the response exceeds ${LIMITS.mcp_answer_bytes} bytes; use a smaller range (from, until) or a smaller scenario`,
       );
     }
     return response.ok ? { content: [{ type: "text", text }] } : failure(text);

@@ -236,17 +236,15 @@ function verifyRequest(args: Arguments): ApiRequest {
   const sent = SUBMISSIONS.filter((name) => args[name] !== undefined);
   const [name] = sent;
   if (name === undefined || sent.length > 1) {
-    const what = sent.length === 0 ? "none" : sent.join(" and ");
-    throw new ArgumentError(
-      `${what} ${sent.length > 1 ? "are" : "is"} given; expected exactly one of ${SUBMISSIONS.join(", ")}`,
-    );
+    const what = sent.length === 0 ? "missing output" : `can't combine ${sent.join(" and ")}`;
+    throw new ArgumentError(`${what}; pass exactly one of ${SUBMISSIONS.join(", ")}`);
   }
   const submission = String(args[name]);
   const query = { format: "text", ...args, details: args["details"] ? 1 : undefined };
   if (name === "digests" || name === "events") {
     if (args["after"] !== undefined) {
       throw new ArgumentError(
-        `after can't be combined with ${name}, which cover every step; leave it out`,
+        `after can't be combined with ${name}, which cover every step; omit after`,
       );
     }
     const type = "application/octet-stream";
@@ -295,7 +293,7 @@ function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> 
   const bytes = bytesOfBase64(content);
   if (bytes !== null) return bytes;
   throw new ArgumentError(
-    `${argument} is not base64; expected the alphabet of RFC 4648, section 4`,
+    `${argument} is not base64; use the standard alphabet (RFC 4648, section 4)`,
   );
 }
 

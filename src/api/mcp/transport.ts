@@ -114,7 +114,7 @@ function asJson({ message, status }: RpcResponse): Response {
 function requestsOf(headers: Headers, body: RpcBody): RpcRequest[] {
   const isBatch = Array.isArray(body);
   const messages = isBatch ? body : [body];
-  if (messages.length === 0) throw new RpcError("message", "the batch has no message");
+  if (messages.length === 0) throw new RpcError("message", "the batch is empty");
   return messages.flatMap((message) => requestOf(headers, message, isBatch) ?? []);
 }
 
@@ -140,7 +140,7 @@ function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): Rp
   if (isModern && isInBatch) {
     throw new RpcError(
       "message",
-      `revision ${MODERN_REVISION} has no batches; expected one message`,
+      `revision ${MODERN_REVISION} doesn't support batches; send one message`,
     );
   }
   if (!isModern) checkLegacy(headers, method === "initialize" ? null : header);
@@ -153,7 +153,7 @@ function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): Rp
 function checkLegacy(headers: Headers, revision: string | null): void {
   const accepted = headers.get("Accept") ?? "";
   if (!accepted.includes("application/json") || !accepted.includes("text/event-stream")) {
-    throw new RpcError("accept", "Accept must have both application/json and text/event-stream");
+    throw new RpcError("accept", "Accept must include both application/json and text/event-stream");
   }
   if (revision !== null && !LEGACY_REVISIONS.includes(revision)) {
     const detail = `Unsupported protocol version: ${revision}; expected ${LEGACY_REVISIONS.join(", ")}`;
@@ -188,6 +188,6 @@ function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arg
       (header === "Mcp-Name" && headerValue === `=?base64?${btoa(bytes)}?=`)
     )
       continue;
-    throw new RpcError("headers", `the header ${header} must match the body`);
+    throw new RpcError("headers", `the ${header} header must match the body`);
   }
 }

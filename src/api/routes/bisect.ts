@@ -40,10 +40,10 @@ function knownStates(
     const sha256 = rawHash.toLowerCase();
     const other = states.get(step);
     if (step >= steps) {
-      const expected = `${withArticle(lab.step_name)} 0 .. ${steps - 1} of the run`;
+      const expected = `${withArticle(lab.step_name)} from 0 to ${steps - 1}`;
       problems.push({ ...pointer(i, "step"), detail: `step is ${step}; expected ${expected}` });
     } else if (other !== undefined && other.sha256 !== sha256) {
-      const detail = `${lab.step_name} ${step} has two hashes; expected one. The program isn't deterministic, or the hashes come from two programs`;
+      const detail = `${lab.step_name} ${step} has two different hashes. Either the program is nondeterministic, or they come from two programs`;
       problems.push({ ...pointer(i, "sha256"), detail });
     } else states.set(step, { step, sha256 });
   }
@@ -137,7 +137,7 @@ export const bisectEndpoint = defineEndpoint({
     if (scenario.steps === 0) {
       throw new Problem("invalid-parameters", [
         {
-          detail: `the run has no ${lab.step_name}s; expected a scenario with at least one`,
+          detail: `the run has no ${lab.step_name}s; use a scenario with at least one`,
         },
       ]);
     }
@@ -164,10 +164,7 @@ function readObject(
   kindInQuery: StateKind | undefined,
 ): { known: KnownState[]; of: StateKind } {
   if (kindInQuery !== undefined) {
-    throw invalidQueryParameter(
-      "of",
-      "of is given in the query; with JSON, expected it as a member of the body",
-    );
+    throw invalidQueryParameter("of", 'with a JSON body, put "of" in the body, not in the query');
   }
   const { digests, of } = parseJson(text, bisectRequestShape, EXPECTED);
   const known = knownStates(scenario, digests, (index, member) => ({

@@ -51,7 +51,7 @@ export const getBug = defineEndpoint({
   async handle({ c, lab }) {
     const { catalogueOf } = await import("../../diagnose/transport/transports.ts");
     const id = c.req.param("bug") ?? "";
-    const known = `one of those in /v1/labs/${lab.id}/bugs`;
+    const known = `an id from /v1/labs/${lab.id}/bugs`;
     const bug = findOrThrow(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);
     return jsonResponse(bugWithHref(lab, bug), 200, DOCUMENT_CACHE);
   },

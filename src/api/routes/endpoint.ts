@@ -152,11 +152,11 @@ function needsSimulationError({ id }: LabAdapter, { operationId }: EndpointDoc):
     operationId === "scoreSuite"
       ? {
           parameter: "suite",
-          detail: `a score needs known bugs, and ${id} has none; send each dump to ${id}/verify`,
+          detail: `${id} has no known bugs to score against; send each dump to ${id}/verify`,
         }
       : {
           parameter: "lab",
-          detail: `this needs a simulation, but ${id} has recorded dumps; expected ${id}/expected, verify, digests, scenarios or suites`,
+          detail: `this route needs a simulation, but ${id} is a custom lab; use ${id}/expected, verify, digests, scenarios or suites`,
         };
   return new Problem("needs-simulation", [item]);
 }
@@ -180,7 +180,7 @@ async function parseRequest(
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? scenarioKeys : []);
   const parameters = body === null ? rest : readQuery(`form:?${body}`, {}, scenarioKeys).rest;
   // The client may have put the scenario in the body by mistake, so the error points to the URL.
-  const missingMessage = requestBody ? `${NO_SCENARIO} in the URL, where it belongs` : NO_SCENARIO;
+  const missingMessage = requestBody ? `${NO_SCENARIO} in the URL` : NO_SCENARIO;
   const run = takesScenario ? await lab.resolveRun(parameters, missingMessage) : null;
   const bodyType =
     requestBody === undefined

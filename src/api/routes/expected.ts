@@ -95,7 +95,7 @@ export const getAnnotated = defineEndpoint({
     if (annotate === null) {
       const detail = call.lab.printsHash
         ? ONLY_HASHES
-        : `${call.lab.id} has no layout.ksy, which names the fields`;
+        : `${call.lab.id} has no layout.ksy to name the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
     return respondWithDump(call, "annotated", ({ dump }) => {

@@ -121,7 +121,7 @@ export const explainEndpoint = defineEndpoint({
 function checkTimerFits(lab: Lab, ids: readonly string[]): void {
   const index = ids.findIndex((id) => !lab.timer_constants?.misreading(id));
   if (index < 0) return;
-  const detail = `it names no timer constants of ${lab.id}; expected an entry of timer.fits in a report on events`;
+  const detail = `unknown timer constants for ${lab.id}; expected an entry from timer.fits in an events report`;
   throw new Problem("invalid-body", [{ pointer: `/timer_fits/${index}`, detail }]);
 }
 
@@ -140,7 +140,7 @@ async function parseRunOutputs(
       const scenario = await resolveScenario(lab, { scenario: sentOutput.scenario, parameters });
       if (known.has(scenario.flags)) {
         throw new Problem("invalid-body", [
-          { detail: "another observation has the same scenario; expected each scenario once" },
+          { detail: "another observation has the same scenario; send each scenario once" },
         ]);
       }
       known.add(scenario.flags);

@@ -54,13 +54,14 @@ export const home = defineEndpoint({
 });
 
 function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string): string {
+  const width = Math.max(...[...served, ...labs].map(({ id }) => id.length));
   const list = [
     ...served.map(
-      ({ id }) => `  ${id.padEnd(4)} recorded dumps: ${origin}/v1/labs/${id}/scenarios`,
+      ({ id }) => `  ${id.padEnd(width)} custom lab: ${origin}/v1/labs/${id}/scenarios`,
     ),
     ...labs.map(
       ({ id, title, scenarios }) =>
-        `  ${id.padEnd(4)} ${title}; scenarios ${scenarios.map((scenario) => scenario.id).join(" ")}`,
+        `  ${id.padEnd(width)} ${title}; scenarios ${scenarios.map((scenario) => scenario.id).join(" ")}`,
     ),
   ];
   const [lab] = labs;
@@ -68,31 +69,31 @@ function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string
   const id = listedScenarios(lab)[0]?.id;
   const customLabNote =
     served[0] &&
-    `\nThe examples ask the built-in ${lab.id}. For your own lab, write /v1/labs/${served[0].id}.\n`;
+    `\nThe examples use the built-in ${lab.id}. For a custom lab, use /v1/labs/${served[0].id}.\n`;
   return `Assay ${ENGINE_VERSION}, a conformance oracle
 
-It simulates a deterministic program, compares your program's dump with the expected one, and says
-where they first differ, in which node and field, and which mistake usually causes it.
+Assay simulates a deterministic program and compares your program's dump with the expected one.
+It reports the node and field where they first differ, and the likely cause.
 
 Labs
 ${list.join("\n")}
 ${customLabNote ?? ""}
-What must the hash be? (64 hex digits, no newline)
+Get the expected hash (64 hex digits, no newline)
   curl -s '${url}/expected?scenario=${id}&format=text'
 
-What must the dump be, field by field?
+Get the expected dump, field by field
   curl -s '${url}/expected/annotated?scenario=${id}'
 
-Where does my dump differ?
+Find where your dump differs
   ${postCommand("dump.bin", `${url}/verify?scenario=${id}`)}
 
-In which ${lab.step_name} does my run go wrong? (what the program prints with --digests)
+Find the first wrong ${lab.step_name} (post your --digests output)
   ${postCommand("digests.txt", `${url}/digests/verify?scenario=${id}`)}
 
-What does a correct run do?
-  curl -s '${url}/trace?scenario=${id}&changes=1&events=1'   (and trace.svg draws it)
+Trace a correct run (use trace.svg for a diagram)
+  curl -s '${url}/trace?scenario=${id}&changes=1&events=1'
 
-Any other scenario, by its parameters
+Specify any other scenario by its parameters
   curl -s '${exampleHashUrl(origin, lab)}'
 
 To see both dumps side by side, open ${origin}/ in a browser.

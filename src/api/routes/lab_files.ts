@@ -103,7 +103,7 @@ async function findServedLab(c: AppContext, lab: string): Promise<ServedLab> {
   const served = labs.find(({ id }) => id === lab);
   if (served !== undefined) return served;
   const ids = labs.map(({ id }) => id).join(", ");
-  const known = ids === "" ? "this oracle has no recorded labs" : `expected one of ${ids}`;
-  const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
+  const known = ids === "" ? "this oracle has no custom labs" : `expected one of ${ids}`;
+  const detail = `unknown custom lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
   throw new Problem("not-found", [{ parameter: "lab", detail }]);
 }

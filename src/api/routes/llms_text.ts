@@ -15,8 +15,7 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
         `- [${listedLab.id}](${origin}/v1/labs/${listedLab.id}): ${listedLab.title}. ${listedLab.summary}`,
     ),
     ...served.map(
-      ({ id }) =>
-        `- [${id}](${origin}/v1/labs/${id}): recorded dumps; supports expected and verify`,
+      ({ id }) => `- [${id}](${origin}/v1/labs/${id}): custom lab; supports expected and verify`,
     ),
   ];
   return `# Assay

@@ -10,7 +10,7 @@ import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
-  'a message of JSON-RPC 2.0, or an array of them: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
+  'a JSON-RPC 2.0 message, or an array of them: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
 
 type Message = Record<string, unknown>;
 
@@ -31,7 +31,7 @@ export const mcp = defineEndpoint({
   takes: "nothing",
   requestBody: {
     description: `A JSON-RPC 2.0 message, or a batch of up to ${LIMITS.mcp_batch_messages} messages. The size limit is ${LIMITS.mcp_body_bytes} bytes.`,
-    content: { "application/json": { example: null, is: "a message of JSON-RPC 2.0" } },
+    content: { "application/json": { example: null, is: "a JSON-RPC 2.0 message" } },
   },
   allowsLocalOrigins: true,
   headers: {

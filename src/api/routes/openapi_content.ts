@@ -73,6 +73,6 @@ export function requestContents(
 /** A reference to the schema's component. Every response schema must have an id. */
 export function schemaOf(schema: z.ZodType): Json {
   const id = schema.meta()?.id;
-  if (id === undefined) throw new Error("a schema of an answer has no id");
+  if (id === undefined) throw new Error("a response schema has no id");
   return { $ref: `${COMPONENTS}${id}` };
 }

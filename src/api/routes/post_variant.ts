@@ -8,7 +8,7 @@ import { readTextBody } from "../http/whole_body.ts";
 import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 
 const EXPECTED =
-  'the parameters of a scenario as strings or integers, above 2^53 - 1 only as strings: {"seed": "42", …}';
+  'scenario parameters as strings or integers (quote values above 2^53 - 1), such as {"seed": "42", …}';
 
 /** {@link scenarioBodySchema} documents this shape. */
 export const scenarioShape = recordOf(either(stringShape(), integer()));

@@ -144,7 +144,7 @@ function renderScored(
       ? []
       : labelled(
           "suite",
-          `scored by version ${suite.version} of ${suite.id}; version ${latest.version} also has ${newer.join(", ")}`,
+          `scored against version ${suite.version} of ${suite.id}; version ${latest.version} adds ${newer.join(", ")}`,
         )),
   ];
   return `${lines.join("\n")}\n`;
@@ -166,7 +166,7 @@ function hashesOfJson(lab: Lab, suite: Suite, text: string): HashesOfSuite {
   const [hashes, digests] = [byId("hashes"), byId("digests")];
   for (const id of digests.keys()) {
     if (hashes.has(id) || !isScenario(suite, id)) continue;
-    const detail = `hashes has no ${id}; expected the hash of its dump too`;
+    const detail = `${id} is missing from hashes; send its dump's hash too`;
     problems.push({ pointer: pointerTo(["digests", id]), detail });
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
@@ -176,7 +176,7 @@ function hashesOfJson(lab: Lab, suite: Suite, text: string): HashesOfSuite {
 }
 
 function givenTwice(id: string): string {
-  return `${id} is given twice; expected it once`;
+  return `${id} appears twice; send it once`;
 }
 
 function givenHashes(sha256: string, digests: string | undefined): SubmittedHashes {
@@ -229,5 +229,5 @@ function isScenario({ scenarios }: Suite, id: string): boolean {
 
 function unknownId({ id: suite, scenarios }: Suite, id: string): string {
   const known = scenarios.map((scenario) => scenario.id).join(", ");
-  return `the suite ${suite} has no scenario ${JSON.stringify(id.slice(0, 80))}; expected one of ${known}`;
+  return `the ${suite} suite has no scenario ${JSON.stringify(id.slice(0, 80))}; expected one of ${known}`;
 }

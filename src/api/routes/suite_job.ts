@@ -54,7 +54,7 @@ export function renderJob(lab: LabAdapter, ids: readonly string[]): string {
   const isSmaller = thorough !== undefined && ids.length < thorough.scenarios.length;
   const lines = [
     `total ${cases.length}`,
-    `if-refused The program refused its flags. This suite needs ${[...optional, "--dump"].join(", ")}.`,
+    `if-refused The program rejected its flags. This suite needs ${[...optional, "--dump"].join(", ")}.`,
     ...(isSmaller
       ? [`if-passed ${IF_SPECIFICATION}, run SUITE=thorough next: it catches far more bugs.`]
       : []),
@@ -66,7 +66,7 @@ export function renderJob(lab: LabAdapter, ids: readonly string[]): string {
 /** Older copies of the script would pass `{dump}` on as it is, and miss the file. */
 export function requireNoPlaceholder({ id, recorded }: LabAdapter): void {
   if (!recorded?.cases.some(namesDumpPath)) return;
-  const detail = `${id} has ${DUMP_PLACEHOLDER} in its flags, which this copy of the script can't replace; copy the script again from the oracle's /post_dumps.sh`;
+  const detail = `${id} has ${DUMP_PLACEHOLDER} in its flags, which this copy of the script can't replace; download the oracle's /post_dumps.sh again`;
   throw new Problem("invalid-parameters", [{ detail }]);
 }
 

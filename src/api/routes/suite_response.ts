@@ -53,7 +53,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const { names, verify } = lab.simulation
     ? await simulatedSuite(call, lab.simulation, id, settings)
     : await recordedSuite(call, id);
-  const remedy = "send hashes instead of dumps, and less error output";
+  const remedy = "send hashes instead of dumps, and less stderr";
   const body = await readWholeBody(c.req.raw, LIMITS.suite_body_bytes, runContext, remedy);
   const parts =
     bodyType === JSON_TYPE

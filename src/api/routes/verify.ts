@@ -100,7 +100,7 @@ export const verifyEndpoint = defineEndpoint({
   },
 });
 
-const NAME_THE_LAB = "name the lab and the scenario with POST /v1/labs/{lab}/verify?scenario=ID";
+const NAME_THE_LAB = "specify the lab and scenario with POST /v1/labs/{lab}/verify?scenario=ID";
 
 export const verifyAny = defineEndpoint({
   method: "POST",
@@ -176,17 +176,17 @@ function requireRecognised(recognition: Recognition | null, dump: Uint8Array | n
       guess: guessOf(recognition),
     };
   }
-  const advice = "name the scenario with POST /v1/labs/{lab}/verify";
+  const advice = "specify the scenario with POST /v1/labs/{lab}/verify";
   let detail =
     (dump && describeFileName(dump)) ?? `the body doesn't begin like a dump of any lab; ${advice}`;
   if (recognition?.ambiguous_with !== undefined) {
     const why = describeAmbiguity(recognition.ambiguous_with);
-    detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${recognition.lab.id}/verify?scenario=ID`;
+    detail = `the body is ambiguous: ${why}. Specify your scenario with POST /v1/labs/${recognition.lab.id}/verify?scenario=ID`;
   } else if (dump === null) detail = `no listed scenario has this hash; ${advice}`;
   else if (recognition !== null) {
     const { lab, shown } = recognition;
-    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShownParameters(shown)}`;
-    detail = `the body is ${what}; give your parameters to POST /v1/labs/${lab.id}/verify`;
+    const what = `a ${lab.id} dump that fits no listed scenario (it shows ${describeShownParameters(shown)})`;
+    detail = `the body is ${what}; pass your parameters to POST /v1/labs/${lab.id}/verify`;
   }
   throw new Problem("invalid-body", [{ detail }]);
 }

@@ -39,7 +39,7 @@ export async function verifyInServedLabs(
   if (recognition === null) return null;
   const { lab, testCase } = recognition;
   if (testCase === null) {
-    const detail = `the body identifies no case of ${lab.id}, which replaces ${lab.source?.lab.id} here; name yours with POST /v1/labs/${lab.id}/verify?scenario=ID`;
+    const detail = `can't infer the case in ${lab.id}, which replaces ${lab.source?.lab.id} here; specify it with POST /v1/labs/${lab.id}/verify?scenario=ID`;
     throw new Problem("invalid-body", [{ detail }]);
   }
   await runContext.queue();

@@ -23,7 +23,7 @@ export const verifySuite = defineEndpoint({
       "The optional `A:hash`, `A:digests`, `A:events`, `A:exit` and `A:stderr` parts correspond to the JSON fields of the same names.",
     content: {
       [JSON_TYPE]: { schema: postedSuiteSchema },
-      "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" },
+      "multipart/form-data": { example: null, is: "as in curl -F A=@A.bin -F B=@B.bin" },
     },
   },
   headers: BODY_HEADERS,
@@ -48,7 +48,7 @@ export const getJobScript = defineEndpoint({
   method: "GET",
   path: JOB_SCRIPT,
   operationId: "getJobScript",
-  summary: "Download the CI job script",
+  summary: "Download the curl job script",
   description:
     "This bash script runs your program against a suite and prints the oracle's report. Configure it with the `ORACLE`, `LAB` and `PROGRAM` environment variables, and optionally `SUITE`.",
   query: {},
