@@ -123,7 +123,7 @@ function countFiles(folder: string): number {
 /** Throws an Error if no plan takes `total` files. Returns a warning if only the paid one does. */
 export function checkAssetCount(folder: string, labFileCount: number, total: number): string[] {
   const { assets, free_plan_assets } = LIMITS;
-  const message = `${folder}: with its ${labFileCount} files, the deployment has ${total}; Cloudflare takes ${free_plan_assets} on the free plan, and ${assets} on the paid one`;
+  const message = `${folder}: its ${labFileCount} files bring the deployment to ${total}; Cloudflare allows ${free_plan_assets} on the free plan and ${assets} on the paid plan`;
   if (total > assets) throw new Error(message);
   return total > free_plan_assets ? [message] : [];
 }
@@ -133,8 +133,8 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
   const refuse = (message: string): never => {
     throw new Error(`${folder}: ${message}`);
   };
-  if (!LAB_ID.test(id)) refuse("the name is a part of URLs; expected letters, digits, _ . and -");
-  if (LABS.some((lab) => lab.id === id)) refuse("there is a built-in lab of this name");
+  if (!LAB_ID.test(id)) refuse("the name appears in URLs, so use only letters, digits, _ . and -");
+  if (LABS.some((lab) => lab.id === id)) refuse("a built-in lab already has this name");
   const write = (path: string, content: string | Uint8Array): void => {
     const asset = join(target, labAsset(id, path).replace(/^\/labs\//, ""));
     mkdirSync(dirname(asset), { recursive: true });

@@ -44,8 +44,7 @@ function readFile(
   onRead?.(path);
   const stats = statsOf(folder, path);
   if (stats === undefined) return null;
-  if (!stats.isFile())
-    throw new LabFileError(`${path}: a folder or a special file; expected a plain one`);
+  if (!stats.isFile()) throw new LabFileError(`${path}: not a regular file`);
   checkFileSize(path, stats.size, PARSED_BYTES.get(path) ?? maxBytes);
   return withReadErrors(path, () => readFileSync(join(folder, path)));
 }
@@ -110,13 +109,13 @@ function listFiles(
 function checkLink(root: string, path: string): void {
   if (join(realpathSync(root + path), sep).startsWith(root)) return;
   throw new LabFileError(
-    `${path}: this link leads outside the lab's folder; expected a path within it`,
+    `${path}: this link points outside the lab's folder; use a path inside it`,
   );
 }
 
 function describeFile(folder: string, path: string, options: ReadOptions): ListedFile {
   const bytes = readFile(folder, path, options);
-  if (bytes === null) throw readError(path, "it is gone");
+  if (bytes === null) throw readError(path, "it no longer exists");
   if (isLfsPointer(bytes)) throw new LabFileError(`${path}: a Git LFS pointer; run git lfs pull`);
   return { path, size_bytes: bytes.length, sha256: hash("sha256", bytes) };
 }

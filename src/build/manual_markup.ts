@@ -87,7 +87,7 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
       },
       image({ href, text }) {
         const address = targets.addresses.get(join(folder, href));
-        if (address === undefined) throw new Error(`${file}: the picture ${href} isn't served`);
+        if (address === undefined) throw new Error(`${file}: the image ${href} isn't served`);
         return `<img src="${address}" alt="${escapeMarkup(text)}">`;
       },
       html: ({ text }) => (text.startsWith("<!--") ? "" : text),

@@ -32,17 +32,17 @@ export function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | 
   const [flags = ""] = row.cells;
   const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.isDivided ? "" : flags) ?? [];
   if (sign.startsWith(",")) {
-    return `found a comma before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
+    return `found a comma before ${after}; expected a tab. If ${after} is part of the flags, add a tab and a name after it`;
   }
   if (sign !== "") return `found spaces before ${after}; expected a tab`;
   if (flags.includes("\u00a0")) {
-    return "a no-break space is in the flags, perhaps copied from a web page; type a plain one";
+    return "the flags contain a no-break space, perhaps from a web page; use a plain space";
   }
   const [, dash] = LONG_DASH.exec(flags) ?? [];
-  if (dash !== undefined) return `the flags have a long dash, ${dash}; type -- instead`;
+  if (dash !== undefined) return `the flags contain a long dash (${dash}); use -- instead`;
   const isOdd = row === rows[0] && rows.length > 1 && /^[^\d-]+$/.test(flags);
   return isOdd && rows.every((otherRow) => otherRow === row || otherRow.cells[0]?.startsWith("-"))
-    ? `${JSON.stringify(flags)} may be a heading, because all other lines have flags that begin with -; write # before it`
+    ? `${JSON.stringify(flags)} may be a heading, because every other line starts with -; comment it out with #`
     : null;
 }
 

@@ -6,7 +6,7 @@ import { type CaseName, isValidName } from "./case_name.ts";
 const OPTION_WITH_VALUE = /(?<!\S)--?[a-z](?:[^\s=]*\s+(?!-))?(?:'[^']*'|"[^"]*"|\S)*/gi;
 
 const HASH_IN_FLAGS =
-  "no tab comes before this hash; expected NAME<TAB>FLAGS<TAB>SHA256, or a Markdown table. If the hash belongs to the flags, write a tab and a name after it";
+  "missing tab before the hash; expected NAME<TAB>FLAGS<TAB>SHA256, or a Markdown table. If the hash is part of the flags, add a tab and a name after it";
 
 /** Reads the hash of a case from its cell; empty if it has none. */
 export function readHashCell(
@@ -17,7 +17,7 @@ export function readHashCell(
 ): string {
   const hash = cell === name ? "" : cell.toLowerCase();
   if (hash === "" || SHA256_DIGITS.test(hash)) return hash;
-  const why = `${JSON.stringify(cell)} is no SHA-256; expected 64 hex digits, or an empty cell`;
+  const why = `${JSON.stringify(cell)} is not a SHA-256; expected 64 hex digits, or an empty cell`;
   // Earlier versions recorded cases with any remark there.
   if (!isRecorded || /[0-9a-f]{32}/.test(hash)) refuse(why);
   warn(why);

@@ -37,7 +37,7 @@ export function findNameError({ name, isWritten }: CaseName, hasHeading: boolean
   }
   if (isValidName(name)) return null;
   return isWritten
-    ? `${JSON.stringify(name)} can't be the name of a file; expected up to 80 letters a-z, digits, ".", "_" and "-"`
+    ? `${JSON.stringify(name)} isn't a valid file name; expected up to 80 letters a-z, digits, ".", "_" and "-"`
     : "this case needs a name; expected FLAGS<TAB>NAME";
 }
 

@@ -32,7 +32,7 @@ export const DUMP_PLACEHOLDER = "{dump}";
 export const DUMP_FILE = "dump.bin";
 
 export const OUTPUT_ADVICE =
-  'if your programs have no --dump, write "assay: 1" into the lab\'s lab.yaml, and a second line: "output: stdout" if they just write their bytes, or "output: hash" if they print only a hash';
+  'if your programs don\'t support --dump, add two lines to lab.yaml: "assay: 1", then "output: stdout" if they print the dump anyway, or "output: hash" if they print only a hash';
 
 /** Whether the flags have a `{dump}` that stands for a path. */
 export function namesDumpPath({ flags, hasFormerRules }: CaseCall): boolean {

@@ -40,24 +40,24 @@ export async function chooseInputs(
   const isWanted = (path: string) => !matchesAny(skip, path) && (listed?.has(path) ?? true);
   const chosen = all.filter(({ input, name }) => isWanted(input) && !matchesAny(skip, name));
   if (chosen.length === 0) {
-    throw new LabFileError(`${CONFIG_FILE}: every case is left out; check skip and list`);
+    throw new LabFileError(`${CONFIG_FILE}: every case is excluded; check skip and list`);
   }
   const unpaired = chosen.find(
     (pair) => pair.expected !== undefined && !existing.has(pair.expected),
   );
   if (unpaired !== undefined) {
     throw new LabFileError(
-      `${unpaired.expected}: no such file; expected the output for ${unpaired.input}`,
+      `${unpaired.expected}: no such file (the expected output for ${unpaired.input})`,
     );
   }
 
   const used = new Set(all.flatMap((pair) => [pair.input, pair.expected]));
   const doubts = {
     "an expected output without an input": paths.filter((path) => !used.has(path)),
-    "no case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
+    "not a case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
     "a broken link, which may hide cases": listing.brokenLinks,
     "listed, but matches no pattern": [...(listed ?? [])].filter((path) => !existing.has(path)),
-    "matches rejected, but counts as valid because it has an expected output": chosen
+    "matches 'rejected', but counts as valid because it has an expected output": chosen
       .filter((pair) => !pair.isRejected && matchesAny(rejected, pair.input))
       .map((pair) => pair.input),
   };
@@ -75,7 +75,7 @@ function checkPatterns(
     const idle = patterns.find((pattern) => !paths.some((path) => pattern.matches(path)));
     if (idle === undefined) continue;
     throw new LabFileError(
-      `${CONFIG_FILE}: ${key} is ${JSON.stringify(idle.text)}, which finds no file`,
+      `${CONFIG_FILE}: ${key} is ${JSON.stringify(idle.text)}, which matches no files`,
     );
   }
 }
@@ -88,7 +88,7 @@ async function readList(
   patterns: CasePatterns,
 ): Promise<Set<string>> {
   const bytes = await files.read(list);
-  if (bytes === null) throw new LabFileError(`${list}: no such file; ${CONFIG_FILE} names it`);
+  if (bytes === null) throw new LabFileError(`${list}: no such file (named in ${CONFIG_FILE})`);
   checkFileSize(list, bytes.length, LIMITS.case_list_bytes);
   const folder = list.slice(0, list.lastIndexOf("/") + 1);
   const searched = searchedPatterns(patterns);

@@ -63,7 +63,7 @@ export function readDigests(
       const [actual, expected] =
         line === null
           ? [JSON.stringify(whole.trim().slice(0, 80)), "a number and a word for each step"]
-          : [`of step ${line.step}`, `step ${next}`];
+          : [`for step ${line.step}`, `step ${next}`];
       parseError = `line ${index + 1} is ${actual}; expected ${expected}`;
     }
   }

@@ -113,8 +113,8 @@ export function adviceOnRules(
     if (known === undefined || result.outcome === "passed") continue;
     const isError = result.outcome === "trouble";
     if (testCase.mayHaveFormerRules && hasPlaceholder(testCase))
-      reasons.add(`took ${DUMP_PLACEHOLDER} in flags for plain text`);
-    else if (testCase.mayHaveFormerRules && isError) reasons.add("always gave --dump");
+      reasons.add(`treated ${DUMP_PLACEHOLDER} in flags as plain text`);
+    else if (testCase.mayHaveFormerRules && isError) reasons.add("always passed --dump");
     if (isError && testCase.hashCell && mayBeRemark(testCase, known)) {
       reasons.add("ignored the hashes in cases.tsv");
       edits.push(`${testCase.hashCell.line}s/${testCase.hashCell.text}/${known.sha256}/`);
@@ -125,6 +125,6 @@ export function adviceOnRules(
   const edit = `sed -i.old '${edits.join(";")}' ${shellWord(`${folder}/cases.tsv`)} && `;
   const record = `assay record --lab ${shellWord(folder)} --program ${shellWord(program)}`;
   return [
-    `the lab's files don't say whether Assay 0.8.0 or 0.9.0 recorded it. 0.8.0 ${[...reasons].join(", and ")}. If it was 0.8.0, run this once with the unchanged program; the dumps stay: ${edits.length > 0 ? edit : ""}${record}`,
+    `the lab's files don't say whether Assay 0.8.0 or 0.9.0 recorded it. 0.8.0 ${[...reasons].join(", and ")}. If it was 0.8.0, run this once with the unchanged program (it keeps the dumps): ${edits.length > 0 ? edit : ""}${record}`,
   ];
 }

@@ -79,18 +79,17 @@ function readEntries(text: string): Entries {
   if (line > 0) {
     refuse(
       { file: CONFIG_FILE, line },
-      "YAML takes a leading * for an alias; put the value in quotes",
+      "YAML treats a leading * as an alias; put the value in quotes",
     );
   }
   const root = readYaml(CONFIG_FILE, text);
   const entries = readYamlMap(root, "the file");
   const version =
-    entries.get("assay") ??
-    refuse(root, `the version is missing; expected the line "assay: ${FORMAT}"`);
+    entries.get("assay") ?? refuse(root, `missing version; add the line "assay: ${FORMAT}"`);
   if (readYamlString(version, "assay") !== FORMAT) {
     refuse(
       version,
-      `assay is ${JSON.stringify(readYamlString(version, "assay"))}; expected ${FORMAT}. A newer Assay may read it`,
+      `assay is ${JSON.stringify(readYamlString(version, "assay"))}; expected ${FORMAT}. Try a newer version of Assay`,
     );
   }
   for (const [key, node] of entries) {
@@ -116,7 +115,7 @@ function readPatterns(entries: Entries): CasePatterns | null {
   if (choice === undefined) return null;
   return refuse(
     choice,
-    "skip and list choose among input files; in cases.tsv, write # before a case",
+    "skip and list only apply to input files; in cases.tsv, comment out a case with #",
   );
 }
 
@@ -126,10 +125,10 @@ function readExpected(entries: Entries, input: readonly FilePattern[]): FilePatt
   const patterns = readPatternList(entries, "expected");
   const expected = patterns.length === 1 ? input.flatMap(() => patterns) : patterns;
   if (expected.length !== input.length) {
-    refuse(node, "expected needs one pattern, or one for each pattern of input");
+    refuse(node, "'expected' needs one pattern, or one for each 'input' pattern");
   }
   if (input.length === 0 || input.some(({ stars }, i) => stars !== expected[i]?.stars)) {
-    refuse(node, "expected needs an input with the same stars, because they pair the files");
+    refuse(node, "'expected' needs an 'input' with the same wildcards, to pair the files");
   }
   return expected;
 }
@@ -142,10 +141,7 @@ function readPatternList(entries: Entries, key: string): FilePattern[] {
   return items.map((item) => {
     const path = readPath(item, key);
     if (/[^/]\*\*|\*\*[^/]/.test(path)) {
-      refuse(
-        item,
-        `${key} has ** within a name; expected it between slashes, as in valid/**/*.conf`,
-      );
+      refuse(item, `${key} has ** inside a name; put it between slashes, as in valid/**/*.conf`);
     }
     return new FilePattern(path);
   });
@@ -172,7 +168,8 @@ const RESERVED_CODES = [124, 126, 127];
 function readRejectionCodes(entries: Entries): number[] | undefined {
   const node = entries.get(CODES_KEY);
   if (node === undefined) return undefined;
-  if (!entries.has("rejected")) refuse(node, `${CODES_KEY} needs rejected, the invalid inputs`);
+  if (!entries.has("rejected"))
+    refuse(node, `${CODES_KEY} needs 'rejected' to list invalid inputs`);
   const items = readList(node, CODES_KEY);
   if (items.length === 0) refuse(node, `${CODES_KEY} has no value`);
   return items.map((item) => {
@@ -197,7 +194,7 @@ function readOptions(entries: Entries): LabConfig["options"] {
     if (name === "lab") {
       refuse(
         node,
-        "a built-in lab can't name the fields here; expected a layout, which assay export writes",
+        "'lab' isn't supported here; to name the fields, use a layout from assay export",
       );
     }
     if (kind === "flag") return flagOf(node, name, false);
@@ -212,7 +209,7 @@ function readPath(node: YamlNode, key: string): string {
   if (/^([\\/]|~\/|[A-Za-z]:[\\/])/.test(path) || path.split(/[\\/]/).includes("..")) {
     refuse(
       node,
-      `${key} is ${JSON.stringify(path)}, which leads outside the lab's folder; expected a path within it`,
+      `${key} is ${JSON.stringify(path)}, which is outside the lab's folder; use a path inside it`,
     );
   }
   return path

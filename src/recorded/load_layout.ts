@@ -26,7 +26,7 @@ export async function loadLayout(files: LabFiles, named?: string): Promise<Loade
   const mainFile = named ?? LAYOUT_FILE;
   const main = await readLabText(files, mainFile);
   if (main === null && named)
-    throw new LabFileError(`${named}: no such file; ${CONFIG_FILE} names it`);
+    throw new LabFileError(`${named}: no such file (named in ${CONFIG_FILE})`);
   if (main === null) return null;
   const texts = new Map<string, string | null>();
   const unread = [{ file: mainFile, text: main }];
@@ -77,9 +77,7 @@ function importedFile(path: string, from: string): string {
 export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   const byName = new Map(texts.map((layoutText) => [layoutText.file, layoutText]));
   if (byName.size < texts.length) {
-    throw new LabFileError(
-      "two layouts have the same file name; expected the names by which they are imported",
-    );
+    throw new LabFileError("two layouts have the same file name; name each file as it is imported");
   }
   const main = mainLayout(texts);
   if (main === undefined) return null;

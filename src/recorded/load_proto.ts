@@ -5,7 +5,7 @@ import { CONFIG_FILE, LabFileError, type LabFiles, readLabText } from "./lab_fil
 /** Reads a lab's .proto file, and those of its imports that are in the lab's folder. The parser reports missing ones. */
 export async function loadProto(files: LabFiles, main: string): Promise<OptionFile[]> {
   const text = await readLabText(files, main);
-  if (text === null) throw new LabFileError(`${main}: no such file; ${CONFIG_FILE} names it`);
+  if (text === null) throw new LabFileError(`${main}: no such file (named in ${CONFIG_FILE})`);
   const loaded = new Map([[main, { name: main, text }]]);
   try {
     // The loop also visits the files that it adds.

@@ -1,7 +1,7 @@
 import type { FlagRow } from "../base/text/flag_table.ts";
 import { HAS_HASH, type TableHeading } from "../base/text/table_columns.ts";
 
-const HASH_ADVICE = "put just the 64 digits into a column with the title sha256";
+const HASH_ADVICE = "put just the 64 digits in a column titled sha256";
 
 /** The cells of a row that aren't empty, and are no part of its case. */
 export interface UnusedCells {
@@ -50,5 +50,5 @@ export function warnOfUnusedColumns(
 
 function describeColumn(at: number, heading: TableHeading | null): string {
   const title = heading?.titles[at];
-  return title ? `the column ${JSON.stringify(title)}` : `column ${at + 1}`;
+  return title ? `column ${JSON.stringify(title)}` : `column ${at + 1}`;
 }
