@@ -51,7 +51,7 @@ inputs:
 
 outputs:
   outcome:
-    description: "match, divergence, or trouble (wrong usage, a cancelled step, or the program crashed, timed out or printed no result)"
+    description: "match, divergence, or trouble (a usage error, a cancelled step, or the program crashed, timed out or printed no result)"
     value: ${{ steps.exam.outputs.outcome }}
   exit-code:
     description: "0 for match, 1 for divergence, 2 for trouble"

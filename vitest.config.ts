@@ -61,7 +61,7 @@ export default defineConfig({
     tags: [
       {
         name: "deep",
-        description: "Slow and worth it: only npm run deep and .ci/run --all run it.",
+        description: "A slow test. Only npm run deep and .ci/run --all run it.",
       },
       {
         name: "exhaustive",

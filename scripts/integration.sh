@@ -14,7 +14,7 @@ quick_tests() {
 }
 
 other_checks() {
-  step "dry run of a deployment" node scripts/ci/dry_run.ts
+  step "deployment dry run" node scripts/ci/dry_run.ts
   step "bindings" node scripts/ci/bindings.ts --check
   counted deep_exam node scripts/exam/deep_exam.ts examples life depot vectors jobs cross
 }

@@ -16,6 +16,6 @@ counted laws node scripts/laws/main.ts 100000 --seed "$(date +%s)"
 tests exhaustive core,package
 counted deep_exam node scripts/exam/deep_exam.ts sanitizers mistakes
 step "the cause index is current" node scripts/causes/main.ts --check
-step "planted bugs: nothing else is called proven" node scripts/planted/main.ts
+step "planted bugs: no wrong cause is called proven" node scripts/planted/main.ts
 finish nightly
 echo "=== OK ==="

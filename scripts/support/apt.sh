@@ -10,7 +10,7 @@ install_advice() {
   local prefix='sudo '
   if [ "$(id -u)" = 0 ]; then prefix=; fi
   if has apt-get; then
-    printf 'To install what is missing, run:\n  %s\n' "$(apt_command "$prefix" "$@")"
+    printf 'To install the missing packages, run:\n  %s\n' "$(apt_command "$prefix" "$@")"
   else
     echo "Install your system's equivalents of these Debian packages: $*"
   fi

@@ -30,12 +30,12 @@ if [[ ${setting:-auto} != *auto ]]; then
 fi
 # Like Go itself, never run a toolchain that the checksum database hasn't verified.
 if [ "$(go env GOSUMDB)" = off ]; then
-  echo "Go 1.$minor is too old, and with GOSUMDB=off a newer one can't be verified, so none was downloaded" >&2
+  echo "Go 1.$minor is too old, and GOSUMDB=off prevents verifying a newer one; skipping the download" >&2
   exit
 fi
 
 module=golang.org/toolchain@v0.0.1-$TOOLCHAIN.$(go env GOHOSTOS)-$(go env GOHOSTARCH)
-echo "Go 1.$minor is too old, so using $TOOLCHAIN: go mod download $module" >&2
+echo "Go 1.$minor is too old; using $TOOLCHAIN: go mod download $module" >&2
 GONOSUMDB=none GOFLAGS=-mod=mod go mod download "$module" >&2
 root=$(go env GOMODCACHE)/$module
 # A module's zip file has no permissions.

@@ -18,7 +18,7 @@ is_recorded() (
 record_installation() {
   local files record=node_modules/.installed
   if [ ! node_modules/.bin/node -ef node_modules/node/bin/node ]; then
-    echo "npm has not installed the pinned Node; check your registry, then try again" >&2
+    echo "npm didn't install the pinned Node; check your registry, then try again" >&2
     return 1
   fi
   files=$(node_modules/.bin/node scripts/support/installed.js) || return

@@ -43,7 +43,7 @@ npm_on_fetched_node() {
 # Waits for the process that has locked descriptor 9. The lock ends with that process. macOS has no flock.
 lock() {
   if has flock; then
-    flock -n 9 || { echo "waiting for the installation that runs already ..." && flock 9; }
+    flock -n 9 || { echo "waiting for another installation to finish ..." && flock 9; }
   else
     perl -e 'open my $file, ">&=", 9 and flock $file, 2'
   fi
@@ -53,7 +53,7 @@ lock() {
 once() {
   "$1" && return
   if ! mkdir -p build 2>/dev/null || [ ! -w build ]; then
-    echo "$PWD is read-only, and something must be installed or built there first: run this as its owner, or in a copy" >&2
+    echo "can't install or build in $PWD because it is read-only; run this as its owner, or in a copy" >&2
     return 2
   fi
   exec 9>build/setup.lock

@@ -17,7 +17,7 @@ install_all() {
     fetch_node || return
     npm=npm_on_fetched_node
   fi
-  echo "installing all pinned packages, with the Workers runtime and the tests' tools (npm ci) ..."
+  echo "installing all pinned packages, including the Workers runtime and test tools (npm ci) ..."
   # The flags override the user's settings, and those inherited from an npm that runs this script, such as --dry-run.
   "$npm" ci --include=dev --include=optional --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error &&
     record_installation

@@ -10,5 +10,5 @@ fi
 
 # Tests measure the layout with Arial's widths. Debian's Chromium only recommends that font, so it may be missing.
 if has apt-get && ! dpkg -s fonts-liberation >/dev/null 2>&1; then
-  apt_install fonts-liberation || echo "without that font, tests of the layout may fail" >&2
+  apt_install fonts-liberation || echo "layout tests may fail without fonts-liberation" >&2
 fi
