@@ -15,7 +15,7 @@ import { respondAsVersion02, VERSION_02 } from "./http/version_02.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
-/** Creates the Hono app that serves a registry's labs. Middleware runs in registration order. */
+/** Creates the Hono app for a registry's labs. Middleware runs in registration order. */
 export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
   const app = new Hono<AppEnv>({ strict: true });
   // Registered first: this route re-enters the app, so the middleware would otherwise run twice.
@@ -33,7 +33,7 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     const { method, path, operationId } = endpoint;
     app.on(method, path, requestLog(operationId, registry));
     if (method === "POST") app.post(path, allowOrigin(buildPathAccess(path)));
-    // A cached response costs so little that it doesn't count toward the rate limit.
+    // Check the cache first: hits are too cheap to count toward the rate limit.
     if (isExpensive(endpoint)) app.on(method, path, cache, rateLimit);
     app.on(method, path, (c) => endpoint.respond(c, registry));
   }

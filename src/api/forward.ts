@@ -4,10 +4,10 @@ import { manualPageOf } from "../report/manual_address.ts";
 import { API_HEADERS, setHeaders } from "./http/headers.ts";
 import { problemResponse } from "./http/respond.ts";
 
-/** One object can't use up the free plan's daily duration, even if it never rests. Two can. */
+/** All requests share one object, because two could use up the free plan's daily duration quota. */
 const OBJECT_NAME = "oracle";
 
-/** Has the Durable Object answer a request. Both bodies stream through, and the client's address stays in the headers. */
+/** Streams a request to the Durable Object. The client's IP address stays in the headers. */
 export async function forward(
   request: Request,
   objects: DurableObjectNamespace,
@@ -19,18 +19,21 @@ export async function forward(
     console.error(error);
     const response = problemResponse(problemOf(error, new URL(request.url).origin));
     setHeaders(response, API_HEADERS);
-    // It says nothing about the request, so any page may read it.
+    // Let any origin read the error, since it reveals nothing about the request.
     response.headers.set("Access-Control-Allow-Origin", "*");
     return response;
   }
 }
 
-/** The app answers its own errors, so this one is the platform's (https://developers.cloudflare.com/durable-objects/best-practices/error-handling/). */
+/**
+ * Converts a platform error to a Problem. The app handles its own errors, so they never get here.
+ * https://developers.cloudflare.com/durable-objects/best-practices/error-handling/
+ */
 function problemOf(error: unknown, origin: string): Problem {
   const { overloaded, message }: { overloaded?: unknown; message?: unknown } = Object(error);
   const unavailable = (detail: string, headers = {}) =>
     new Problem("unavailable", [{ detail }], headers);
-  // Only the message tells a spent quota from other errors.
+  // An exhausted quota can be recognised only by its message.
   if (/free tier/i.test(String(message))) {
     return unavailable(
       "the account has used up today's free Durable Objects quota; try again after midnight UTC, or run your own oracle with npm start",
@@ -42,7 +45,7 @@ function problemOf(error: unknown, origin: string): Problem {
       { "Retry-After": String(OVERLOAD_PAUSE_SECONDS) },
     );
   }
-  // With `.html`, the platform serves the page without the Durable Object.
+  // Link to the `.html` file, which the platform serves without the Durable Object.
   return unavailable(
     `the oracle's Durable Object was reset or can't be reached; try again, and see ${origin}${manualPageOf("deploy")}.html if this persists`,
   );

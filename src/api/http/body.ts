@@ -1,9 +1,9 @@
 import { Problem } from "../../base/errors.ts";
 import { checkDigest, type DeclaredDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
-/** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
+/** The read size. The default reader's 4 KiB chunks make reading four times slower. */
 export const BODY_CHUNK_BYTES = 64 * 1024;
-/** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
+/** Yield after this many bytes: buffered reads never block, so they would starve other requests. */
 const BYTES_PER_SLICE = 256 * 1024;
 
 type ChunkSink = (chunk: Uint8Array) => void | Promise<void>;
@@ -15,8 +15,8 @@ export interface BodyPlan {
 }
 
 /**
- * Reads Content-Encoding and Content-Digest, so that errors in them are found before any work is done. Throws
- * `unsupported-encoding` and `invalid-header`.
+ * Parses Content-Encoding and Content-Digest up front, so that a bad header fails before any work
+ * is done. Throws `unsupported-encoding` or `invalid-header`.
  */
 export function planBody(headers: Headers): BodyPlan {
   const header = headers.get("Content-Digest");
@@ -27,11 +27,11 @@ export function planBody(headers: Headers): BodyPlan {
 }
 
 /**
- * Reads a request's body to its end, decompresses it and passes it to `sink` in chunks, each valid only during the call.
- * `limit` applies to the bytes as sent and again to the decompressed ones; they are counted as they arrive, whatever
- * Content-Length says. Checks Content-Digest if it was sent.
+ * Decompresses a request body and passes it to `sink` in chunks, each valid only during the call.
+ * `limit` applies both before and after decompression, to the bytes actually received. Checks
+ * Content-Digest if it was sent.
  *
- * Throws `body-too-large`, `invalid-body` (the body breaks off or isn't gzip) and `digest-mismatch`.
+ * Throws `body-too-large`, `invalid-body` (truncated or not gzip) or `digest-mismatch`.
  */
 export async function readBody(
   request: Request,
@@ -56,7 +56,7 @@ export async function readBody(
   }
 }
 
-/** Decompresses a body while it arrives. */
+/** Creates a streaming gzip decompressor that writes to `intake`. */
 async function createInflater(intake: LimitedSink) {
   const { Decompressor } = await import("../../base/decompressor.ts");
   const decompressor = new Decompressor("gzip");
@@ -87,7 +87,7 @@ function isGzipped(contentEncoding: string | null): boolean {
   );
 }
 
-/** Error wording for a stream: `size` qualifies its byte count, and `broken` describes a read failure. */
+/** Error wording for a stream: `size` follows its byte count; `broken` describes a failed read. */
 interface StreamKind {
   readonly size: string;
   readonly broken: string;
@@ -102,7 +102,7 @@ const INFLATED: StreamKind = {
   broken: "Content-Encoding is gzip, but the body is not one complete gzip stream",
 };
 
-/** Forwards chunks to a sink, enforces the size limit, and periodically yields to other requests. */
+/** Forwards chunks to a sink, enforces the size limit, and regularly yields to other requests. */
 class LimitedSink {
   private readonly kind: StreamKind;
   private readonly limit: number;
@@ -142,7 +142,7 @@ class LimitedSink {
   }
 }
 
-/** A read of a body. It outlasts its request's handler if that gives up on a slow client. */
+/** A body read in progress. It outlives the handler if the handler gives up on a slow client. */
 interface Reading {
   readonly ended: Promise<void>;
 }
@@ -167,7 +167,7 @@ async function readChunks(reader: ReadableStreamBYOBReader, intake: LimitedSink)
   }
 }
 
-/** Reads and drops the rest of a body. Stops without an error after `max` bytes, or if the body breaks off. */
+/** Discards the rest of a body. Stops silently after `max` bytes, or if the read fails. */
 export async function discardRest(stream: ReadableStream<Uint8Array>, max: number): Promise<void> {
   await READINGS.get(stream)?.ended.catch(() => undefined);
   // A body that was read in one call stays locked.
@@ -175,13 +175,16 @@ export async function discardRest(stream: ReadableStream<Uint8Array>, max: numbe
   await readAll(stream, new LimitedSink(WIRE, max, () => {})).catch(() => undefined);
 }
 
-/** Whether Content-Length is small. The runtime then reads no more than that; chunked bodies have no Content-Length. */
+/**
+ * Whether Content-Length declares a small body. It can be trusted: the runtime reads no more than
+ * that, and chunked bodies have no Content-Length.
+ */
 function isSmall({ headers }: Request): boolean {
   const length = headers.get("Content-Length");
   return length !== null && /^[0-9]{1,5}$/.test(length) && Number(length) <= BODY_CHUNK_BYTES;
 }
 
-/** Reads a small body in one call. A reader would take longer than all checks of the body together. */
+/** Reads a small body in one call. Using a reader would cost more than checking the body. */
 async function readAtOnce(request: Request, intake: LimitedSink): Promise<void> {
   await intake.take(new Uint8Array(await intake.guardRead(request.arrayBuffer())));
 }

@@ -12,13 +12,13 @@ export class ClientAllowance {
   private remainingMs = TRANSFER_MS;
   private waitingSince = 0;
 
-  /** Call this when the oracle is ready for the next chunk. Returns how long it may take, in ms. */
+  /** Starts the clock for the next chunk. Returns how long the client may take, in ms. */
   startWaiting(): number {
     this.waitingSince = Date.now();
     return this.remainingMs;
   }
 
-  /** Call this when the chunk has been transferred. */
+  /** Charges the wait for a transferred chunk, and credits its bytes. */
   count(bytes: number): void {
     const leftMs = Math.max(0, this.remainingMs - (Date.now() - this.waitingSince));
     this.remainingMs = Math.min(TRANSFER_MS, leftMs + (TRANSFER_MS * bytes) / STEADY_BYTES);

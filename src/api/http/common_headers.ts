@@ -3,12 +3,12 @@ import { isGetOrHead, setCorsHeaders } from "./cors.ts";
 import { API_HEADERS, PAGE_HEADERS, SVG_HEADERS, setHeaders } from "./headers.ts";
 import { MANUAL_FOLDERS, PAGE_FILES } from "./page.ts";
 
-/** Adds the headers for security, caching and CORS, to errors too. */
+/** Adds security, caching and CORS headers to every response, including errors. */
 export const commonHeaders: Middleware = async (c, next) => {
   await next();
   const response = c.res;
   setHeaders(response, headersOf(c.req.path));
-  // Without this header, Cloudflare would cache the response for two hours, across all host names.
+  // By default, Cloudflare would cache the response for two hours, across all host names.
   if (isGetOrHead(c) && !response.headers.has("Cache-Control")) {
     response.headers.set("Cache-Control", "no-store");
   }

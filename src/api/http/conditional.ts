@@ -6,28 +6,32 @@ import { bindingsOf } from "./bindings.ts";
 import { setHeaders } from "./headers.ts";
 
 /**
- * A response depends only on its parameters and the versions. The ETag includes the versions but the URL doesn't, so a client may
- * cache a response for an hour and must then revalidate it.
+ * A response depends only on its parameters and the versions. The ETag includes the versions but
+ * the URL doesn't, so a client may cache a response for an hour and must then revalidate it.
  */
 const CACHE_CONTROL = "public, max-age=3600, must-revalidate";
 
 /** For responses that depend only on the versions, for example the list of labs. */
 export const DOCUMENT_CACHE = { "Cache-Control": CACHE_CONTROL };
 
-/** A response varies by Accept unless the query has `format`. With `format`, all clients share one cache entry. */
+/** Returns `Vary: Accept`, unless the query has `format` and so determines the response. */
 export function varyHeader({ req }: AppContext): Readonly<Record<string, string>> {
-  // The query has been checked already, so the parameter belongs to the endpoint.
+  // A regex is enough: the query is already validated, so `format` belongs to the endpoint.
   return /[?&]format=/.test(req.url) ? {} : { Vary: "Accept" };
 }
 
-/** The deployment id; empty when running locally. It keeps deployments with the same version number from sharing cached responses. */
+/**
+ * Returns the deployment id, or "" locally. It keeps deployments with the same version number from
+ * sharing cached responses.
+ */
 export function deploymentOf(c: AppContext): string {
   return bindingsOf(c).CF_VERSION_METADATA?.id ?? "";
 }
 
 /**
- * Returns the response of `make`, or 304 without simulating if the client's ETag matches. The ETag is derived from the versions and
- * `parts`, which must cover everything else that the response depends on.
+ * Returns the response of `make`, or 304 without simulating if the client's ETag matches. The ETag
+ * is derived from the versions and `parts`, which must cover everything else that the response
+ * depends on.
  */
 export async function conditionalResponse(
   c: AppContext,
@@ -40,7 +44,7 @@ export async function conditionalResponse(
   return respondWithEtag(c, facts, DOCUMENT_CACHE, () => make(versions));
 }
 
-/** Like {@link conditionalResponse}, with the ETag derived from `facts`. `cache` has the Cache-Control header. */
+/** Like {@link conditionalResponse}, but takes the ETag's inputs and the Cache-Control header. */
 export async function respondWithEtag(
   c: AppContext,
   facts: readonly string[],
@@ -70,7 +74,9 @@ async function strongEtag(parts: readonly string[]): Promise<string> {
   return `"${digest.slice(0, 32)}"`;
 }
 
-/** Whether an If-None-Match header contains `etag`, by weak comparison (RFC 9110, section 13.1.2). */
+/**
+ * Whether an If-None-Match header contains `etag`, by weak comparison (RFC 9110, section 13.1.2).
+ */
 function isNoneMatchHit(header: string | undefined, etag: string): boolean {
   if (header === undefined) return false;
   return header.split(",").some((item) => item.trim().replace(/^W\//, "") === etag);

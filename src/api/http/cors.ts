@@ -2,24 +2,22 @@ import { cors } from "hono/cors";
 import type { AppContext, Middleware } from "./app_env.ts";
 import { isOwnOrigin } from "./origin.ts";
 
-/** The methods and origins that a path allows. */
 export interface PathAccess {
   readonly methods: readonly string[];
   /** Whether same-origin and localhost pages may read responses to POST. */
   readonly allowsLocalOrigins: boolean;
 }
 
-/** Any origin may read responses to GET, and to its POST variant for long scenarios. Dumps are only posted by programs. */
+/** Any origin may read responses to GET and its POST variant. Other POSTs come from programs. */
 const ORIGIN = "*";
 const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
 const EXPOSED_TEXT = EXPOSED.join(",");
 const BODY_HEADERS = ["Content-Type", "Content-Encoding"];
-/** Answers a browser's preflight request. */
 const preflightOf = (allowMethods: string[]) =>
   cors({
     origin: ORIGIN,
     allowMethods,
-    // Without a fixed list, the middleware would echo what the caller asks for into a header.
+    // List the headers, or the middleware would echo whichever ones the caller requests.
     allowHeaders: [
       "Accept",
       "If-None-Match",
@@ -28,7 +26,10 @@ const preflightOf = (allowMethods: string[]) =>
     exposeHeaders: EXPOSED,
     maxAge: 86_400,
   });
-/** Handles preflight requests from same-origin and localhost pages. The allowed headers are those that MCP clients send. */
+/**
+ * Handles preflight requests from same-origin and localhost pages. The allowed headers are those
+ * that MCP clients send.
+ */
 const ownOriginPreflight = cors({
   origin: (origin, { req }) => (isOwnOrigin(origin, req.url) ? origin : null),
   allowMethods: ["POST"],
@@ -45,7 +46,7 @@ const ownOriginPreflight = cors({
   maxAge: 86_400,
 });
 
-/** The handler of OPTIONS for a path. */
+/** Creates a path's OPTIONS handler. */
 export function preflight({ methods, allowsLocalOrigins }: PathAccess) {
   const allow = [...methods, "OPTIONS"].join(", ");
   const others = allowsLocalOrigins ? ownOriginPreflight : null;

@@ -15,7 +15,7 @@ import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 import { readWholeBody } from "./whole_body.ts";
 
-/** How many parts of a name are allowed, and their maximum size. */
+/** How many form parts may share a name, and their maximum size. */
 interface PartLimits {
   readonly max: number;
   readonly bytes: number;
@@ -47,7 +47,7 @@ export interface DiffForm {
   readonly options: CompareOptions;
 }
 
-/** Reads the form. Throws a Problem that names every wrong or missing part. */
+/** Parses a diff request's form. Throws a Problem that lists every invalid or missing part. */
 export async function readDiffForm(
   request: Request,
   runContext: RequestRunContext,
@@ -87,7 +87,7 @@ function textOf({ bytes }: FormPart): string {
   return new InputText(bytes).text;
 }
 
-/** The name of a part's file, safe as an argument on a command line; null if it has none. */
+/** Returns a part's file name, prefixed with `./` if it looks like a flag; null if it has none. */
 export function fileOf({ filename }: FormPart): string | null {
   return filename?.startsWith("-") ? `./${filename}` : filename || null;
 }
@@ -102,7 +102,6 @@ function partIssue(name: string, what: string): ProblemItem {
   return { parameter: name.slice(0, 80), detail: `${name.slice(0, 80)} ${what}` };
 }
 
-/** Validates all form parts with this name. */
 function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (QUERY_ONLY_NAMES.includes(name)) {
     return [partIssue(name, `was sent as a form field; put it in the URL: /v1/diff?${name}=…`)];

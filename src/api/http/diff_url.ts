@@ -1,6 +1,6 @@
 import { quotedWord } from "../../base/text/shell_word.ts";
 
-/** The endpoint's address, quoted for a shell. */
+/** Returns the diff endpoint's URL, quoted for a shell. */
 export function diffUrl(origin: string): string {
   return quotedWord(`${origin}/v1/diff?format=text`);
 }

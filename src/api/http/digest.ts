@@ -3,18 +3,20 @@ import { concatenated } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
 import { bytesOfHex, hex } from "../../base/hex.ts";
 
-/** The digest algorithms that we support, by their names in RFC 9530, with WebCrypto's name and the digest's bytes. */
+/**
+ * The supported algorithms by RFC 9530 name, with their WebCrypto name and digest size in bytes.
+ */
 const ALGORITHMS = {
   "sha-256": { name: "SHA-256", size: 32 },
   "sha-512": { name: "SHA-512", size: 64 },
 } as const;
 
-/** The longest Content-Digest header, in characters: enough for one digest of every registered algorithm. */
+/** In characters: enough for one digest from every registered algorithm. */
 const MAX_HEADER_LENGTH = 1024;
 
 export type DigestAlgorithm = keyof typeof ALGORITHMS;
 
-/** The value of a Repr-Digest header (RFC 9530) for this SHA-256. */
+/** Formats a SHA-256 as a Repr-Digest header (RFC 9530). */
 export function reprDigest(sha256: string): string {
   return serializeDictionary({ "sha-256": bytesOfHex(sha256) });
 }
@@ -26,8 +28,8 @@ export interface DeclaredDigest {
 }
 
 /**
- * Reads a Content-Digest header. Throws `invalid-header` if it is malformed or names no algorithm that we support: ignoring a
- * digest would make the client believe that it was checked.
+ * Parses a Content-Digest header. Throws `invalid-header` if it is malformed or has no supported
+ * algorithm, because the client would otherwise assume that its digest was checked.
  */
 export function parseContentDigest(header: string): DeclaredDigest[] {
   const malformed = (what: string): Problem =>
@@ -57,7 +59,7 @@ export function parseContentDigest(header: string): DeclaredDigest[] {
   return declared;
 }
 
-/** Bodies up to this size are hashed in one call, because setting up a stream costs more than hashing them. */
+/** Bodies up to this size are hashed in one call, which is cheaper than setting up a stream. */
 const MAX_BUFFERED_BYTES = 4_096;
 
 /** Computes a digest chunk by chunk with workerd's crypto.DigestStream. */
@@ -88,7 +90,6 @@ export class StreamedDigest {
     await this.writer.write(chunk);
   }
 
-  /** The digest of everything that was written. */
   async finish(): Promise<Uint8Array> {
     if (this.buffered !== null)
       return new Uint8Array(await crypto.subtle.digest(this.name, this.buffered));
@@ -97,7 +98,6 @@ export class StreamedDigest {
   }
 }
 
-/** Throws `digest-mismatch` unless the body has the declared digest. */
 export function checkDigest({ algorithm, digest }: DeclaredDigest, actual: Uint8Array): void {
   if (hex(digest) === hex(actual)) return;
   throw new Problem("digest-mismatch", [

@@ -1,6 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 
-/** A working URL that asks for the expected hash of a run, by its parameters. */
+/** Builds an example URL that requests an expected hash by the lab's parameters. */
 export function exampleHashUrl(origin: string, lab: Lab): string {
   const parameters = Object.entries(lab.parameters)
     .filter(([, parameter]) => parameter.required)

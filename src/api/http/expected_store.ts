@@ -21,14 +21,15 @@ const CACHE_BYTES = 8 * 1024 * 1024;
 const recentDumps = new LruCache<Expected>(CACHE_BYTES);
 /** Larger dumps don't enter the LRU cache. */
 const MAX_ENTRY_BYTES = CACHE_BYTES / 4;
-/** Weak references to those larger dumps, so that concurrent requests share them. */
+/** Weak references to dumps too large for the LRU cache, so that concurrent requests share them. */
 const largeDumps = new Map<string, WeakRef<Expected>>();
-/** At this many entries, dead references are removed. */
+/** Once `largeDumps` has this many entries, its dead references are removed. */
 const SWEEP_THRESHOLD = 100;
 
 /**
- * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
- * POST requests need the dump too. The request reserves memory for the dump until it ends.
+ * Returns a scenario's expected dump from the isolate's cache, or simulates it. Cloudflare's cache
+ * isn't enough, because it doesn't cover POST. The dump's memory is reserved until the request
+ * ends.
  */
 export async function getExpectedDump(
   c: AppContext,
@@ -37,7 +38,7 @@ export async function getExpectedDump(
 ): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
-  // Look the dump up again after waiting: holding it meanwhile would keep it in memory uncounted.
+  // Don't hold the dump while waiting, since its memory isn't counted yet. Look it up again.
   await runContext.reserve(findDump(key)?.dump.buffer.byteLength ?? scenario.weight);
   const shared = findDump(key);
   if (shared !== undefined) {
@@ -55,7 +56,7 @@ export async function getExpectedDump(
     runContext.onEnd(() => release(dump));
     return { expected: toExpectedWithHash(scenario, dump, sha256), origin: "computed" };
   }
-  // If another request has computed it meanwhile, use that copy, so that both share its diagnosis results.
+  // Prefer a copy that another request has cached meanwhile, to share its diagnosis results.
   const expected = findDump(key) ?? toExpectedWithHash(scenario, dump, sha256);
   cacheDump(key, expected);
   return { expected, origin: "computed" };

@@ -5,12 +5,14 @@ import { beginningOf, hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { ReferenceDump } from "../../labs/any_lab.ts";
 
-/** A field with a hash, in a place that may also hold a dump. Only the lab can tell which of the two it is. */
+/** Detects and reads a hash sent where a dump is also allowed, such as a URL-encoded body. */
 export interface HashField {
   isIn(bytes: Uint8Array): boolean;
-  /** Whether bytes that have the field are a dump all the same. The dumps of a custom lab may look like anything. */
+  /**
+   * Whether bytes that look like a hash field are really a dump, as they can be in a custom lab.
+   */
   isDump(bytes: Uint8Array, expected: ReferenceDump): Promise<boolean>;
-  /** The hash in lower case. Throws `invalid-body`. */
+  /** Returns the hash in lower case. Throws `invalid-body`. */
   read(bytes: Uint8Array): string;
 }
 
@@ -19,20 +21,21 @@ export const SCENARIO_IN_URL =
 
 export const FORM_EXPECTED = "one file (curl -F dump=@FILE) or a sha256 field";
 
-/** As by `curl -F sha256=@hash.txt`. */
+/** A hash uploaded as a file: `curl -F sha256=@hash.txt`. */
 export const HASH_FILE: HashField = {
   isIn: (bytes) => hashInFile(bytes) !== null,
   isDump: (bytes, expected) => resemblesExpected(bytes, expected, HASH_FILE.isIn),
   read: (bytes) => hashInFile(bytes) ?? refuse(`sha256 is not a hash; expected ${HASH_EXPECTED}`),
 };
 
-/** As by `curl -d sha256=HASH`. curl gives a raw dump the same Content-Type. */
+/** A hash sent with `curl -d sha256=HASH`. curl uses the same Content-Type for a raw dump. */
 export const URL_ENCODED_HASH: HashField = {
   isIn: (bytes) => hasSha256Field(bytes) || misnamedHashIn(bytes) !== null,
   async isDump(bytes, expected) {
     const misnamed = misnamedHashIn(bytes);
     if (misnamed === null) return resemblesExpected(bytes, expected, hasSha256Field);
-    // If only the hash is recorded, any other one is a mismatch, whether it is a field or a dump.
+    // Accept the bytes as a dump unless they contain the recorded hash. Any other hash is a
+    // mismatch either way.
     if (expected.isHash) return misnamed.sha256 !== expected.sha256;
     return FORM_START.test(beginningOf(expected.dump));
   },
@@ -58,7 +61,7 @@ function hasSha256Field(bytes: Uint8Array): boolean {
   return /^(\w+=[^&]*&)*sha256=/.test(text) && !DUMP_FIELD.test(text);
 }
 
-/** A hash under another name than sha256, as by `curl -d hash=HASH`. */
+/** Finds a hash in a field not named sha256, as in `curl -d hash=HASH`. */
 function misnamedHashIn(bytes: Uint8Array): { name: string; text: string; sha256: string } | null {
   const form = beginningOf(bytes);
   if (!FORM_START.test(form) || DUMP_FIELD.test(form) || hasSha256Field(bytes)) return null;
@@ -69,7 +72,10 @@ function misnamedHashIn(bytes: Uint8Array): { name: string; text: string; sha256
   return null;
 }
 
-/** Whether the expected dump has the field too. If only its hash is recorded, whether the bytes have that hash. */
+/**
+ * Whether the expected dump also looks like a hash field. If only its hash is recorded, checks
+ * whether `bytes` hash to it instead.
+ */
 async function resemblesExpected(
   bytes: Uint8Array,
   expected: ReferenceDump,

@@ -1,6 +1,6 @@
 /**
- * Security headers for all responses. They are prepared once and copied, because setting them one by one in a middleware takes
- * longer than computing the response.
+ * Security headers for all responses. They are prepared once and copied, because setting them one
+ * by one would take longer than computing the response.
  */
 
 const BASE_CSP = "default-src 'none'; frame-ancestors 'none'";
@@ -53,18 +53,18 @@ export const PAGE_HEADERS = securityHeaders(
 /** Cache-Control for files with a content hash in their name. */
 export const CACHE_FOREVER = "public, max-age=31536000, immutable";
 
-/** A response with {@link API_HEADERS} and `headers`. */
+/** Creates a response with {@link API_HEADERS} and `headers`. */
 export function apiResponse(body: BodyInit, status: number, headers: HeaderSet): Response {
-  // Copying prepared headers and adding a few is faster than building all of them from an object.
+  // Copying prepared headers and adding a few is faster than building them all from an object.
   const response = new Response(body, { status, headers: API_PROTOTYPE });
   for (const name in headers) response.headers.set(name, headers[name] as string);
   return response;
 }
 
-/** A header that no other code sets: if a response has it, it has all of {@link API_HEADERS}. */
+/** No other code sets this header, so its presence implies all of {@link API_HEADERS}. */
 const MARKER_HEADER = "X-XSS-Protection";
 
-/** Sets headers on a response. Skips {@link API_HEADERS} if the response already has them. */
+/** Sets headers, skipping {@link API_HEADERS} if the response already has them. */
 export function setHeaders(response: Response, headers: HeaderSet): void {
   if (headers === API_HEADERS && response.headers.has(MARKER_HEADER)) return;
   for (const name in headers) response.headers.set(name, headers[name] as string);

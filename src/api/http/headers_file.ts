@@ -19,8 +19,8 @@ const RULES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 /**
- * The `_headers` file of the static assets. The platform sets these headers when it serves a file without the Worker, which
- * sets the same ones (https://developers.cloudflare.com/workers/static-assets/headers/).
+ * The `_headers` file, which gives static assets the same headers when they are served without the
+ * Worker (https://developers.cloudflare.com/workers/static-assets/headers/).
  */
 export const HEADERS_FILE = Object.entries(RULES)
   .map(([path, headers]) => [path, ...Object.entries(headers).map(([n, v]) => `  ${n}: ${v}`)])

@@ -4,7 +4,10 @@ import { bindingsOf } from "./bindings.ts";
 /** Cached files by path. They total about 3 MB, and change only with a deployment. */
 const files = new Map<string, string>();
 
-/** Reads a file of the cause index, or the rules, from the static assets. Null if that fails: a diagnosis can do without the index. */
+/**
+ * Reads a cause index file, or the rules, from the static assets. Returns null on failure, since a
+ * diagnosis works without the index.
+ */
 export async function readIndexFile(c: AppContext, path: string): Promise<string | null> {
   const { ASSETS } = bindingsOf(c);
   if (ASSETS === undefined) return null;

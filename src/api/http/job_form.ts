@@ -6,9 +6,12 @@ import type { PostedExecution, PostedResults } from "../../engine/suite/posted_s
 import { HEAD_BYTES } from "../../engine/verdict/outputs.ts";
 import type { FormPart } from "./multipart.ts";
 
-/** Reads the form that post_dumps.sh posts. Users keep copies of that script, so its parts can't change. api.md describes them. */
+/**
+ * Parses the form that post_dumps.sh posts. Users keep copies of that script, so the form must stay
+ * compatible. See docs/reference/job.md.
+ */
 
-/** The newest version of the job's protocol. A script that names none has version 1. */
+/** The newest version of the curl job's protocol. A script that sends no version uses 1. */
 const PROTOCOL = 2;
 
 const DECODER = new TextDecoder();
@@ -36,7 +39,8 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
   const notes = new Map(wordPairs(take("notes")));
   const executions = readExecutions(take("starts"), take("sums"));
   const isPart = files.delete("part");
-  // Only the outputs of starts that ended well are compared. The post for the verdict has the real starts.
+  // A partial post has only outputs to compare, which come from successful runs, so fill in exit
+  // code 0. The real execution records arrive with the request for the verdict.
   for (const [name, bytes] of isPart ? files : []) {
     const output = {
       sha256: await sha256Hex(bytes),
@@ -98,13 +102,13 @@ function readExecutions(bytes: Uint8Array, sums: Uint8Array): Map<string, Posted
   return executions;
 }
 
-/** The two words of each line. In binary mode, sha256sum puts a star before the name. */
+/** Yields the two words on each line, without the `*` that sha256sum adds in binary mode. */
 function* wordPairs(bytes: Uint8Array): Generator<[string, string]> {
   let count = 0;
   for (const [, first = "", second = ""] of DECODER.decode(bytes).matchAll(
     /^ *(\S+) [ *]?(\S+)$/gm,
   )) {
-    // A start has a hash and a size, and wc adds totals.
+    // Allow three lines per run: a hash, a size, and room for the totals from wc.
     if (++count > 3 * LIMITS.job_starts)
       refuse(`more than ${LIMITS.job_starts} runs of the program`);
     yield [first, second];

@@ -6,8 +6,8 @@ import type { BodyPath, BodyShape, ValidationIssue } from "./json_shape.ts";
 const MAX_NAME_LENGTH = 80;
 
 /**
- * Parses JSON and checks its shape; `expected` describes the shape. Throws `invalid-body` with a pointer to everything that is
- * wrong, including members that occur twice.
+ * Parses JSON and checks its shape, which `expected` describes. Throws `invalid-body` with a
+ * pointer to every error, including duplicate fields.
  */
 export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string): T {
   let json: unknown;
@@ -32,7 +32,7 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
   );
 }
 
-/** The JSON pointer (RFC 6901) to a value. Long names are cut to fit a log line. */
+/** Builds a JSON pointer (RFC 6901), truncating long names to fit a log line. */
 export function pointerTo(path: BodyPath): string {
   const escaped = (name: string): string => name.replaceAll("~", "~0").replaceAll("/", "~1");
   return path.map((part) => `/${escaped(String(part).slice(0, MAX_NAME_LENGTH))}`).join("");
@@ -43,7 +43,7 @@ function nameOf(path: BodyPath): string {
   return path.map((part) => String(part).slice(0, MAX_NAME_LENGTH)).join(".") || '""';
 }
 
-/** Brackets, commas and strings. Strings are matched as a whole, because they may contain the others. */
+/** Brackets, commas and whole strings, so that punctuation inside a string is skipped. */
 const TOKENS = /"(?:[^"\\]+|\\.)*"|[{}[\],]/g;
 
 /** An open object or array. `part` is the name or index of its current value. */
@@ -53,8 +53,8 @@ interface Level {
 }
 
 /**
- * Finds members that JSON.parse hides. If a name occurs twice, it keeps the last value, but we can't know which one was meant.
- * `__proto__` would vanish without an error. Also rejects too many levels.
+ * Finds fields that would be lost silently: duplicates, where JSON.parse keeps only the last value,
+ * and `__proto__`. Also rejects excessive nesting.
  */
 function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
   const problems: ProblemItem[] = [];

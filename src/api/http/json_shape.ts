@@ -2,8 +2,9 @@ import { SENT_SHA256 } from "../../base/hash_text.ts";
 import { isObject } from "../../base/text/input_text.ts";
 
 /**
- * Validators for JSON bodies. They are hand-written because a schema library would be a third of the Worker's size. Each endpoint
- * also declares a schema for documentation, and a test checks that the two agree.
+ * Validators for JSON bodies. They are hand-written because a schema library would be a third of
+ * the Worker's size. Each endpoint also declares a schema for documentation, and a test checks that
+ * the two agree.
  */
 
 export type BodyPath = readonly PropertyKey[];
@@ -17,10 +18,11 @@ export interface ValidationIssue {
     | null;
 }
 
-/** Validates a value and appends any errors to `issues`. The result is only usable if nothing was appended. */
+/**
+ * Validates a value, appending any errors to `issues`. The result is usable only without errors.
+ */
 export type BodyShape<T> = (value: unknown, path: BodyPath, issues: ValidationIssue[]) => T;
 
-/** Accepts every value. */
 export const anything: BodyShape<unknown> = (value) => value;
 
 function fromPredicate<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
@@ -40,7 +42,6 @@ export const sentHash: BodyShape<string> = (value, path, issues) => {
   return typeof value === "string" ? value.trimEnd().toLowerCase() : "";
 };
 
-/** Accepts a safe integer of at least `min`. */
 export function integer(min = Number.MIN_SAFE_INTEGER): BodyShape<number> {
   return fromPredicate((value) => Number.isSafeInteger(value) && (value as number) >= min);
 }
@@ -82,7 +83,7 @@ export function recordOf<T>(member: BodyShape<T>): BodyShape<Record<string, T>> 
   };
 }
 
-/** An object with exactly these members. If one of `optional` is missing, it gets the value given there. */
+/** Accepts an object with exactly these fields. `optional` has defaults for missing ones. */
 export function objectShape<T extends Record<string, unknown>>(
   members: { readonly [Name in keyof T]: BodyShape<T[Name]> },
   optional: NoInfer<Partial<T>> = {},

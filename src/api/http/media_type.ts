@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { originOf } from "./origin.ts";
 
-/** The type that curl --data-binary sends for every body. Accepted where listed; errors mention it only if it is described. */
+/** The default type for curl --data-binary. Errors list it only if it has a description. */
 export const FORM_TYPE = "application/x-www-form-urlencoded";
 export const JSON_TYPE = "application/json";
 export const BYTES_TYPE = "application/octet-stream";
@@ -9,12 +9,13 @@ export const MULTIPART_TYPE = "multipart/form-data";
 /** An endpoint that lists this accepts every type. */
 export const ANY_TYPE = "*/*";
 
-/** Describes a body of a media type. The function gets the oracle's origin. */
+/** Describes a body format in error messages. The function form receives the oracle's origin. */
 export type Description = string | ((origin: string) => string);
 
 /**
- * The media type of a body in lower case, without parameters (RFC 9110, section 8.3.1); "" if the request has none, which is
- * accepted. Throws `unsupported-media-type` unless `accepted` has the type. `is` describes such a body for the error message.
+ * Returns a body's media type in lower case, without parameters (RFC 9110, section 8.3.1), or "" if
+ * it has none. Throws `unsupported-media-type` for a type that isn't in `accepted`, quoting each
+ * `is` as a hint.
  */
 export function requireMediaType(
   contentType: string | undefined,

@@ -7,7 +7,10 @@ import type { Claim, MemoryPool } from "./scheduler.ts";
 
 const MIB = 1024 * 1024;
 
-/** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst/main.ts`). */
+/**
+ * Runs memory-heavy requests one at a time, because two of the largest don't fit in an isolate (see
+ * `scripts/worst/main.ts`).
+ */
 export const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 
 /** Memory for buffered request bodies. */
@@ -25,7 +28,7 @@ export function claimForBody(bytes: number): Claim | null {
 const SMALL_WORK_BYTES = MIB;
 const MEDIUM_WORK_BYTES = 4 * MIB;
 const WORK_POOL: MemoryPool = { capacity: 2 * MEDIUM_WORK_BYTES };
-/** Has room for the largest dump. A simulation that needs more has the pool to itself. */
+/** Fits the largest dump. A simulation that needs more gets the pool to itself. */
 const LARGE_WORK_POOL: MemoryPool = { capacity: LIMITS.dump_bytes };
 
 /**

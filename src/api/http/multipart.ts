@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 
-/** A part of a form (RFC 7578) as bytes. The runtime's own parser would decode parts without a file name as text. */
+/** A form part (RFC 7578) as bytes. The runtime's parser would decode non-file parts as text. */
 export interface FormPart {
   readonly name: string;
   /** The file name without folders; null if there is none. */
@@ -14,7 +14,7 @@ const LF = 0x0a;
 /** Maximum size of a part's headers. */
 const HEADER_BYTES = 4096;
 
-/** Reads the parts of a form. If the form is malformed, throws a Problem that says where. */
+/** Parses a multipart form. Throws a Problem with the offset of any error. */
 export function readParts(
   contentType: string | undefined,
   body: Uint8Array,
@@ -41,13 +41,13 @@ export function readParts(
   }
 }
 
-/** The content if it looks like a file name that was sent instead of the file; otherwise null. */
+/** Decodes the content if it looks like a file name, sent instead of the file; otherwise null. */
 export function asFileName(bytes: Uint8Array): string | null {
   const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);
   return /^[^\p{C}\ufffd]+$/u.test(text) ? text : null;
 }
 
-/** The offset of the next boundary at the beginning of a line; -1 if there is none. */
+/** Finds the next boundary at the start of a line. Returns its offset, or -1. */
 function delimiterAfter(body: Uint8Array, from: number, delimiter: Uint8Array): number {
   const isAt = (at: number): boolean => delimiter.every((byte, i) => body[at + i] === byte);
   if (from === 0 && isAt(0)) return 0;
@@ -74,9 +74,9 @@ function readPart(part: Uint8Array, offset: number): FormPart {
   return { name, filename, bytes: part.subarray(end + 4) };
 }
 
-/** A parameter of Content-Disposition; null if it is missing or malformed. */
+/** Reads a Content-Disposition parameter; null if it is missing or malformed. */
 function parameterOf(disposition: string, name: string): string | null {
-  // RFC 8187. Rust's reqwest uses it for a name with a slash.
+  // Also accept RFC 8187's `name*=` form, which Rust's reqwest uses for names with a slash.
   const extended = new RegExp(`;\\s*${name}\\*=utf-8'[\\w-]*'([^\\s;]*)`, "i");
   const pattern = new RegExp(`;\\s*${name}=(?:"((?:\\\\.|[^"\\\\])*)"|([^\\s;]*))`, "i");
   const match = pattern.exec(disposition);

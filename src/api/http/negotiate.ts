@@ -1,7 +1,6 @@
 import { parseAccept } from "hono/utils/accept";
 import { Problem } from "../../base/errors.ts";
 
-/** A representation that a resource offers. */
 export interface Representation<Name extends string> {
   readonly name: Name;
   readonly mediaType: string;
@@ -13,7 +12,6 @@ export type Representations<Name extends string> = readonly [
   ...Representation<Name>[],
 ];
 
-/** The representations that several resources share. */
 export const JSON_OR_TEXT = [
   { name: "json", mediaType: "application/json" },
   { name: "text", mediaType: "text/plain" },
@@ -24,8 +22,8 @@ export const TEXT_OR_NDJSON = [
 ] as const;
 
 /**
- * Chooses a representation by the Accept header (RFC 9110, section 12.5.1): the offer with the highest quality, and the first of
- * several equal ones. Without the header, the first offer. Throws `not-acceptable`.
+ * Chooses the representation with the highest quality in the Accept header (RFC 9110, section
+ * 12.5.1). On a tie, or without the header, the first wins. Throws `not-acceptable`.
  */
 export function negotiate<Name extends string>(
   accept: string | undefined,

@@ -4,8 +4,8 @@ import { Problem } from "../../base/errors.ts";
 const MAX_ORIGIN_LENGTH = 267;
 
 /**
- * Throws `invalid-header` if a request's URL is invalid. The server builds the URL from the Host header as it was sent. Later
- * code may then parse the URL.
+ * Throws `invalid-header` if a request's URL is invalid, so that later code can parse it safely.
+ * The runtime builds the URL from the unchecked Host header.
  */
 export function requireUrl(url: string): void {
   if (prefixOf(url) === latest.prefix) return;
@@ -13,7 +13,8 @@ export function requireUrl(url: string): void {
 }
 
 /**
- * The origin of a request's URL, for commands that people copy. Rejects a Host with characters that are special in a shell.
+ * Returns the request's origin. It appears in commands that people copy, so a Host with shell
+ * metacharacters is rejected.
  */
 export function originOf(url: string): string {
   const prefix = prefixOf(url);
@@ -25,10 +26,10 @@ export function originOf(url: string): string {
   return origin;
 }
 
-/** The last accepted URL prefix and its origin, because most requests have the same one. */
+/** Caches the last accepted URL prefix and its origin, since most requests share them. */
 let latest = { prefix: "http:", origin: "" };
 
-/** The scheme and the host as written. They alone decide whether a URL is valid, and its origin. */
+/** Extracts the scheme and host as written, which determine a URL's validity and origin. */
 function prefixOf(url: string): string {
   return /^https?:\/\/[^/?#\\]+/.exec(url)?.[0] ?? url;
 }
@@ -52,9 +53,9 @@ export function isOwnOrigin(origin: string, url: string): boolean {
 }
 
 /**
- * Throws `origin-not-allowed` for a page of another origin. MCP requires this of servers against DNS rebinding
- * (https://modelcontextprotocol.io/specification/2026-07-28/basic/transports). Programs send no Origin header; pages on the
- * user's own machine are allowed.
+ * Throws `origin-not-allowed` unless Origin is absent, local or the oracle's own. MCP requires this
+ * check to prevent DNS rebinding
+ * (https://modelcontextprotocol.io/specification/2026-07-28/basic/transports).
  */
 export function requireOwnOrigin(origin: string | undefined, url: string): void {
   if (origin === undefined || isOwnOrigin(origin, url)) return;

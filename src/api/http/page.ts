@@ -12,16 +12,15 @@ export const PAGE_FILES = "/assets/";
 /** The URL prefixes of the served manual. */
 export const MANUAL_FOLDERS = [MANUAL, SPECIFICATION];
 
-/** Serves a file of the manual; null if it doesn't exist. A page's URL omits `.html`, and a folder's URL shows its README. */
+/** Serves a manual file, or returns null. Page URLs omit `.html`; folder URLs show the README. */
 export async function manualFile(c: AppContext): Promise<Response | null> {
-  // The example workflows refer to pages by their repository paths, such as docs/course.md.
+  // Accept `.md` too: the example workflows cite repository paths, such as docs/course.md.
   const path = c.req.path.replace(/\/$/, "").replace(/\.md$/, ".txt");
   if (path.includes(".")) return pageFile(c, path, DOCUMENT_CACHE);
   const page = await pageFile(c, `${path}.html`, DOCUMENT_CACHE);
   return page ?? pageFile(c, `${path}/README.html`, DOCUMENT_CACHE);
 }
 
-/** Whether this server has the web UI's assets. */
 export function hasWebUi(c: AppContext): boolean {
   return bindingsOf(c).ASSETS !== undefined;
 }
@@ -39,13 +38,16 @@ export async function pageFile(
   return response;
 }
 
-/** The text of a file of the web UI, whatever the client has cached; null if it can't be read. */
+/**
+ * Reads a static asset as text, without forwarding the client's conditional headers. Returns null
+ * on failure.
+ */
 export async function pageText(c: AppContext, path: string): Promise<string | null> {
   const assetResponse = await asset(c, path, new Headers());
   return assetResponse?.ok ? assetResponse.text() : null;
 }
 
-/** Serves a document that is built with the web UI. Throws `not-found` if the Worker runs without these assets. */
+/** Serves a document built with the web UI. Throws `not-found` if the asset is missing. */
 export async function builtDocument(c: AppContext, path: string, type: string): Promise<Response> {
   const assetResponse = await asset(c, path, new Headers());
   if (assetResponse === null || assetResponse.body === null) {
@@ -59,7 +61,7 @@ export async function builtDocument(c: AppContext, path: string, type: string): 
 async function asset(c: AppContext, path: string, headers: Headers): Promise<Response | null> {
   const { ASSETS: assets } = bindingsOf(c);
   if (assets === undefined) return null;
-  // Also for HEAD, because some callers read the file. Hono drops the body of the final response.
+  // Use GET even for HEAD, since some callers read the file. Hono drops the final body.
   const assetResponse = await assets.fetch(new Request(new URL(path, c.req.url), { headers }));
   return assetResponse.status === 404 ? null : assetResponse;
 }

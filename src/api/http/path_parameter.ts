@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 
 /**
- * Finds the element with the id that the path's `parameter` gives. Throws `not-found` if there is none: `lacking` begins the
- * message, for example `zab has no suite`, and `known` ends it with the valid ids or where to find them.
+ * Finds the element whose id is in a path parameter, or throws `not-found`. The message starts with
+ * `lacking`, such as `zab has no suite`, and ends with `known`, which describes the valid ids.
  */
 export function findOrThrow<T extends { readonly id: string }>(
   all: readonly T[],

@@ -2,20 +2,20 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { choice, invalidParameter, type ParameterType } from "../../labs/parts/parameter_types.ts";
 import type { Representations } from "./negotiate.ts";
 
-/** Query parameters that an endpoint declares in addition to the lab's. */
+/** A query parameter that an endpoint declares in addition to the lab's. */
 
 export interface QueryParameter<T = unknown> {
   readonly type: ParameterType<T>;
   readonly description: string;
-  /** A former name that is still accepted. Both names together are an error. */
+  /** A former name that is still accepted. Passing both names is an error. */
   readonly older_name?: string;
-  /** If the parameter is missing, the header Accept chooses its value among these. */
+  /** If the parameter is missing, the Accept header picks one of these. */
   readonly representations?: Representations<string>;
 }
 
 export type QueryDeclaration = Readonly<Record<string, QueryParameter>>;
 
-/** The parsed values of a declaration. Missing parameters are undefined, unless Accept chooses them. */
+/** The parsed parameters. A missing one is undefined, unless Accept supplies its value. */
 export type QueryValues<D> = {
   readonly [Name in keyof D]: D[Name] extends { readonly type: ParameterType<infer T> }
     ? T | (D[Name] extends { readonly representations: object } ? never : undefined)
@@ -45,17 +45,16 @@ export const NAME_LIST: ParameterType<string[]> = {
   shrink: () => [],
 };
 
-/** The parameters of a query string. */
 export interface Query<D> {
   readonly values: QueryValues<D>;
-  /** The parameters named in `others`, as text. */
+  /** The unparsed values of the parameters that `readQuery` was given as `others`. */
   readonly rest: ReadonlyMap<string, string>;
 }
 
 /**
- * Reads the query of a URL: the parameters of `declaration`, and those in `others`, which stay text. To read a form, pass it as
- * `form:?…`. Throws a Problem that names every unknown, repeated or invalid parameter, so that a typo never selects another
- * scenario.
+ * Parses a URL's query. Parameters in `others` are allowed but left as strings. To parse a form,
+ * pass `form:?…`. Throws a Problem that lists every unknown, repeated or invalid parameter, so that
+ * a typo never selects another scenario.
  */
 export function readQuery<D extends QueryDeclaration>(
   url: string,
@@ -108,7 +107,6 @@ export function readQuery<D extends QueryDeclaration>(
 /** A query without escapes, which can be read by splitting it at `&` and `=`. */
 const PLAIN_QUERY = /^[^?#]*\?([A-Za-z0-9_.,:;~*&=-]*)$/;
 
-/** All values of each parameter, in order. */
 function valuesByName(url: string): Map<string, string[]> {
   const queryValues = new Map<string, string[]>();
   const plain = PLAIN_QUERY.exec(url)?.[1];
@@ -121,7 +119,9 @@ function valuesByName(url: string): Map<string, string[]> {
   return queryValues;
 }
 
-/** Parses a query without escapes. Constructing a URLSearchParams would take longer than all other query handling. */
+/**
+ * Parses a query without escapes. URLSearchParams would cost more than all other query handling.
+ */
 function plainPairs(query: string): (readonly [name: string, text: string])[] {
   const pairs: (readonly [string, string])[] = [];
   for (const pair of query.split("&")) {

@@ -4,7 +4,6 @@ import type { Lab } from "../../labs/lab.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
 import type { QueryParameter } from "./query.ts";
 
-/** Query parameters for a range of steps. */
 export const FROM: QueryParameter<number> = {
   type: u32(),
   description: "Start at this tick or operation. Default: 0",
@@ -19,14 +18,16 @@ export const STRIDE: QueryParameter<number> = {
   older_name: "step",
 };
 
-/** The parsed parameters. Some endpoints have no stride. */
 export interface RangeQuery {
   readonly from: number | undefined;
   readonly until: number | undefined;
   readonly stride?: number | undefined;
 }
 
-/** The range that a query asks for. Missing bounds come from `fallback`. Throws a Problem if the range isn't within the run. */
+/**
+ * Resolves a query's step range, with defaults from `fallback`. Throws a Problem if the range isn't
+ * within the run.
+ */
 export function resolveStepRange(
   { steps, lab }: { readonly steps: number; readonly lab: Pick<Lab, "step_name"> },
   query: RangeQuery,

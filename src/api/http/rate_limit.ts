@@ -9,8 +9,9 @@ export const rateLimit: Middleware = async (c, next) => {
 };
 
 /**
- * Throws `too-many-requests` if the client's IP address is over the rate limit, if one is configured. Cloudflare counts
- * approximately, and separately in each location (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
+ * Throws `too-many-requests` if the client exceeds the configured rate limit. Cloudflare counts
+ * approximately, and separately in each location
+ * (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
  */
 export async function enforceRateLimit(c: AppContext): Promise<void> {
   const limit = bindingsOf(c).RATE_LIMIT;
@@ -29,7 +30,7 @@ export async function enforceRateLimit(c: AppContext): Promise<void> {
   );
 }
 
-/** The key for an address. An IPv6 client has a whole /64 network, so that is the key. */
+/** Keys an IPv4 client by its address, and an IPv6 client by its /64, all of which it controls. */
 export function rateLimitKey(address: string): string {
   if (!address.includes(":")) return address;
   const [head = "", tail] = address.toLowerCase().split("::", 2);

@@ -12,13 +12,16 @@ import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { deploymentOf } from "./conditional.ts";
 
-/** The recorded labs that this oracle serves in addition to the simulated ones. */
+/** Lists the custom labs that this oracle serves. */
 export async function servedLabs(c: AppContext): Promise<readonly ServedLab[]> {
   const index = await asset(c, LAB_INDEX);
   return index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
 }
 
-/** null only if there is no such asset: a lab without one of its files would give other verdicts. */
+/**
+ * Fetches a lab asset. Returns null only if it doesn't exist, and throws on other failures, because
+ * treating an unreadable file as absent could change verdicts.
+ */
 async function asset(c: AppContext, path: string): Promise<Response | null> {
   const { LABS, ASSETS } = bindingsOf(c);
   const url = new URL("https://assets.invalid");
@@ -36,7 +39,7 @@ function refuseRead(path: string): never {
   throw new Problem("unavailable", [{ detail: `${path} can't be read at the moment; try again` }]);
 }
 
-/** A file of a recorded lab; null if there is none. */
+/** Fetches a custom lab's file; null if it doesn't exist. */
 export async function labFile(c: AppContext, id: string, path: string): Promise<Response | null> {
   return asset(c, labAsset(id, path));
 }
@@ -44,7 +47,7 @@ export async function labFile(c: AppContext, id: string, path: string): Promise<
 /** Opened labs by id, so that unchanged files aren't read again. */
 const opened = new Map<string, { readonly version: string; readonly lab: RecordedLab }>();
 
-/** Opens a recorded lab. Throws a LabFileError if its files can't be used. */
+/** Opens a custom lab. Throws a LabFileError if its files are invalid. */
 export async function openServedLab(c: AppContext, served: ServedLab): Promise<RecordedLab> {
   const { id } = served;
   const version = `${deploymentOf(c)} ${served.version}`;

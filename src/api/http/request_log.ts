@@ -3,11 +3,11 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { Middleware } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 
-/** Logs each request as one line of JSON. It contains nothing that the client wrote, only names from our registries and numbers. */
+/** Logs each request as one JSON line, with only our own names and numbers, never client input. */
 export function requestLog(operation: string, registry: Registry): Middleware {
   return async (c, next) => {
     await next();
-    // Off when running locally. Dashboard variables arrive as strings.
+    // Compare as a string, because dashboard variables arrive as strings.
     if (String(bindingsOf(c).REQUEST_LOG) !== "true") return;
     const { error, res } = c;
     const code = error instanceof Problem ? error.code : "internal-error";

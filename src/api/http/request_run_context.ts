@@ -9,7 +9,7 @@ import { type Claim, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
-/** A request that may need more memory than this is heavy. */
+/** A request that may need more memory than this is heavy: it must hold HEAVY_LOCK. */
 const LIGHT_BYTES = 256 * 1024;
 /** A request becomes heavy after this many time slices, since its partial results take memory. */
 const LIGHT_SLICES = 10;
@@ -19,10 +19,11 @@ const LIGHT_STEPS = 20_000;
 const LIGHT_TEXT = 16_384;
 
 /**
- * Connects one request to the scheduler. If the client disconnects, the work is aborted with the signal's reason.
+ * Connects one request to the scheduler. If the client disconnects, the work is aborted with the
+ * signal's reason.
  *
- * workerd only reports a disconnect if the connection was reset. After a normal close, the request runs to its end.
- * LIMITS.waiting_seconds bounds the cost of many such clients.
+ * workerd only reports a disconnect if the connection was reset. After a normal close, the request
+ * runs to its end. LIMITS.waiting_seconds bounds the cost of many such clients.
  *
  * To prevent deadlocks, a request takes memory in a fixed order: a body pool, a work pool, then
  * HEAVY_LOCK. It gives up the lock before it waits for a work pool.
@@ -46,7 +47,7 @@ export class RequestRunContext implements RunContext {
     this.signal = signal;
     this.diagnosis_work = diagnosis_work;
     this.readIndex = readIndex;
-    // After this event the runtime runs no more code of the request, not even a `finally`.
+    // Leave the scheduler here: after an abort, the runtime won't even run a `finally` block.
     signal.addEventListener("abort", () => scheduler.leave(this.task));
   }
 
@@ -67,14 +68,14 @@ export class RequestRunContext implements RunContext {
   }
 
   /**
-   * Waits until the request has `bytes` in a work pool, instead of what it had declared or reserved
-   * before. The reservation lasts until the request ends. Waiting gives up HEAVY_LOCK.
+   * Waits until the request holds `bytes` in a work pool, replacing any earlier amount. The
+   * reservation lasts until the request ends. Waiting releases HEAVY_LOCK.
    */
   async reserve(bytes: number): Promise<void> {
     this.neededBytes = bytes;
     const claim = this.findMissingClaim();
     if (claim === null) return this.setReservation(bytes);
-    // Requests that wait while holding part of a pool could block each other.
+    // Release everything first: requests that wait while holding memory could deadlock.
     for (const pool of [HEAVY_LOCK.pool, ...WORK_POOLS]) scheduler.release(this.task, pool);
     await this.turn(claim);
   }
@@ -94,7 +95,7 @@ export class RequestRunContext implements RunContext {
   async loadFile<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     await this.reserve(bytes);
     await this.begin();
-    // Reading a large file takes no turns, which must not be mistaken for a killed request.
+    // A large read takes no turns, so extend the deadline or the request would be presumed dead.
     this.task.keepAlive(TRANSFER_MS);
     return read();
   }
@@ -117,12 +118,12 @@ export class RequestRunContext implements RunContext {
     await this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? HEAVY_LOCK : null);
   }
 
-  /** Yields without acquiring HEAVY_LOCK. For work with constant memory, such as hashing a streamed body. */
+  /** Yields without taking HEAVY_LOCK, for constant-memory work such as streamed hashing. */
   giveWay(): Promise<void> {
     return this.turn(null);
   }
 
-  /** Waits until the request has `bytes` in a body pool. The reservation lasts until the request ends. */
+  /** Waits until the request holds `bytes` in a body pool, which it keeps until it ends. */
   async reserveBody(bytes: number): Promise<void> {
     const claim = claimForBody(bytes);
     if (claim !== null) await this.turn(claim);
@@ -146,7 +147,7 @@ export class RequestRunContext implements RunContext {
     try {
       await Promise.race([reading, tooSlow]);
     } finally {
-      // After an eviction the read is still pending, and must not keep the sink's dump in memory.
+      // Drop the sink: after an eviction, the pending read would keep its dump in memory.
       sink = null;
       this.task.keepAlive();
     }
@@ -164,7 +165,7 @@ export class RequestRunContext implements RunContext {
       this.setReservation(bytes);
       this.release();
     } else {
-      // The response is already in memory, so it can't wait. The lock keeps others from adding more.
+      // The response is already in memory, so don't wait. Take the lock to hold off heavy requests.
       scheduler.hold(this.task, HEAVY_LOCK);
     }
     const allowance = new ClientAllowance();
@@ -180,7 +181,6 @@ export class RequestRunContext implements RunContext {
     scheduler.release(this.task, HEAVY_LOCK.pool);
   }
 
-  /** Registers a callback for the end of the request, for example to free memory. */
   onEnd(cleanup: () => void): void {
     this.cleanups.push(cleanup);
   }
@@ -193,7 +193,7 @@ export class RequestRunContext implements RunContext {
     }
     this.isSending = false;
     for (const cleanup of this.cleanups.splice(0)) cleanup();
-    // Cancels the timer of a transfer.
+    // Cancel any transfer timer.
     this.task.keepAlive();
     scheduler.leave(this.task);
   }
@@ -202,12 +202,12 @@ export class RequestRunContext implements RunContext {
     return WORK_POOLS.reduce((sum, pool) => sum + (this.task.held.get(pool) ?? 0), 0);
   }
 
-  /** The claim for the needed memory; null if the request has it, or needs too little to count. */
+  /** Returns the claim still needed; null if the memory is reserved or too small to count. */
   private findMissingClaim(): Claim | null {
     return this.reservedBytes >= this.neededBytes ? null : claimForWork(this.neededBytes);
   }
 
-  /** Starts waiting for the client. A request that holds no memory may wait for ever. */
+  /** Starts timing the client, unless the request holds no memory and so can wait forever. */
   private watchClient(allowance: ClientAllowance, evict: () => void): void {
     if (this.task.held.size > 0) this.task.keepAlive(allowance.startWaiting(), evict);
   }

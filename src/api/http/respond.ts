@@ -3,10 +3,9 @@ import { visible, visibleJson } from "../../report/text_parts/visible.ts";
 import { apiResponse } from "./headers.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
-/** How many bytes to make or send at a time. */
 const CHUNK_BYTES = 64 * 1024;
 
-/** Indented, because people read responses in a terminal. */
+/** Formats JSON with indentation, because people read responses in a terminal. */
 export function jsonText(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
@@ -30,7 +29,10 @@ export function textResponse(
 
 const ENCODER = new TextEncoder();
 
-/** Generates the whole text, pausing between chunks, then streams it. Buffers bytes, which take less memory than strings. */
+/**
+ * Generates the whole text, yielding between chunks, then streams it. It is buffered as bytes,
+ * which take less memory than strings.
+ */
 export async function streamText(
   chunks: Iterable<string>,
   runContext: RequestRunContext,
@@ -52,7 +54,7 @@ export async function streamText(
 /** For responses that depend on the request body. */
 export const NO_STORE_HEADERS = { "Cache-Control": "no-store", Vary: "Accept" };
 
-/** The status and headers for a verdict. A mismatch is a valid result, so the status is 200, or 422 if `fail` is on. */
+/** Returns the status and headers for a verdict. A mismatch gets 200, or 422 if `fail` is set. */
 export function verdictStatus({ verdict }: { readonly verdict: string }, fail = false) {
   return {
     status: fail && verdict !== "match" ? 422 : 200,
@@ -60,7 +62,7 @@ export function verdictStatus({ verdict }: { readonly verdict: string }, fail = 
   };
 }
 
-/** Responds with a report: `value` as JSON, or `text()`. By default, the response isn't cacheable. */
+/** Responds with `value` as JSON, or with `text()`. By default, the response isn't cacheable. */
 export function jsonOrText(
   format: "json" | "text",
   value: unknown,
@@ -75,7 +77,7 @@ export function jsonOrText(
 /** Larger bodies are sent in chunks. */
 export const LARGE_BODY = 1024 * 1024;
 
-/** A large body, sent in chunks. The bytes must stay in memory until the last chunk is sent. */
+/** Streams a large body in chunks. The bytes must stay in memory until the last one is sent. */
 export function streamBytes(
   bytes: Uint8Array,
   runContext: RequestRunContext,
@@ -101,7 +103,7 @@ function createStream(
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const abort = (): void => {
-    // The stream lasts as long as the stalled connection, and must not keep the body in memory.
+    // Drop the body now, because the stream lives as long as the stalled connection.
     next = () => null;
     stream?.error(new Error("the client read the response too slowly while others waited"));
     whenSent();
@@ -133,8 +135,8 @@ function createStream(
 const LISTED_ERRORS = 20;
 
 /**
- * An error as problem details (RFC 9457), with our own members `code` and `errors`. They repeat what the client sent and may end
- * up in a terminal, so invisible characters are escaped.
+ * Formats an error as RFC 9457 problem details, plus our `code` and `errors` fields. Escapes
+ * invisible characters, because messages quote client input and may reach a terminal.
  */
 export function problemResponse(problem: Problem): Response {
   const { status, title } = PROBLEMS[problem.code];

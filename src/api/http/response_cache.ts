@@ -24,10 +24,10 @@ interface SubmittedDump {
 
 /** Responses to larger request bodies aren't cached. */
 const MAX_BODY_BYTES = 16 * 1024;
-/** Distinct request bodies cached per URL: the correct dump, and wrong dumps from CI jobs that keep failing. */
+/** The most bodies cached per URL: the correct dump, and wrong ones from failing CI jobs. */
 const MAX_BODIES = 16;
 
-/** An isolate's cache of recent responses. A handler opts in by setting the variable `cacheable`. */
+/** Caches recent responses in the isolate. A handler opts in by setting `cacheable`. */
 export function responseCache(): Middleware {
   const cache = new ResponseCache();
   return async (c, next) => {
@@ -37,9 +37,9 @@ export function responseCache(): Middleware {
     if (cached !== null) return cached;
     await next();
     const { response, dump = null } = c.get("cacheable") ?? {};
-    // The handler may have answered with something else after all, such as 304.
+    // Skip caching if the handler ended up sending a different response, such as 304.
     if (response !== c.res || (dump?.length ?? 0) > MAX_BODY_BYTES) return;
-    // Otherwise Hono would copy every header into the new response again.
+    // Clear `c.res` first, or Hono would copy every header into the new response again.
     c.res = undefined;
     c.res = await cache.store(c, response, dump);
   };
@@ -49,7 +49,9 @@ class ResponseCache {
   /** The responses for each key, most recently used first. */
   private readonly entries = new LruCache<readonly CachedResponse[]>(CACHE_BYTES);
 
-  /** The cached response to a request without a body. Null on a miss, or if the client is revalidating. */
+  /**
+   * Looks up a request without a body. Returns null on a miss, or if the client is revalidating.
+   */
   get(c: AppContext): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
@@ -59,8 +61,8 @@ class ResponseCache {
   }
 
   /**
-   * The cached response to a request with a body, or null. Reads the body to compare it, and restores it on a miss. Large or
-   * compressed bodies, bodies with a Content-Digest and other media types always miss.
+   * Looks up a request by its body, which is restored on a miss. A large or compressed body, a
+   * Content-Digest or a different Content-Type always misses.
    */
   async getByBody(c: AppContext): Promise<Response | null> {
     const { raw } = c.req;
@@ -80,7 +82,7 @@ class ResponseCache {
       return null;
     }
     const body = await raw.arrayBuffer().catch(() => null);
-    // Reading the body failed. The handler will fail too, and report the error.
+    // Treat an unreadable body as a miss. The handler will fail too, and report the error.
     if (body === null) return null;
     const entry = candidates.find(
       ({ submitted }) => submitted && areEqual(new Uint8Array(body), submitted.dump),
@@ -91,7 +93,9 @@ class ResponseCache {
     return null;
   }
 
-  /** Moves a response to the front of its key's list, replacing any entry for the same request body. */
+  /**
+   * Moves a response to the front of its key's list, replacing any entry for the same request body.
+   */
   private use(key: string, entry: CachedResponse): void {
     const others = (this.entries.peek(key) ?? []).filter(
       ({ submitted }) =>
@@ -108,13 +112,13 @@ class ResponseCache {
     return new Response(body, { status, headers });
   }
 
-  /** Caches a response. Returns a copy, because that consumes its body. */
+  /** Caches a response. This consumes its body, so send the returned copy instead. */
   async store(c: AppContext, response: Response, dump: Uint8Array | null): Promise<Response> {
     const { status, headers } = response;
     const body = await response.arrayBuffer();
     const key = keyOf(c.req.raw);
     const contentType = c.req.raw.headers.get("Content-Type");
-    // A submission may be a view of a much larger buffer.
+    // Copy the dump, since it may be a view of a much larger buffer.
     const submitted = dump === null ? null : { dump: dump.slice(), contentType };
     const size = body.byteLength + (dump?.length ?? 0);
     const bytes = size + 2 * (key.length + (contentType?.length ?? 0)) + HEADERS_BYTES;

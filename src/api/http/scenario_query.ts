@@ -8,14 +8,14 @@ export const AFTER = "after";
 
 export const NO_SCENARIO = "missing scenario";
 
-/** The query parameters that name a run of a lab, or a state within one. */
+/** Lists the query parameters that select a run, or a state within one. */
 export function scenarioParameters({ parameters }: Lab, what: "run" | "state"): string[] {
   return ["scenario", ...Object.keys(parameters), ...(what === "state" ? [AFTER] : [])];
 }
 
 /**
- * The scenario that a query names: by `scenario`, the id of one in a suite, or by the lab's parameters. `after` asks for the
- * state after a step. `missing` begins the error for an empty query.
+ * Resolves the scenario that a query selects, by id or by the lab's parameters. `after` selects the
+ * state after a step. If the query selects nothing, the error starts with `missing`.
  */
 export async function resolveQueryScenario(
   lab: Lab,

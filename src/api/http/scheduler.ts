@@ -1,19 +1,21 @@
 /**
  * A cooperative scheduler for the requests of an isolate.
  *
- * Requests take turns of one time slice. The runtime reads new requests between any two turns. After its first two turns, a request
- * moves back in the queue by one place per turn used, so cheap requests go first and costly requests still finish. A request that
- * needs memory from a pool waits for free capacity, and holds it until the request ends or is overdue.
+ * Requests take turns of one time slice. The runtime reads new requests between any two turns.
+ * After its first two turns, a request moves back in the queue by one place per turn used, so cheap
+ * requests go first and costly requests still finish. A request that needs memory from a pool waits
+ * for free capacity, and holds it until the request ends or is overdue.
  *
  * There is no polling for turns: workerd resumes a request whose promise another request resolves
- * (`handle_cross_request_promise_resolution`, on since 2024-10-14). Timers end with the request that set them, so each request sets
- * its own.
+ * (`handle_cross_request_promise_resolution`, on since 2024-10-14). Timers end with the request
+ * that set them, so each request sets its own.
  *
- * The runtime silently kills a request that exceeds its CPU limit, so waiting requests monitor the requests that block them. They
- * count their own heartbeats instead of comparing times: in production, each request has its own clock, which may not advance.
+ * The runtime silently kills a request that exceeds its CPU limit, so waiting requests monitor the
+ * requests that block them. They count their own heartbeats instead of comparing times: in
+ * production, each request has its own clock, which may not advance.
  */
 
-/** A memory budget that requests share. A claim above the capacity is granted only when the pool is unused. */
+/** A memory budget that requests share. A claim above its capacity waits for the pool to empty. */
 export interface MemoryPool {
   readonly capacity: number;
 }
@@ -23,11 +25,17 @@ export interface Claim {
   readonly amount: number;
 }
 
-/** How often a waiting request signals that it is alive and checks on others. Without a timer, workerd would end it as hung. */
+/**
+ * How often a waiting request signals that it is alive and checks on others. Without a timer,
+ * workerd would kill it as hung.
+ */
 const HEARTBEAT_MS = 40;
-/** How long a request may be silent between two turns, for example to fetch a file, while another waits for its memory. */
+/**
+ * How long a request may be silent between turns, for example to fetch a file, while another waits
+ * for its memory.
+ */
 export const SILENT_MS = 2_000;
-/** A turn lasts one {@link afterSockets} round. After this many rounds, its request is presumed killed. */
+/** A turn lasts one {@link afterSockets} round. After this many, the request is presumed dead. */
 const MAX_ROUNDS_PER_TURN = 4;
 
 /** One request, as the scheduler sees it. */
@@ -38,7 +46,7 @@ export class Task {
   /** Whether the task is known to be expensive. It then gets the lowest priority at once. */
   isCostly = false;
   readonly held = new Map<MemoryPool, number>();
-  /** Whether the task seems dead or its client is too slow. Other tasks may then take its memory. */
+  /** Whether the task seems dead or its client too slow. Other tasks may then take its memory. */
   isOverdue = false;
   /** Called when an overdue task loses its memory. */
   onOverdue: (() => void) | null = null;
@@ -78,9 +86,14 @@ interface Wait {
   wake(): void;
 }
 
-/** A request keeps its rank for this many turns, enough for most cheap requests. Under load they would otherwise queue twice. */
+/**
+ * A request keeps its rank for this many turns, enough for most cheap requests. Under load they
+ * would otherwise queue twice.
+ */
 const TURNS_AT_SAME_RANK = 2;
-/** A request moves back by at most this many places, so a flood of cheap requests can't starve it. */
+/**
+ * A request moves back by at most this many places, so a flood of cheap requests can't starve it.
+ */
 const MAX_RANK_PENALTY = 20;
 
 export class Scheduler {
@@ -90,7 +103,10 @@ export class Scheduler {
   private running: Wait | null = null;
   private turnsRequested = 0;
 
-  /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false after `timeoutMs`. */
+  /**
+   * Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false
+   * after `timeoutMs`.
+   */
   async turn(task: Task, claim: Claim | null, timeoutMs: number): Promise<boolean> {
     task.rank = this.rankOf(task);
     const wait: Wait = {
@@ -139,7 +155,9 @@ export class Scheduler {
     this.handOver(task);
   }
 
-  /** Ends the turn of a task whose response is ready. Its timers die with it, so a waiting task is woken to dispatch. */
+  /**
+   * Ends a finished task's turn. Its timers die with it, so a waiting task is woken to dispatch.
+   */
   handOver(task: Task): void {
     if (this.running?.task === task) this.running = null;
     if (this.running === null) this.waiting.values().next().value?.wake();
@@ -166,13 +184,16 @@ export class Scheduler {
     }, HEARTBEAT_MS);
   }
 
-  /** Watches the turn for a few more rounds. A missed heartbeat isn't proof: one long time slice can cause it too. */
+  /**
+   * Ends a turn that still hasn't finished after a few more rounds. One missed heartbeat doesn't
+   * prove that the task was killed: a long time slice causes that too.
+   */
   private async endTurnIfKilled(turn: Wait): Promise<void> {
     for (let round = 0; round < MAX_ROUNDS_PER_TURN; round++) {
       await afterSockets();
       if (this.running !== turn) return;
     }
-    // If the task is alive after all, its next heartbeat undoes both.
+    // Mark the task overdue and dequeue it. If it is alive, its next heartbeat undoes both.
     turn.task.isOverdue = true;
     this.waiting.delete(turn.task);
     this.endTurn(turn);
@@ -206,7 +227,7 @@ export class Scheduler {
     }
   }
 
-  /** Whether the claim fits. If it doesn't, overdue tasks lose their part of the pool. */
+  /** Tries to make room for a claim by evicting overdue tasks. Returns whether it now fits. */
   private tryFit(claim: Claim): boolean {
     const { pool } = claim;
     for (const holder of this.holdersOf(pool)) {
@@ -242,8 +263,9 @@ export class Scheduler {
 const afterTimer = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 /**
- * Resolves once pending responses are sent and new requests are queued. workerd reads its sockets only when idle, and runs timers
- * right after that. The first timer lets it read, and the second lets the new requests start. Neither sleeps.
+ * Resolves once pending responses are sent and new requests are queued. workerd reads its sockets
+ * only when idle, and runs timers right after that. The first timer lets it read, and the second
+ * lets the new requests start. Neither sleeps.
  */
 function afterSockets(): Promise<unknown> {
   return afterTimer().then(afterTimer);

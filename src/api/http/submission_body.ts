@@ -73,8 +73,8 @@ export function extractPostedHash(
 }
 
 /**
- * Like {@link extractPostedHash}, but for a custom lab. Its dumps may themselves look like a hash or a
- * form, so the expected dump is used to tell them apart.
+ * Like {@link extractPostedHash}, but for a custom lab. Its dumps may themselves look like a hash
+ * or a form, so the expected dump is used to tell them apart.
  */
 export async function extractCustomLabHash(
   expected: ReferenceDump,

@@ -4,14 +4,14 @@ import { FORM_EXPECTED, HASH_FILE, quoteHashField, refuseUnknownField } from "./
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import type { SubmissionFields } from "./submission_json.ts";
 
-/** Reads a dump or a hash from a form. Throws `invalid-body` for any other part, since its sender expects it to count. */
+/** Reads a dump or a hash from a form. Throws `invalid-body` rather than ignore any other part. */
 export function readSubmissionForm(headers: Headers, body: Uint8Array): SubmissionFields {
   const parts = readParts(headers.get("Content-Type") ?? "", body, LIMITS.submission_parts).filter(
-    // A browser sends this for a file input in which nothing was chosen.
+    // Skip the empty part that a browser sends for an unused file input.
     ({ filename, bytes }) => filename !== "" || bytes.length > 0,
   );
   const [first] = parts;
-  // In a custom lab, a file that has only a hash may be the dump.
+  // Let the lab decide later: in a custom lab, a file containing only a hash may be the dump.
   if (parts.length === 1 && first?.name === "sha256" && first.filename !== null) {
     return { dump: first.bytes, sha256: null, hashField: HASH_FILE };
   }
@@ -30,7 +30,10 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${FORM_EXPECTED}`) };
 }
 
-/** Some clients send bytes without a file name. Only a short line of text is then taken for a field. */
+/**
+ * Whether a part is a dump. Some clients omit the file name, so such a part counts too, unless it
+ * is empty, named sha256, or a short line of text.
+ */
 function isFile({ name, filename, bytes }: FormPart): boolean {
   if (filename !== null) return name !== "sha256" || !HASH_FILE.isIn(bytes);
   return name !== "sha256" && bytes.length > 0 && asFileName(bytes) === null;

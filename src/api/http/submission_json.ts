@@ -14,7 +14,7 @@ import {
 } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
-/** The contents of a form or of JSON: a dump, a hash in lower case, or both. */
+/** The contents of a form or JSON body: a dump, a lower-case hash, or both. */
 export type SubmissionFields =
   | { readonly dump: Uint8Array; readonly sha256: string | null; readonly hashField?: HashField }
   | { readonly dump: null; readonly sha256: string };
@@ -22,7 +22,7 @@ export type SubmissionFields =
 const EXPECTED =
   '{"sha256": "<64 hex digits>"} or {"dump": "<base64>"}, or the dump itself as application/octet-stream';
 
-/** Generated clients send null for a missing member. */
+/** Both fields accept null, which generated clients send for a missing field. */
 const members = objectShape(
   { sha256: either(choiceOf(null), sentHash), dump: either(choiceOf(null), stringShape()) },
   { sha256: null, dump: null },
@@ -37,7 +37,10 @@ export const submissionShape: BodyShape<JsonSubmission> = (value, path, issues) 
   return members(value, path, issues) as JsonSubmission;
 };
 
-/** Other requests have their scenario in these members, so "not known" would puzzle the sender. */
+/**
+ * Explains that the scenario belongs in the URL. Other endpoints accept it in the body, so "unknown
+ * field" would be confusing.
+ */
 const withoutScenario: BodyShape<JsonSubmission> = (value, path, issues) => {
   const name = ["scenario", "parameters"].find((field) => isObject(value) && field in value);
   if (name === undefined) return submissionShape(value, path, issues);
@@ -61,7 +64,7 @@ export async function readSubmissionJson(
   throw new Problem("invalid-body", [{ pointer: "/dump", detail }]);
 }
 
-/** Megabytes of small values would take many times their size in memory once parsed. */
+/** Limits the JSON outside the dump, since many small values expand greatly when parsed. */
 function requireSmallApartFromDump(json: string): void {
   const [dump = ""] = /"dump"\s*:\s*"[^"]*/.exec(json) ?? [];
   if (json.length - dump.length <= LIMITS.json_body_bytes) return;

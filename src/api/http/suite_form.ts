@@ -16,10 +16,10 @@ import type { FormPart } from "./multipart.ts";
 /** Reads a form with a part for each case: `A=@A.bin`, `B=HASH`, `A:digests=@A.txt`. */
 
 export interface FormSuite {
-  /** The lab's id. */
+  /** The lab's id, not the suite's. */
   readonly id: string;
   readonly names: readonly string[];
-  /** Whether programs print a hash. Otherwise a file that has only a hash is a dump like any other. */
+  /** Whether programs print a hash. If not, a file containing only a hash is an ordinary dump. */
   readonly printsHash: boolean;
 }
 
@@ -51,7 +51,7 @@ export async function readSuiteForm(
   return { program: null, executions, files: new Map(), notes: new Map() };
 }
 
-/** The parts of each case by field. Throws a Problem that names unknown and doubled parts. */
+/** Groups the parts by case and field. Throws a Problem that lists unknown and repeated parts. */
 function groupByCase(
   parts: readonly FormPart[],
   suite: FormSuite,
@@ -80,7 +80,7 @@ function groupByCase(
   return cases;
 }
 
-/** A hash sent instead of a dump counts as the printed hash, whatever its line end. */
+/** Treats a hash sent instead of a dump as the printed hash, ignoring its line ending. */
 function moveBareHash(fields: Map<string, FormPart>): void {
   const dump = fields.get("dump");
   const hash = dump && hashInFile(dump.bytes);
@@ -102,7 +102,7 @@ async function outputOf(
   { printsHash }: FormSuite,
 ): Promise<PostedOutput> {
   const { filename } = part;
-  // PowerShell saves a program's text as UTF-16.
+  // Convert digests to UTF-8, because PowerShell saves output as UTF-16.
   const isWide = field === "digests" && encodingOf(part.bytes) !== "utf-8";
   const bytes = isWide ? utf8Bytes(new InputText(part.bytes).text) : part.bytes;
   const mayBeHash = field !== "hash" && (filename === null || (printsHash && field === "dump"));
@@ -114,7 +114,7 @@ async function outputOf(
 
 function exitCodeOf({ name, bytes }: FormPart): number {
   const text = DECODER.decode(bytes).trim();
-  // After a signal, Python and Go report a negative code.
+  // Allow negative codes, which Python and Go report after a signal.
   if (/^-?\d{1,3}$/.test(text)) return Number(text);
   const detail = `${name} is ${JSON.stringify(text.slice(0, 80))}; expected an exit code`;
   throw new Problem("invalid-body", [{ detail }]);

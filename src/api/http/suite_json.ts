@@ -15,7 +15,7 @@ import {
 } from "./json_shape.ts";
 import type { FormPart } from "./multipart.ts";
 
-/** A suite's form as JSON. Generated clients can't fill a form whose parts are named by the cases. */
+/** Accepts a suite as JSON, because generated clients can't send a form with a part per case. */
 
 const EXPECTED = '{"cases": [{"name": "A", "sha256": "…"}, {"name": "B", "dump": "<base64>"}]}';
 
@@ -36,7 +36,7 @@ const caseShape = objectShape(
 /** `postedSuiteSchema` in suite_schema.ts documents this shape. */
 export const suiteShape = objectShape({ cases: listOf(caseShape, LIMITS.job_starts) });
 
-/** The parts that a form with the same results would have. */
+/** Converts a suite posted as JSON to the equivalent form parts. */
 export function readSuiteJson(body: Uint8Array): FormPart[] {
   const { cases } = parseJson(new InputText(body).text, suiteShape, EXPECTED);
   return cases.flatMap(({ name, dump, ...others }, index) => {

@@ -2,10 +2,10 @@ import type { Api, Bindings } from "./app_env.ts";
 import { JSON_TYPE } from "./media_type.ts";
 import { jsonText } from "./respond.ts";
 
-/** Path prefix for responses compatible with version 0.2.0 of the command line: `--endpoint URL/0.2`. */
+/** The path prefix for responses that version 0.2.0 of the CLI can read: `--endpoint URL/0.2`. */
 export const VERSION_02 = "/0.2";
 
-/** Forwards a request under {@link VERSION_02} to the API, and converts a JSON response to that version's format. */
+/** Forwards a {@link VERSION_02} request to the API, and converts a JSON response to 0.2 format. */
 export async function respondAsVersion02(
   request: Request,
   env: Bindings,

@@ -9,8 +9,8 @@ import type { RequestRunContext } from "./request_run_context.ts";
 const INITIAL_BYTES = 16 * 1024;
 
 /**
- * Reads a whole body into memory, waiting for capacity if needed. The buffer is freed when the request ends. `remedy` is the advice
- * for a body that is too large. Throws like {@link readBody}.
+ * Reads a whole body into memory, waiting for capacity if needed. The buffer is freed when the
+ * request ends. `remedy` is the advice for a body that is too large. Throws like {@link readBody}.
  */
 export async function readWholeBody(
   request: Request,
@@ -45,7 +45,9 @@ export async function readWholeBody(
   return whole.subarray(0, length);
 }
 
-/** Reads a body of text. Throws like {@link readWholeBody}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
+/**
+ * Reads a text body like {@link readWholeBody}. Throws `invalid-body` unless it is UTF-8 or UTF-16.
+ */
 export async function readTextBody(
   request: Request,
   max: number,

@@ -199,7 +199,7 @@ export const expectedSchema = z
 export type LabDocument = z.infer<typeof labSchema>;
 export type ScenarioDocument = z.infer<typeof scenarioSchema>;
 export type SuiteDocument = z.infer<typeof suiteSummarySchema>;
-/** The members of an `expected` response that describe the case rather than its dump. */
+/** The fields of an `expected` response that describe the case rather than its dump. */
 export type CaseMetadata = Omit<
   z.infer<typeof expectedSchema>,
   "sha256" | "size_bytes" | "provenance"
@@ -242,14 +242,13 @@ export async function suiteSummaryDocument(lab: Lab, suite: Suite): Promise<Suit
   };
 }
 
-/** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
+/** Finds a suite by its current or former id. Throws a Problem that lists the valid ids. */
 export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
   if (id === AUTO)
     throw new Problem("not-found", [{ parameter: "suite", detail: AUTO_NEEDS_PROGRAM }]);
   return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab} has no suite`);
 }
 
-/** The rows of a lab's layout table. */
 function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {
   return lab.field_map.leaves.map(({ kind, type, size, sizeFrom, note }) => ({
     field: kind,

@@ -21,8 +21,8 @@ type CachingWrapper = (
 ) => Promise<Response>;
 
 /**
- * A per-request adapter that gives routes one interface to simulated and recorded labs. Methods
- * throw a Problem if the requested item doesn't exist.
+ * A per-request adapter that gives routes one interface to built-in and custom labs. Methods throw
+ * a Problem if the requested item doesn't exist.
  */
 export interface LabAdapter {
   readonly id: string;

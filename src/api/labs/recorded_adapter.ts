@@ -41,7 +41,7 @@ import {
 } from "./recorded_documents.ts";
 import { readSubmittedPart } from "./recorded_part.ts";
 
-/** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
+/** Builds the custom labs' entries for `GET /v1/labs`. An invalid lab's summary shows its error. */
 export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]) {
   return Promise.all(
     served.map(async (servedLab) => {
@@ -63,7 +63,7 @@ export function withLabFileProblems<T>(id: string, work: Promise<T>): Promise<T>
   });
 }
 
-/** Opens a served lab, within the limits of a server. */
+/** Opens a custom lab, with the server's lower limit on layout steps. */
 export async function openLabAdapter(
   c: AppContext,
   registry: Registry,
@@ -85,7 +85,7 @@ export function withReservedDumps(
   return { ...lab, files: { ...files, readSized } };
 }
 
-/** A lab with recorded dumps, for one request. */
+/** Creates the per-request adapter for a custom lab. */
 export async function adaptRecordedLab(
   c: AppContext,
   registry: Registry,
@@ -117,7 +117,10 @@ export async function adaptRecordedLab(
   };
 }
 
-/** Throws a Problem unless every case is recorded. Otherwise a CI job could pass without running the missing cases. */
+/**
+ * Lists the scenarios. Throws a Problem if any case is unrecorded, so that a CI job can't pass by
+ * skipping it.
+ */
 function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   const issue = describeUnrecordedCases(lab);
   if (issue === null) return recordedScenarios(lab);
@@ -148,7 +151,7 @@ function caseOf(
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 
-/** Uses `no-cache`, because recording the lab again may change the response. */
+/** Adds an ETag and `no-cache`, because recording the lab again may change the response. */
 function withCaching(
   c: AppContext,
   lab: RecordedLab,
@@ -170,7 +173,8 @@ function recordedRun(
   const served = { origin: originOf(c.req.url), lab, testCase };
   const dump = async () => {
     const expected = await withLabFileProblems(id, readGoldenDump(lab, testCase));
-    // No other request shares this dump. A smaller one may be the response's body itself.
+    // Free a large dump when the request ends. A small one isn't streamed, so the response may
+    // still be using it.
     if (expected.dump.length > LARGE_BODY) runContext.onEnd(() => release(expected.dump));
     return expected;
   };

@@ -15,7 +15,7 @@ import type {
   SuiteDocument,
 } from "./documents.ts";
 
-/** The documents that describe a lab with recorded dumps, in the same form as for simulated labs. */
+/** The JSON documents that describe a custom lab, in the same format as for built-in labs. */
 
 /** The id of the suite with all cases. The GitHub action uses it. */
 export const SUITE_ID = "published";
@@ -39,7 +39,7 @@ export function summarizeRecordedLab(
   return { id, title: id, summary, kind: "recorded", scenarios, href: `/v1/labs/${id}` };
 }
 
-/** The cases that have an expected dump or hash. */
+/** Lists the cases that have an expected dump or hash. */
 export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
   const { id: lab, cases } = recorded;
   return cases.flatMap((testCase) => {
@@ -79,7 +79,10 @@ function recordedSuite(lab: RecordedLab): SuiteDocument {
   };
 }
 
-/** An exported lab also answers to the name of the suite that it was made from, so that CI jobs keep their settings. */
+/**
+ * Lists a custom lab's suites. An exported lab also accepts the name of the suite that it came
+ * from, so that CI jobs can keep their settings.
+ */
 export function recordedSuites(lab: LabWithSource): SuiteDocument[] {
   const all = recordedSuite(lab);
   const id = lab.source?.suite?.id ?? SUITE_ID;
@@ -121,7 +124,7 @@ export function recordedLabDocument(lab: RecordedLab): LabDocument {
   };
 }
 
-/** Several cases of a switch may give the same row. */
+/** Removes duplicate rows, which the cases of a layout's switch can produce. */
 function withoutDuplicates<Row>(rows: readonly Row[]): Row[] {
   return [...new Map(rows.map((row) => [JSON.stringify(row), row])).values()];
 }

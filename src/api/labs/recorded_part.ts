@@ -4,8 +4,8 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import { readDigests } from "../../recorded/digest_list.ts";
 
 /**
- * Parses digests that were submitted for the range `asked`, and narrows it to the recorded steps, which needn't begin with 0. Throws
- * a Problem if the digests are invalid or have no step of that part.
+ * Parses digests submitted for the range `asked`, and narrows the range to the recorded steps,
+ * which needn't start at 0. Throws a Problem if the digests are invalid or all outside that range.
  */
 export function readSubmittedPart(
   text: string,

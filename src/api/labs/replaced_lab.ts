@@ -4,7 +4,7 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 
-/** The served labs that replace a built-in one. */
+/** Lists the custom labs that replace a built-in lab. */
 export async function replacingLabs(c: AppContext, registry: Registry): Promise<LabWithSource[]> {
   const labs = (await servedLabs(c)).map(async (served) => {
     const { openLabAdapter } = await import("./recorded_adapter.ts");
@@ -12,7 +12,7 @@ export async function replacingLabs(c: AppContext, registry: Registry): Promise<
       const lab = await openLabAdapter(c, registry, served);
       return lab.source === null ? [] : lab;
     } catch (error) {
-      // A broken lab must not stop requests that don't name it.
+      // Skip a broken lab, so that it doesn't fail requests for other labs.
       if (error instanceof Problem) return [];
       throw error;
     }
@@ -20,7 +20,10 @@ export async function replacingLabs(c: AppContext, registry: Registry): Promise<
   return (await Promise.all(labs)).flat();
 }
 
-/** Notes for a job that names a built-in lab which a served lab replaces. Its pass would hide that the specification has changed. */
+/**
+ * Warns a job that uses a built-in lab if a custom lab replaces it. Otherwise a pass would hide
+ * that the specification has changed.
+ */
 export async function notesOnReplacement(
   c: AppContext,
   registry: Registry,

@@ -24,7 +24,6 @@ import { extractPostedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 
-/** Creates the per-request adapter for a simulated lab. */
 export function adaptSimulatedLab(
   c: AppContext,
   registry: Registry,
@@ -118,8 +117,9 @@ function createSimulatedRun(
       const { report, findings } = await verifyWithFindings(expected, actual, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;
-      // Cache final diagnoses, since a CI job posts the same wrong dump until its bug is fixed. If no mutations were tried, the
-      // cause index may have failed to load, and a retry could find more.
+      // Cache final diagnoses, since a CI job posts the same wrong dump until its bug is fixed. If
+      // no mutations were tried, the cause index may have failed to load, and a retry could find
+      // more.
       const { diagnosis } = report;
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
       return { report, command, cacheableDump: isFinal || bytes === expected.dump ? bytes : null };

@@ -1,7 +1,7 @@
 import { isObject } from "../../base/text/input_text.ts";
 import { shorten } from "../../report/text_parts/visible.ts";
 
-/** The part of JSON Schema in which tools declare their arguments. */
+/** The subset of JSON Schema that tools use to declare their arguments. */
 export interface ArgumentSchema {
   readonly description?: string;
   readonly type?: keyof typeof TYPES;
@@ -17,7 +17,7 @@ export interface ArgumentSchema {
 
 export type Arguments = Readonly<Record<string, unknown>>;
 
-/** Arguments that don't fit their schema, or contradict each other. The message is a sentence. */
+/** Arguments that don't fit their schema, or contradict each other. */
 export class ArgumentError extends Error {}
 
 const TYPES = {
@@ -28,7 +28,7 @@ const TYPES = {
   object: isObject,
 };
 
-/** Throws an ArgumentError that names the first value that doesn't fit. `path` is the name of the value; empty for all arguments. */
+/** Throws an ArgumentError for the first invalid value. `path` names `value`; "" is the root. */
 export function checkArgument(schema: ArgumentSchema, value: unknown, path = ""): void {
   const expected = violatedConstraint(schema, value);
   if (expected !== null) {
@@ -54,12 +54,14 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
   if (missing !== undefined) throw new ArgumentError(`${within}${missing} is missing`);
 }
 
-/** Describes the first constraint that the value violates; null if it is valid. Doesn't check nested values. */
+/**
+ * Describes the first constraint that the value violates, or returns null. Ignores nested values.
+ */
 function violatedConstraint(schema: ArgumentSchema, value: unknown): string | null {
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
   if (type !== undefined && !TYPES[type](value)) return `type ${type}`;
   if (choices?.includes(value as string) === false) return `one of ${choices.join(", ")}`;
-  // Digits that were read from a file or a pipe end in a newline.
+  // Ignore a trailing newline, which digits read from a file or pipe usually have.
   if (pattern !== undefined && !new RegExp(pattern).test(`${value}`.replace(/\r?\n$/, "")))
     return `a match for ${pattern}`;
   if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;

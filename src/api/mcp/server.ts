@@ -14,11 +14,10 @@ import {
 } from "./transport.ts";
 
 /**
- * Implements the Model Context Protocol for a tools-only server. The official SDK would make the Worker much larger, so new
- * revisions must be added here.
+ * Implements the Model Context Protocol for a tools-only server. The official SDK would make the
+ * Worker much larger, so new revisions must be added here.
  */
 
-/** Calls the API as a client would. */
 export type CallApi = (request: ApiRequest) => Promise<Response>;
 
 const INSTRUCTIONS =
@@ -37,7 +36,7 @@ const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
 
 type ToolResult = { content: { type: "text"; text: string }[]; isError?: true };
 
-/** Answers a request. Its body has been read already and is passed as `body`. */
+/** Handles an MCP request whose body has already been read and parsed. */
 export function handleMcp(
   { headers }: Request,
   body: RpcBody,
@@ -79,7 +78,7 @@ async function resultOf(
   if (isModern && method === "server/discover") {
     return { supportedVersions: [MODERN_REVISION], ...SERVER_DESCRIPTION, ...NO_CACHE };
   }
-  // We declare nothing that a client could subscribe to.
+  // Reject subscriptions: this server has nothing to subscribe to.
   if (isModern && method === "subscriptions/listen") {
     throw new RpcError("limit", "Subscription limit reached");
   }
@@ -103,14 +102,14 @@ async function callTool(tool: Tool, args: Arguments, callApi: CallApi): Promise<
   }
 }
 
-/** The body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
+/** Reads the body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
 async function textOf(response: Response): Promise<string | null> {
   const decoder = new TextDecoder();
   let text = "";
   let bytes = 0;
   for await (const chunk of response.body ?? []) {
     bytes += chunk.length;
-    // Leaving the loop cancels the rest.
+    // Leaving the loop cancels the rest of the stream.
     if (bytes > LIMITS.mcp_answer_bytes) return null;
     text += decoder.decode(chunk, { stream: true });
   }

@@ -8,12 +8,12 @@ import {
 } from "../../engine/files/compare_options.ts";
 import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
-/** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
+/** The tools for coding agents. Each calls an API endpoint, and inherits its limits and errors. */
 
 /** A request to the API: a GET, or a POST if it has a body. */
 export interface ApiRequest {
   readonly path: string;
-  /** Left out if the body determines its own type. */
+  /** Omitted for FormData, which sets its own Content-Type. */
   readonly type?: "application/json" | "application/octet-stream";
   readonly body?: string | Uint8Array<ArrayBuffer> | FormData;
 }
@@ -23,7 +23,10 @@ export interface Tool {
   readonly title: string;
   readonly description: string;
   readonly input: ArgumentSchema;
-  /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
+  /**
+   * Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments
+   * contradict each other.
+   */
   toRequest(args: Arguments): ApiRequest;
 }
 
@@ -47,7 +50,6 @@ const AFTER = {
     "Use the state after this tick or operation, counting from 0, instead of the final state",
 } as const;
 
-/** The tools for the labs with these ids. */
 export function toolsOf(labs: readonly string[]): readonly Tool[] {
   const lab = { type: "string", enum: [...labs], description: "The lab" } as const;
   return [
@@ -213,14 +215,16 @@ function objectOf(properties: Record<string, ArgumentSchema>, required: string[]
   return { type: "object", properties, required, additionalProperties: false };
 }
 
-/** A path under /v1/labs with the scenario in its query. Adds those parameters of `names` that were given. */
+/**
+ * Builds a lab route's path, with the scenario and any arguments listed in `names` as its query.
+ */
 function pathOf(resource: string, args: Arguments, names: readonly string[]): string {
   const query = new URLSearchParams(scenarioOf(args));
   for (const name of names) if (args[name] !== undefined) query.set(name, String(args[name]));
   return `/v1/labs/${args["lab"]}/${resource}?${query}`;
 }
 
-/** The given scenario as query parameters. */
+/** Converts the scenario arguments to query parameters. */
 function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
   const texts = textsOf(parameters);
   return scenario === undefined ? texts : [["scenario", String(scenario)], ...texts];
@@ -297,7 +301,9 @@ function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> 
   );
 }
 
-/** An observation in the API's form: parameters are text, and the scenario is null if it isn't named by its id. */
+/**
+ * Converts an observation to the API's format, with string parameters and null for missing values.
+ */
 function observationOf({ scenario, parameters, ...outputs }: Arguments): object {
   const { sha256 = null, ...more } = outputs;
   const texts = Object.fromEntries(textsOf(parameters));

@@ -2,13 +2,14 @@ import { isObject } from "../../base/text/input_text.ts";
 import type { Arguments } from "./arguments.ts";
 
 /**
- * The sessionless HTTP transport of the Model Context Protocol: https://modelcontextprotocol.io/specification/2026-07-28 and earlier
- * revisions. test/api/mcp/server.node.test.ts compares its responses with the official SDK's.
+ * The sessionless HTTP transport of the Model Context Protocol:
+ * https://modelcontextprotocol.io/specification/2026-07-28 and earlier revisions.
+ * test/api/mcp/server.node.test.ts compares its responses with the official SDK's.
  */
 
-/** From this revision on, every request names its revision, in `_meta` and in a header. */
+/** From this revision on, every request states its revision, in `_meta` and in a header. */
 export const MODERN_REVISION = "2026-07-28";
-/** The revisions that begin with `initialize`, the newest first. */
+/** The revisions whose sessions start with `initialize`, newest first. */
 export const LEGACY_REVISIONS = [
   "2025-11-25",
   "2025-06-18",
@@ -19,7 +20,7 @@ export const LEGACY_REVISIONS = [
 /** The prefix of the protocol's own keys in `_meta`. */
 export const META_PREFIX = "io.modelcontextprotocol/";
 
-/** The code of each error, and its HTTP status. */
+/** Each error's JSON-RPC code and HTTP status. */
 const ERRORS = {
   "media-type": [-32000, 415],
   accept: [-32000, 406],
@@ -33,7 +34,6 @@ const ERRORS = {
   limit: [-32603, 200],
 } as const;
 
-/** An error of JSON-RPC. */
 export class RpcError extends Error {
   readonly kind: keyof typeof ERRORS;
   readonly data: object | undefined;
@@ -55,7 +55,7 @@ export interface RpcRequest {
 /** One message, or a batch of them as revision 2025-03-26 allows. */
 export type RpcBody = Arguments | Arguments[];
 
-/** Gives the result of a request, or throws an RpcError. */
+/** Returns a request's result, or throws an RpcError. */
 type RpcHandler = (request: RpcRequest) => Promise<object>;
 
 interface RpcResponse {
@@ -63,7 +63,7 @@ interface RpcResponse {
   readonly status: number;
 }
 
-/** Answers the requests in a body, one after another. If a message of a batch is invalid, none is answered. */
+/** Handles the requests in a body in order. One invalid message fails the whole batch. */
 export async function handleRpcBody(
   headers: Headers,
   body: RpcBody,
@@ -79,7 +79,7 @@ export async function handleRpcBody(
   const [first] = requests;
   if (first === undefined) return new Response(null, { status: 202 });
   if (first.isModern) return asJson(await handleRpcRequest(first, resultOf));
-  // Legacy revisions get the response to a valid request as a server-sent event, even if it is an error.
+  // Legacy revisions get each response as a server-sent event, even if it is an error.
   let events = "";
   for (const request of requests) {
     const { message } = await handleRpcRequest(request, resultOf);
@@ -122,7 +122,7 @@ function isId(id: unknown): id is string | number {
   return typeof id === "string" || Number.isInteger(id);
 }
 
-/** Validates a message and its headers. Returns null for notifications and responses, which need no reply. */
+/** Validates a message and its headers. Returns null for a notification or a response. */
 function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): RpcRequest | null {
   if (!/^application\/json\s*(;|$)/i.test(headers.get("Content-Type") ?? "")) {
     throw new RpcError("media-type", "Content-Type must be application/json");
@@ -161,7 +161,10 @@ function checkLegacy(headers: Headers, revision: string | null): void {
   }
 }
 
-/** Checks `_meta` and the revision, and that the headers match the body, because proxies route by the headers. */
+/**
+ * Checks `_meta` and the revision, and that the headers match the body, because proxies route by
+ * the headers.
+ */
 function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arguments): void {
   const requested = meta[`${META_PREFIX}protocolVersion`];
   if (typeof requested !== "string" || !isObject(meta[`${META_PREFIX}clientCapabilities`])) {

@@ -21,12 +21,12 @@ import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
-/** Locates a member of the i-th state in the body, for a Problem about it. */
+/** Locates a field of a submitted state in the request body, for error messages. */
 type StatePointer = (index: number, member: "step" | "sha256") => Omit<ProblemItem, "detail">;
 
 /**
- * The states that a client knows, without duplicates. Throws a Problem that names every state that isn't in the run or has
- * two different hashes.
+ * Validates and deduplicates the submitted states. Throws a Problem that lists every step that is
+ * outside the run or has two different hashes.
  */
 function knownStates(
   scenario: Scenario,
@@ -57,8 +57,8 @@ interface KnownLine extends KnownState {
 }
 
 /**
- * Reads known states, one `T sha256` per line in any order. An empty body means that nothing is known. Throws a Problem that
- * names every invalid line, or the first state beyond the limit.
+ * Parses `T sha256` lines in any order; the body may be empty. Throws a Problem that lists every
+ * invalid line, or points to the first state over the limit.
  */
 function knownLines(input: InputText): KnownLine[] {
   const known: KnownLine[] = [];
@@ -143,12 +143,12 @@ export const bisectEndpoint = defineEndpoint({
     }
     const origin = originOf(c.req.url);
     const input = await readTextBody(c.req.raw, LIMITS.bisect_body_bytes, runContext);
-    // curl -d and fetch() send JSON with another media type. Lines of hashes never begin with a brace.
+    // Detect JSON by its brace too, because curl -d and fetch() default to other media types.
     const isJson = bodyType === JSON_TYPE || input.text.trimStart().startsWith("{");
     const { known, of } = isJson
       ? readObject(scenario, input.text, query.of)
       : { known: readLines(scenario, input), of: query.of ?? "dump" };
-    // Few requests need this code, so the Worker starts without it.
+    // Imported on demand to keep Worker startup fast.
     const { bisect: bisectStates } = await import("../../engine/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { runContext, origin });
     return jsonOrText(query.format, answer, () =>
@@ -157,7 +157,7 @@ export const bisectEndpoint = defineEndpoint({
   },
 });
 
-/** Reads known hashes from JSON. Its member `of` says which kind they are. */
+/** Parses known hashes from JSON, whose `of` field says which kind they are. */
 function readObject(
   scenario: Scenario,
   text: string,

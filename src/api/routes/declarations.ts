@@ -6,14 +6,13 @@ import { SWITCH } from "../http/query.ts";
 
 /** Shared parts of endpoint declarations. */
 
-/** The headers of requests with a body. */
 export const BODY_HEADERS = {
   "Content-Encoding": "Set to `gzip` if the body is compressed",
   "Content-Digest":
     "The `sha-256` or `sha-512` digest of the body as sent (RFC 9530). The oracle checks the body against it.",
 };
 
-/** The query parameter that chooses one of `representations`. */
+/** Declares the query parameter that picks one of `representations`. */
 export function formatParameter<Name extends string>(
   representations: Representations<Name>,
   what = "response",
@@ -39,7 +38,6 @@ export const NOT_MODIFIED = {
   headers: ETAG,
 };
 
-/** The query parameter that turns a mismatch into an HTTP error. */
 export const FAIL = {
   type: SWITCH,
   description: "Set to 1 to get status 422 for any verdict other than `match`",
@@ -51,7 +49,7 @@ export const DETAILS = {
     "Set to 1 to include all findings in a text report. JSON reports always include them",
 };
 
-/** Documents the responses of an endpoint that returns a verdict. `verdicts` lists the possible values. */
+/** Documents the responses of an endpoint that returns one of `verdicts`. */
 export function verdictResponses<Content extends object>(content: Content, verdicts: string) {
   const headers = { "Assay-Verdict": verdicts };
   return {
@@ -64,16 +62,22 @@ export function verdictResponses<Content extends object>(content: Content, verdi
   };
 }
 
-/** Documents one media type of a body. JSON has a schema, which may depend on the lab; other types have an example. */
+/**
+ * Documents one media type of a body. JSON has a schema, which may depend on the lab; other types
+ * have an example.
+ */
 export type MediaContent =
   { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) } | { readonly example: string | null };
 
-/** Representations without a schema or an example. */
+/** Documents media types that have no schema or example. */
 export function plain(...mediaTypes: readonly string[]): Record<string, MediaContent> {
   return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
 }
 
-/** Documents a JSON body and other media types. Call it inside `responses`, so that the Worker's build strips the schema. */
+/**
+ * Documents a JSON body and other media types. Call it inside `responses`, so that the Worker's
+ * build strips the schema.
+ */
 export function json(
   schema: z.ZodType,
   ...others: readonly string[]

@@ -25,7 +25,7 @@ export const diffEndpoint = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ c, registry, query, runContext }) {
     const origin = originOf(c.req.url);
-    // Few requests need this code. It includes the layout language.
+    // Imported on demand, because it includes the whole layout language.
     const { compareUploads } = await import("./diff_report.ts");
     const { report, isDetailed } = await compareUploads(c, registry, origin, runContext);
     const name = `${report.lab}/diff`;

@@ -15,7 +15,7 @@ import { replacingLabs } from "../labs/replaced_lab.ts";
 /** Worst-case memory use of a comparison, in bytes per byte of input. */
 const MEMORY_PER_INPUT_BYTE = 16;
 
-/** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
+/** Compares the two uploaded dumps. Throws a Problem if a form part is invalid. */
 export async function compareUploads(
   c: AppContext,
   registry: Registry,
@@ -38,7 +38,7 @@ export async function compareUploads(
   const served = await replacingLabs(c, registry);
   const context = { registry, served, runContext, layoutSteps: LIMITS.served_layout_steps };
   const report = await compare(expected, actual, options, context).catch((error) => {
-    // Here the options are parts of the body.
+    // Report a bad option as `invalid-body`, since this route takes its options as form parts.
     const isOptionError = error instanceof Problem && error.code === "invalid-parameters";
     throw isOptionError ? new Problem("invalid-body", error.items) : error;
   });
@@ -46,20 +46,20 @@ export async function compareUploads(
   return { report: { ...report, reproduce }, isDetailed: options.details === true };
 }
 
-/** Names the dumps in the report. Their file names are often equal, since folders aren't sent. */
+/** Names the dumps for the report. Uploads omit folders, so equal file names get a prefix. */
 function namesOf({ expected, actual }: DiffForm): [string, string] {
   const names = [fileOf(expected) ?? "expected", fileOf(actual) ?? "actual"] as const;
   return names[0] === names[1] ? [`expected/${names[0]}`, `actual/${names[1]}`] : [...names];
 }
 
-/** The same request as a command line. */
+/** Builds a curl command that repeats the request. */
 function curlOf({ expected, actual, options }: DiffForm, origin: string): string {
   const parts = [
     filePart("expected", fileOf(expected) ?? "A"),
     filePart("actual", fileOf(actual) ?? "B"),
     ...givenValues(options).map(([{ name, kind }, value]) => {
       if (kind === "file") return filePart(name, value);
-      // -F would read a file for @ and <, and cut the value at a semicolon.
+      // Only plain values can use -F, which reads a file for @ and <, and stops at a semicolon.
       const isPlain = kind !== "list" && /^[\w.-]+$/.test(value);
       return `${isPlain ? "-F" : "--form-string"} ${shellWord(`${name}=${value}`)}`;
     }),
@@ -68,6 +68,6 @@ function curlOf({ expected, actual, options }: DiffForm, origin: string): string
 }
 
 function filePart(name: string, file: string): string {
-  // These characters have a meaning in curl's -F name=@FILE.
+  // Quote the file name if it has characters that are special to curl's -F.
   return `-F ${shellWord(`${name}=@${/[",;\\]/.test(file) ? JSON.stringify(file) : file}`)}`;
 }

@@ -26,7 +26,7 @@ const LINES: Readonly<Record<Format, (digest: StepDigest) => string>> = {
   ndjson: (digest) => `${JSON.stringify(digest)}\n`,
 };
 
-/** Join this many lines at a time. As separate strings, they would take five times as much memory. */
+/** Lines are joined in chunks, because separate strings take five times as much memory. */
 const LINES_PER_CHUNK = 500;
 
 export const getDigests = defineEndpoint({
@@ -57,7 +57,7 @@ export const getDigests = defineEndpoint({
     return scenario.withCaching(
       ["digests", format, query.from ?? 0, query.until, query.stride ?? 1],
       async () => {
-        // Make all lines before sending the first, so that an exceeded limit can still be an error.
+        // Buffer all lines, so that exceeding a limit can still produce an HTTP error.
         const chunks: string[] = [];
         let lines: string[] = [];
         for await (const digest of scenario.digests(query)) {

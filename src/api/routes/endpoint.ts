@@ -45,7 +45,7 @@ export interface EndpointDoc<
   readonly summary: string;
   readonly description: string;
   readonly takes: T;
-  /** Whether the endpoint also supports recorded labs, which have no simulation. */
+  /** Whether the endpoint also supports custom labs, which have no simulation. */
   readonly isForAnyLab?: boolean | undefined;
   /** The endpoint's own query parameters, in addition to those that `takes` implies. */
   readonly query: Q;
@@ -66,7 +66,7 @@ export interface EndpointDoc<
 
 /**
  * The parsed request that a handler receives. If `Any` is true, `lab` and `scenario` are adapters
- * that work for both simulated and recorded labs.
+ * that work for both built-in and custom labs.
  */
 export interface ParsedRequest<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
   readonly c: AppContext;
@@ -82,7 +82,6 @@ export interface ParsedRequest<T extends EndpointSubject, Q extends QueryDeclara
 /** Reads scenario parameters from the request body instead of the query string. */
 export type ReadScenario = (runContext: RequestRunContext) => Promise<URLSearchParams>;
 
-/** An endpoint as the app registers it. */
 export interface Endpoint extends EndpointDoc {
   respond(c: AppContext, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
 }
@@ -161,7 +160,10 @@ function needsSimulationError({ id }: LabAdapter, { operationId }: EndpointDoc):
   return new Problem("needs-simulation", [item]);
 }
 
-/** Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
+/**
+ * Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type`
+ * or `not-acceptable`.
+ */
 async function parseRequest(
   c: AppContext,
   lab: LabAdapter | null,
@@ -170,8 +172,7 @@ async function parseRequest(
   readScenario: ReadScenario | undefined,
 ) {
   const takesScenario = lab !== null && (takes === "run" || takes === "state");
-  // A recorded lab's flag (such as --format) can clash with an endpoint parameter. The endpoint's
-  // parameter wins.
+  // An endpoint parameter wins over a custom lab's flag with the same name, such as --format.
   const scenarioKeys = takesScenario
     ? lab.parameters(takes).filter((name) => !(name in declaration))
     : [];

@@ -38,7 +38,7 @@ export const getEvents = defineEndpoint({
     const range = resolveStepRange(scenario, query);
     return conditionalResponse(c, lab, ["events", scenario.query, range], async () => {
       await runContext.begin();
-      // Make all lines before sending the first, so that an exceeded limit can still be an error.
+      // Buffer all lines, so that exceeding a limit can still produce an HTTP error.
       const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
       const lines = streamEventLog(scenario, range, limits);
       const type = { "Content-Type": "application/x-ndjson" };
@@ -76,7 +76,7 @@ export const verifyEventsEndpoint = defineEndpoint({
     const range = resolveStepRange(scenario, query);
     const plan = planBody(c.req.raw.headers);
     const origin = originOf(c.req.url);
-    // Few requests need this code, so the Worker starts without it.
+    // Imported on demand to keep Worker startup fast.
     const { verifyEvents } = await import("../../engine/verify_events.ts");
     const report = await verifyEvents(
       scenario,

@@ -111,7 +111,7 @@ export const getAnnotated = defineEndpoint({
 /** Responses for larger dumps are not cached. */
 const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 
-/** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
+/** Responds with the expected dump as `render` formats it, plus provenance and caching headers. */
 function respondWithDump(
   { c, scenario }: { c: AppContext; scenario: RunAdapter },
   variant: string,
@@ -122,7 +122,7 @@ function respondWithDump(
     const response = render(expected);
     response.headers.set("Assay-Provenance", expected.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);
-    // With ignored fields, a correct dump may have a different hash.
+    // List the ignored fields, since they let a correct dump have a different hash.
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.

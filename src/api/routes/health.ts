@@ -50,10 +50,10 @@ export const healthz = defineEndpoint({
 
 type CheckedHashes = z.infer<typeof healthSchema>["derived"];
 
-/** The hashes that this isolate has checked. Monitors call often, so each lab is simulated only once. */
+/** The hashes that this isolate has checked. Monitors poll often, so each lab runs only once. */
 const checkedByRegistry = new WeakMap<Registry, CheckedHashes>();
 
-/** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
+/** Simulates a lab's smallest scenario. Throws if the hash differs from the stored one. */
 async function checkLab(lab: Lab): Promise<CheckedHashes[number]> {
   const all = diagnosticSuites(lab.suites).flatMap(({ id, scenarios }) =>
     scenarios.map((listed) => ({ id, listed })),

@@ -43,7 +43,7 @@ export const home = defineEndpoint({
           : await (await import("./served_page.ts")).servedPage(c, served, registry);
       if (page !== null) return page;
     }
-    // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
+    // Don't cache: the text contains the host name, and caches may ignore the host.
     const uncachedHeaders = { ...headers, "Cache-Control": "no-store" };
     return textResponse(
       renderHomeText(await loadLabs(registry), served, originOf(c.req.url)),

@@ -23,7 +23,7 @@ import { decideVerdicts } from "./verdicts.ts";
 import { verifyAny, verifyEndpoint } from "./verify.ts";
 import { getJobScript, verifySuite } from "./verify_suite.ts";
 
-/** The endpoints in the order of the manual. */
+/** The endpoints, in the order that the manual lists them. */
 export const DECLARED_ENDPOINTS: readonly Endpoint[] = [
   getExpected,
   verifyEndpoint,
@@ -67,7 +67,6 @@ export function hasPostVariant({ method, takes }: Endpoint): boolean {
   return method === "GET" && (takes === "run" || takes === "state");
 }
 
-/** Every endpoint of the API. */
 export const ENDPOINTS: readonly Endpoint[] = DECLARED_ENDPOINTS.flatMap((endpoint) =>
   hasPostVariant(endpoint) ? [endpoint, postVariantOf(endpoint)] : [endpoint],
 );

@@ -16,7 +16,7 @@ export const llms = defineEndpoint({
   responses: { 200: { description: "The document", content: plain("text/markdown") } },
   async handle({ c, registry }) {
     const { overview } = await import("./llms_text.ts");
-    // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
+    // Don't cache: the text contains the host name, and caches may ignore the host.
     return textResponse(
       overview(await loadLabs(registry), await servedLabs(c), originOf(c.req.url)),
       200,

@@ -54,13 +54,13 @@ export const mcp = defineEndpoint({
     const origin = originOf(c.req.url);
     const { text } = await readTextBody(c.req.raw, LIMITS.mcp_body_bytes, runContext);
     const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
-    // Each message counts for the rate limit. The first was counted with the request.
+    // Count each message toward the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
     runContext.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = c.get("api");
-    // Only agents need this code.
+    // Imported on demand to keep Worker startup fast.
     const { handleMcp } = await import("../mcp/server.ts");
     return handleMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
       const method = body === undefined ? "GET" : "POST";
@@ -74,15 +74,15 @@ export const mcp = defineEndpoint({
   },
 });
 
-/** JSON.parse with the reviver's `source` argument, which the ES2024 types lack. It gives a number's unrounded text. */
+/** JSON.parse with the reviver's `source` (a number's exact text), which the ES2024 types lack. */
 const parse = JSON.parse as (
   text: string,
   reviver: (name: string, value: unknown, context: { readonly source: string }) => unknown,
 ) => unknown;
 
 /**
- * Replaces integers beyond 2^53 - 1 in tool arguments with their source text, because JSON.parse rounds them. Lab parameters accept
- * numbers of any size as strings.
+ * Replaces integers beyond 2^53 - 1 in tool arguments with their source text, because JSON.parse
+ * rounds them. Lab parameters accept numbers of any size as strings.
  */
 function withExactIntegers(body: Message | Message[], text: string): Message | Message[] {
   const exact = parse(text, (_, value, { source }) =>

@@ -2,7 +2,7 @@ import { builtDocument } from "../http/page.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
-/** The path of the OpenAPI document, for the endpoint and the built file. */
+/** The OpenAPI document's path, both as a route and as a static asset. */
 export const OPENAPI = "/openapi.json";
 
 export const openApi = defineEndpoint({

@@ -11,15 +11,15 @@ export const COMPONENTS = "#/components/schemas/";
 
 const TEXT = { type: "string" };
 const OBJECT = { type: "object", additionalProperties: true };
-/** It has no `type`, so that a TypeScript client may send a Uint8Array or a Blob as well as a string. */
+/** Omits `type`, so that a TypeScript client can send a Uint8Array, a Blob or a string. */
 const ANY_BYTES = { contentMediaType: BYTES_TYPE };
 
-/** The schema of a body that declares none, by media type. Every `text/…` is a string. */
+/** Fallback schemas by media type. Every `text/…` type is a string. */
 const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
-  // Without this type and format, generators make a call that has no body.
+  // Without this type and format, generated clients send no body.
   [BYTES_TYPE]: { type: "string", format: "binary" },
   [ANY_TYPE]: ANY_BYTES,
-  // curl --data-binary gives this type to any bytes.
+  // Accept any bytes, because curl --data-binary sends them with this type.
   [FORM_TYPE]: ANY_BYTES,
   [MULTIPART_TYPE]: { type: "object", additionalProperties: ANY_BYTES },
   [JSON_TYPE]: { anyOf: [OBJECT, { type: "array", items: OBJECT }] },
@@ -31,7 +31,7 @@ const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
   "image/svg+xml": TEXT,
 };
 
-/** Gives every media type a schema. One without a schema would make the whole reply `unknown` in a TypeScript client. */
+/** Gives every media type a schema, or a TypeScript client would type the response as `unknown`. */
 export function contents(content: Readonly<Record<string, MediaContent>>, lab: Lab | null): Json {
   return Object.fromEntries(
     Object.entries(content).map(([type, declared]) => [type, mediaTypeObject(type, declared, lab)]),
@@ -49,19 +49,24 @@ function mediaTypeObject(type: string, declared: MediaContent, lab: Lab | null):
   return { schema, ...(example !== null && { example }) };
 }
 
-/** The media types of a request body. Client generators only use the first, so bytes and declared schemas come first. */
+/**
+ * Describes a request body's media types. Generators use only the first, so bytes and declared
+ * schemas come first.
+ */
 export function requestContents(
   content: Readonly<Record<string, MediaContent>>,
   lab: Lab | null,
   hasLabParameter: boolean,
 ): Json {
   const described = contents(content, lab);
-  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
-  // because other generators name their methods after it.
+  // Add a charset to the JSON type: if it is listed exactly, OpenAPI Generator's Go client labels
+  // even a dump as JSON. Per-lab paths keep the exact type, because other generators name methods
+  // after it.
   const isJsonRespelled = BYTES_TYPE in content && hasLabParameter;
   const spell = (type: string) =>
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
-  // Its Rust client sends a body of type string as JSON, so text comes after bytes. Released clients send JSON, not a URL-encoded form.
+  // Rank text after bytes, because the generated Rust client sends a string body as JSON. Rank
+  // URL-encoded forms after JSON, which released clients send.
   const rank = (type: string) =>
     type === BYTES_TYPE || (type !== FORM_TYPE && "schema" in (content[type] as MediaContent))
       ? 0
@@ -70,7 +75,7 @@ export function requestContents(
   return Object.fromEntries(types.map((type) => [spell(type), described[type]]));
 }
 
-/** A reference to the schema's component. Every response schema must have an id. */
+/** Returns a reference to the schema's component. Throws if the schema has no id. */
 export function schemaOf(schema: z.ZodType): Json {
   const id = schema.meta()?.id;
   if (id === undefined) throw new Error("a response schema has no id");

@@ -22,12 +22,12 @@ import {
 import { problemSchema } from "./problems.ts";
 import { traceSchemaFile } from "./trace.ts";
 
-/** A lab with the names of all its scenarios. */
 type DescribedLab = Lab & { readonly names: string[] };
 
 /**
- * Builds the OpenAPI 3.1 document from the app's endpoint declarations. A lab endpoint appears once per built-in lab, because the
- * parameters differ. If it supports recorded labs too, it appears once more with the lab as a path parameter.
+ * Builds the OpenAPI 3.1 document from the endpoint declarations. A lab endpoint appears once per
+ * built-in lab, because the parameters differ. If it supports custom labs, it appears once more
+ * with the lab as a path parameter.
  */
 function openApiDocument(endpoints: readonly Endpoint[], labs: readonly DescribedLab[]): Json {
   const paths: Record<string, Json> = {};
@@ -56,7 +56,7 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: readonly Describe
   };
 }
 
-/** The labs for which an endpoint has an operation. Null stands for no lab in particular. */
+/** Lists the labs that get their own operation. null stands for the operation with no fixed lab. */
 function labsOf(
   { takes, isForAnyLab }: Endpoint,
   labs: readonly DescribedLab[],
@@ -136,7 +136,6 @@ function headerParameters({ headers = {} }: Endpoint): Json[] {
   );
 }
 
-/** A parameter that a request may leave out. */
 function optional(name: string, place: "query" | "header", description: string, schema: Json) {
   return { name, in: place, required: false, description, schema };
 }
@@ -192,17 +191,17 @@ function textSchema({ pattern, values }: ParameterType<unknown>): Json {
   return values === undefined ? { type: "string", pattern } : { type: "string", enum: values };
 }
 
-/** Schemas of output that only the command line has. The document includes them too. */
+/** Schemas for the CLI's JSON output, which the document includes too. */
 const CLI_SCHEMAS = [examSchema, programsExamSchema];
 
 /**
- * Every schema that `paths` or the command line's output refer to, directly or through another schema. The global registry may have
- * more, for example of other labs.
+ * Collects the schemas that `paths` and the CLI's output refer to, directly or indirectly. Others
+ * in the global registry are left out.
  */
 function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   const operations = Object.values(paths).flatMap((path) => Object.values(path) as Json[]);
   const bodies = operations.map(({ requestBody = {} }) => requestBody as Json);
-  // A member with a default is optional in the input of a schema, and required in its output.
+  // Convert requests as "input", where a field with a default is optional rather than required.
   const requests = schemasReachedFrom(bodies, "input");
   const all = schemasReachedFrom([paths, ...CLI_SCHEMAS.map(schemaOf)], "output");
   const components = [...all].map(([id, schema]): [string, Json] => [
@@ -212,7 +211,7 @@ function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   return Object.fromEntries(components.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The schemas that `roots` refer to, directly or through another schema, by id. */
+/** Finds the schemas that `roots` refer to, directly or indirectly, by id. */
 function schemasReachedFrom(roots: readonly Json[], io: "input" | "output"): Map<string, Json> {
   const { schemas } = z.toJSONSchema(z.globalRegistry, { io, uri: (id) => `${COMPONENTS}${id}` });
   const reached = new Map<string, Json>();
@@ -226,7 +225,7 @@ function schemasReachedFrom(roots: readonly Json[], io: "input" | "output"): Map
   return reached;
 }
 
-/** Allows additional members in a response schema, because later versions may add some. */
+/** Allows additional fields in a response schema, because later versions may add some. */
 function openSchema(schema: object): Json {
   return JSON.parse(JSON.stringify(schema), (key, value) =>
     key === "additionalProperties" && value === false ? undefined : value,
@@ -234,8 +233,8 @@ function openSchema(schema: object): Json {
 }
 
 /**
- * Rewrites a schema into a form that generated Rust clients can use. They treat a constant `number` or `boolean` as a string, and a
- * list of types as an empty struct. Python's generator refuses `items: false`.
+ * Rewrites a schema to suit client generators. Rust clients treat a constant number or boolean as a
+ * string, and a list of types as an empty struct. Python's generator rejects `items: false`.
  */
 function adaptForClientGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
@@ -259,7 +258,7 @@ function adaptForClientGenerators(schema: Json): Json {
     const { type: types, ...rest } = value as { type: string[] };
     const oneOf = types.filter((type) => type !== "null").map((type) => ({ type }));
     if (oneOf.length < 2) return value;
-    // With null among the alternatives, the client doesn't compile.
+    // Keep null out of `oneOf`, or the generated client won't compile.
     return types.includes("null")
       ? { ...rest, anyOf: [{ oneOf }, { type: "null" }] }
       : { ...rest, oneOf };
@@ -272,7 +271,10 @@ function referencesOf(json: Json): string[] {
   );
 }
 
-/** The documents generated from schemas, by path. They are built with the web UI, so the Worker needs no schema library. */
+/**
+ * Generates the OpenAPI document and trace schemas, by path. This happens at build time, so the
+ * Worker needs no schema library.
+ */
 export async function builtDocuments(labs: Labs): Promise<ReadonlyMap<string, string>> {
   const described = await Promise.all(
     labs.map(async (lab) => ({ ...lab, names: await listScenarioNames(lab) })),

@@ -1,6 +1,6 @@
 import type { Parameter } from "../../labs/parts/parameter_types.ts";
 
-/** Describes the parameters that an endpoint's path and `takes` imply, for the OpenAPI document and the manual. */
+/** Descriptions of path and scenario parameters, shared by the OpenAPI document and the manual. */
 
 export const PATH_DESCRIPTIONS = {
   lab: "A lab id, as listed by `GET /v1/labs`",

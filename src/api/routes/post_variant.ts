@@ -22,8 +22,8 @@ const CONTENT = {
 };
 
 /**
- * The POST variant of a GET endpoint. It takes the scenario as the body, because some are too long for a URL. The endpoint's own
- * parameters stay in the query.
+ * Derives a GET endpoint's POST variant, for scenarios too long for a URL. The scenario goes in the
+ * body, and the endpoint's own parameters stay in the query.
  */
 export function postVariantOf(endpoint: Endpoint): Endpoint {
   const { path, operationId, summary, query, responses, isForAnyLab } = endpoint;
@@ -43,7 +43,7 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
       content: CONTENT,
     },
     headers: { "Content-Encoding": "Set to `gzip` if the body is compressed" },
-    // `responses` is undefined in the built Worker: build_worker.ts strips properties that only document an endpoint.
+    // `responses` is undefined in the built Worker, because build_worker.ts strips documentation.
     responses: responses === undefined ? {} : { 200: withoutEtag(responses[200] as ResponseDoc) },
   };
   return {

@@ -13,14 +13,20 @@ import type { QueryValues } from "../http/query.ts";
 import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
-/** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
+/**
+ * The formats that Accept can select, with JSON as the default. If several share a media type, the
+ * first wins.
+ */
 const REPRESENTATIONS = (["json", ...REPORT_FORMAT_NAMES] as const)
   .map((name) => ({ name, mediaType: MEDIA_TYPES[name] }))
   .filter(
     ({ mediaType }, i, all) => all.findIndex((format) => format.mediaType === mediaType) === i,
   ) as [Representation<ReportFormatName>];
 
-/** A literal, because the Worker is built without schemas. Generated clients expect the first media type. */
+/**
+ * Kept literal so that the Worker's build can drop the schema. JSON comes first, because generated
+ * clients expect the first media type.
+ */
 const REPORT_CONTENT = {
   "application/json": { schema: reportSchema },
   "text/plain": { example: null },
@@ -29,7 +35,6 @@ const REPORT_CONTENT = {
   "application/sarif+json": { example: null },
 } satisfies Record<(typeof MEDIA_TYPES)[ReportFormatName], object>;
 
-/** The query parameters of endpoints that return a report. */
 export const REPORT_QUERY = {
   format: {
     type: choice(...REPORT_FORMAT_NAMES),
@@ -45,7 +50,10 @@ export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
   "`match`, `mismatch`, `truncated` (correct but too short) or `trailing-bytes` (correct but too long)",
 );
 
-/** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */
+/**
+ * Responds with a report in `format`. JUnit and similar formats show it as one case, `name`, of the
+ * program `command`.
+ */
 export async function reportResponse(
   report: Report,
   { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
@@ -61,7 +69,7 @@ export async function reportResponse(
       headers,
     );
   }
-  // Few requests need the other formats.
+  // Imported on demand, because few requests need the other formats.
   const { examOfReport } = await import("../../report/exam/exam_of.ts");
   return examResponse(examOfReport(report, name, command), format, status, headers);
 }

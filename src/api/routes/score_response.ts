@@ -104,7 +104,7 @@ async function scoredDocument(
   const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {
     lab: lab.id,
-    // Drop bugs from a scenario's diagnosis that other scenarios rule out.
+    // Remove bugs that other scenarios rule out from each scenario's diagnosis.
     scenarios: scenarios.map((scored) => {
       const isConcluded = conclusion !== null && scored.diagnosis !== null;
       return isConcluded
@@ -183,14 +183,14 @@ function givenHashes(sha256: string, digests: string | undefined): SubmittedHash
   const digestsHash = digests?.toLowerCase() ?? null;
   return {
     sha256: sha256.toLowerCase(),
-    // Empty output means that the program doesn't support --digests: every run of a suite has a step.
+    // Every suite run has at least one step, so empty output means that --digests is unsupported.
     digests_sha256: digestsHash === EMPTY_SHA256 ? null : digestsHash,
   };
 }
 
 /**
- * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; either may end with sha256sum's `-`. A bare id means no hash, which a
- * shell loop prints if the program crashed. Errors include the line's offset.
+ * Parses `ID HASH` or `ID HASH DIGESTS_HASH` lines, which may end with sha256sum's `-`. A bare id,
+ * as a shell loop prints after a crash, means no hash. Errors include the line's offset.
  */
 function hashesOfLines(lab: Lab, suite: Suite, input: InputText): HashesOfSuite {
   const hashes = new Map<string, SubmittedHashes | null>();

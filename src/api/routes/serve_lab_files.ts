@@ -25,7 +25,9 @@ export async function serveLabFile(
   return new Response(file.body, { headers });
 }
 
-/** The first files in base64, until the answer is full. null stands for a file that is large, missing or unreadable. */
+/**
+ * Reads files as base64 until the response is full. A large, missing or unreadable file is null.
+ */
 export async function readSmallFiles(
   c: AppContext,
   served: ServedLab,
@@ -47,7 +49,7 @@ export async function readSmallFiles(
   return files;
 }
 
-/** A file that the lab uses, or null. Other files in its folder stay private. */
+/** Fetches a file only if the lab uses it, so that other files in its folder stay private. */
 async function usedFile(c: AppContext, lab: RecordedLab, path: string): Promise<Response | null> {
   const { id, cases, layout, options, hasInputs } = lab;
   const isUsed =
@@ -60,7 +62,7 @@ async function usedFile(c: AppContext, lab: RecordedLab, path: string): Promise<
   return isUsed ? labFile(c, id, path) : null;
 }
 
-/** null if the body has more than `max` bytes. */
+/** Reads a response body; null if it exceeds `max` bytes. */
 async function bodyUpTo({ body }: Response, max: number): Promise<Uint8Array | null> {
   const chunks: Uint8Array[] = [];
   let size = 0;

@@ -12,7 +12,7 @@ import { recordedScenarios, SUITE_ID } from "../labs/recorded_documents.ts";
 /** Keeps the page small for a lab with thousands of cases. */
 const MAX_PREVIEWED_CASES = 200;
 
-/** The web UI with the served labs in its data; null if there is no web UI. */
+/** Serves the web UI with previews of the custom labs embedded; null if there is no web UI. */
 export async function servedPage(
   c: AppContext,
   served: readonly ServedLab[],
@@ -23,7 +23,7 @@ export async function servedPage(
   const previews = await Promise.all(served.map((servedLab) => previewOf(c, servedLab, registry)));
   const data = JSON.stringify(previews).replaceAll("<", "\\u003c");
   const html = built
-    // Hides the built first screen, which has the hashes of the built-in labs, until the script has replaced it.
+    // Hide the prerendered screen, which shows the built-in labs' hashes, until it is replaced.
     .replace("<html", "$& data-linked")
     .replace('id="first">{', (start) => `${start}"served":${data},`);
   return new Response(html, {

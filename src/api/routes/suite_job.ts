@@ -10,7 +10,10 @@ import { IF_SPECIFICATION } from "../../report/course/course_messages.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import type { LabAdapter } from "../labs/lab_adapter.ts";
 
-/** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script: see "The job's protocol" in api.md. */
+/**
+ * Formats instructions for post_dumps.sh, one per line. Users keep copies of that script, so the
+ * format must stay compatible. See docs/reference/job.md.
+ */
 export function renderInstructions(
   lab: string,
   { runs, sends, notes, parts }: Instructions,
@@ -21,7 +24,7 @@ export function renderInstructions(
     if (input && input !== fetched) lines.push(`input ${copyName(input)} ${inputHref(lab, input)}`);
     fetched = input;
     const encoded = wordsOf(lab, "a case", flags).map(encodeWord).join(" ");
-    // The script replaces only the usual spelling of the placeholder.
+    // Under the 0.8 rules `{dump}` is plain text, so escape its `d` to hide it from the script.
     const words = hasFormerRules ? encoded.replaceAll("\\x7bdump", "\\x7b\\x64ump") : encoded;
     lines.push(
       `run ${name} ${isPerturbed ? PERTURBATION.value : "-"} ${readsFile ? "file" : "stdout"} ${words}`,
@@ -33,8 +36,9 @@ export function renderInstructions(
 }
 
 /**
- * Formats a suite for older copies of post_dumps.sh. Each line begins with its kind, and the script skips unknown kinds. The
- * total comes first, so that a truncated response can't be mistaken for a smaller suite.
+ * Formats a suite for older copies of post_dumps.sh. Each line begins with its kind, and the script
+ * skips unknown kinds. The total comes first, so that a truncated response can't be mistaken for a
+ * smaller suite.
  */
 export function renderJob(lab: LabAdapter, ids: readonly string[]): string {
   if (lab.inputs !== undefined) return renderInputs(lab, lab.inputs);
@@ -63,14 +67,17 @@ export function renderJob(lab: LabAdapter, ids: readonly string[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** Older copies of the script would pass `{dump}` on as it is, and miss the file. */
+/** Rejects a lab with `{dump}` in its flags, which older copies of the script can't replace. */
 export function requireNoPlaceholder({ id, recorded }: LabAdapter): void {
   if (!recorded?.cases.some(namesDumpPath)) return;
   const detail = `${id} has ${DUMP_PLACEHOLDER} in its flags, which this copy of the script can't replace; download the oracle's /post_dumps.sh again`;
   throw new Problem("invalid-parameters", [{ detail }]);
 }
 
-/** Input files use separate line kinds, so that a script without support for them falls short of the total. */
+/**
+ * Formats an input-file lab for older scripts. It uses separate line kinds, so a script that
+ * doesn't support them falls short of the total instead of passing.
+ */
 function renderInputs({ id: lab, leftOut }: LabAdapter, cases: readonly RecordedCase[]): string {
   const lines = cases.flatMap(({ name, input, isRejected }) => {
     if (input === undefined) return [];
@@ -81,14 +88,14 @@ function renderInputs({ id: lab, leftOut }: LabAdapter, cases: readonly Recorded
   return `total ${cases.length}\n${lines.join("")}`;
 }
 
-/** The arguments that an exam passes to the program. Throws a Problem if they need shell expansion. */
+/** Splits a case's flags into arguments. Throws a Problem if they need shell expansion. */
 function wordsOf(lab: string, id: string, flags: string): string[] {
   if (shellSyntaxIn(flags) === null) return splitWords(flags);
   const detail = `${lab}: an earlier version recorded ${id} with flags that a shell expands; put them in single quotes, and run assay record`;
   throw new Problem("lab-file", [{ detail }]);
 }
 
-/** Encodes a word for `printf %b`, so that the job needs no `eval`. The colon keeps an empty word from vanishing. */
+/** Encodes a word for `printf %b`, so the job needs no `eval`. The colon preserves empty words. */
 function encodeWord(word: string): string {
   const escaped = word.replaceAll(/[^\w=,./-]+/g, (text) =>
     hex(new TextEncoder().encode(text)).replaceAll(/../g, "\\x$&"),

@@ -32,17 +32,17 @@ import type { SUITE_QUERY } from "./suite_schema.ts";
 
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
 
-/** A suite of either kind of lab. */
+/** A suite from a built-in or custom lab. */
 interface ServedSuite {
   readonly names: readonly string[];
   verify(context: SuiteContext): Promise<Exam | null>;
 }
 
 const VERDICTS = { passed: "match", failed: "mismatch", trouble: "trouble" } as const;
-/** A dump, a hash, digests, events, an exit code and error output. */
+/** A case can have a dump, a hash, digests, events, an exit code and stderr. */
 const PARTS_PER_CASE = 6;
 
-/** Answers a posted suite with its report, or with instructions for the job. */
+/** Responds to a posted suite with its report, or with instructions for the curl job. */
 export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const { c, lab, query, bodyType, runContext } = call;
   const id = c.req.param("suite") ?? "";

@@ -4,9 +4,7 @@ import { sentHashSchema } from "../../report/schema.ts";
 import { NAME_LIST, SWITCH } from "../http/query.ts";
 import { REPORT_QUERY } from "./report_response.ts";
 
-/** The body and the query of a posted suite. */
-
-/** Generated clients send null for a missing member. */
+/** Optional fields accept null, which generated clients send for a missing field. */
 const postedCaseSchema = z
   .strictObject({
     name: z.string().describe("The name of a case in the suite"),

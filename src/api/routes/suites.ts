@@ -64,7 +64,8 @@ export const getSuite = defineEndpoint({
   async handle({ c, lab, query }) {
     const { summary, scenarios } = await lab.suite(c.req.param("suite") ?? "");
     const { format } = query;
-    // A job that reads only flags would run the program without its input, and skip the rejections.
+    // Reject the text format for input-file labs: a job that reads only flags would run the program
+    // without its input, and skip the invalid inputs.
     if (format === "text" && lab.inputs !== undefined) {
       const detail = `the cases of ${lab.id} are input files, which this format can't list; update post_dumps.sh, or use format=json`;
       throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
@@ -78,10 +79,10 @@ export const getSuite = defineEndpoint({
         return textResponse(renderJob(lab, summary.scenarios), 200, headers);
       }
       const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
-        // Optional, because a loop that reads four columns would take a fifth one for a part of the id.
+        // The fifth column is opt-in, because a loop that reads four would append it to the id.
         const digestsColumn =
           query.digests === true && digests_sha256 !== null ? `\t${digests_sha256}` : "";
-        // A shell's read drops an empty first column.
+        // Write a space for empty flags, because the shell's `read` drops an empty first column.
         return `${lab.flagsOf(id) || " "}\t${size_bytes ?? "-"}\t${sha256}\t${id}${digestsColumn}\n`;
       });
       return textResponse(lines.join(""), 200, headers);

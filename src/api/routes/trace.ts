@@ -57,7 +57,7 @@ export const getTrace = defineEndpoint({
       lab,
       ["trace", format, scenario.query, range, selection],
       async () => {
-        // Make all lines before sending the first, so that an exceeded limit can still be an error.
+        // Buffer all lines, so that exceeding a limit can still produce an HTTP error.
         const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
         if (format === "text")
           return textResponse(await streamText(renderTraceChunks(lab, lines), runContext));
@@ -70,7 +70,7 @@ export const getTrace = defineEndpoint({
 
 const SCHEMA_TYPE = "application/schema+json";
 
-/** The path of the built file with the schema for lines of a lab's trace. */
+/** Returns the path of the static asset with the schema for a lab's trace lines. */
 export function traceSchemaFile({ id }: Lab): string {
   return `/schemas/trace-${id}.json`;
 }
@@ -119,7 +119,7 @@ export const getDiagram = defineEndpoint({
     return conditionalResponse(c, lab, ["diagram", scenario.query, range, mark], async () => {
       const window = await runInSlices(traceWindow(scenario, range.from, range.until), runContext);
       const type = { "Content-Type": "image/svg+xml; charset=utf-8" };
-      // Few requests need this code, so the Worker starts without it.
+      // Imported on demand to keep Worker startup fast.
       const { diagram } = await import("../../report/runs/diagram.ts");
       return textResponse(diagram(scenario, window, mark), 200, type);
     });

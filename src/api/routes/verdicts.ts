@@ -85,7 +85,7 @@ export const decideVerdicts = defineEndpoint({
   },
 });
 
-/** Throws `invalid-body` with a pointer to the case. */
+/** Resolves a posted case's scenario. Throws `invalid-body` with a pointer to the case. */
 async function scenarioOf(
   lab: Lab,
   { scenario, parameters }: HashedCase,

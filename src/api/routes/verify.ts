@@ -52,7 +52,7 @@ const describeSubmissionBody = (max: number) => ({
       `can only contain \`sha256\`. A raw \`${BYTES_TYPE}\` body is always treated as a dump, never as a hash.`,
     content: {
       [BYTES_TYPE]: { example: null },
-      // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
+      // Accept this type because `curl --data-binary @dump` sends it by default.
       [FORM_TYPE]: { example: null },
       [JSON_TYPE]: { schema: submissionSchema },
       [MULTIPART_TYPE]: { schema: submissionFormSchema },

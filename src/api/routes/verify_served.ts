@@ -16,8 +16,8 @@ import {
 } from "../labs/recorded_adapter.ts";
 
 /**
- * Checks a dump or a hash against the served lab that it belongs to; null if there is none. A lab that can't be read is an error,
- * because it may be the one that replaces the dump's built-in lab.
+ * Finds the custom lab that a dump or hash belongs to, and checks it there; null if there is none.
+ * An unreadable lab is an error, because it might replace the dump's built-in lab.
  */
 export async function verifyInServedLabs(
   c: AppContext,

@@ -41,7 +41,7 @@ export const verifySuite = defineEndpoint({
   handle: async (call) => (await import("./suite_response.ts")).suiteResponse(call),
 });
 
-/** The path of the CI job, for the endpoint and the built file. */
+/** The curl job's path, both as a route and as a static asset. */
 export const JOB_SCRIPT = "/post_dumps.sh";
 
 export const getJobScript = defineEndpoint({
