@@ -10,7 +10,7 @@ export interface Alternative {
   readonly what: Phrase;
   /** For the initial value of a constant or field: the mutated number and the original. */
   readonly values?: readonly [own: string, right: string];
-  /** Whether it exchanges `===` and `!==`. Like a negated condition, that is a rare mistake. */
+  /** Whether it swaps `===` and `!==`, which ranks as unlikely as a negated condition. */
   readonly negatesEquality?: boolean;
 }
 
@@ -19,12 +19,14 @@ export interface MutationSite {
   readonly source: string;
   /** The surrounding nodes, outermost first. */
   readonly ancestors: readonly AstNode[];
-  /** Parameter types by the name of a function, method or class. Several functions may share a name. */
+  /**
+   * Parameter types by the name of a function, method or class. Several functions may share a name.
+   */
   readonly signatures: ReadonlyMap<string, readonly (readonly (string | null)[])[]>;
   /** The types of the class's fields and of the function's parameters. */
   readonly fields: ReadonlyMap<string, string>;
   readonly parameters: ReadonlyMap<string, string>;
-  /** The names of boolean rules. They are changed only where they are declared. */
+  /** The names of boolean rules, which are mutated only where they are declared. */
   readonly rules: ReadonlySet<string>;
 }
 
@@ -60,7 +62,6 @@ const ASSIGNMENTS: Readonly<Record<string, readonly string[]>> = {
   "&=": ["|="],
 };
 
-/** The replacements for an expression, by its node type. */
 export function alternatives(node: AstNode, site: MutationSite): Alternative[] {
   switch (node.type) {
     case "BinaryExpression":
@@ -87,7 +88,7 @@ export function alternatives(node: AstNode, site: MutationSite): Alternative[] {
   }
 }
 
-/** Alternatives for the condition of an `if`, a `?:` or a loop: always true, always false, or negated. */
+/** Mutates a condition to always false and, outside loops, to always true or negated. */
 export function mutateCondition(node: AstNode, site: MutationSite, isLoop: boolean): Alternative[] {
   if (isRule(node, site) || unwrap(node).type === "Literal") return [];
   const test = code(node, site);
@@ -104,7 +105,7 @@ export function mutateCondition(node: AstNode, site: MutationSite, isLoop: boole
     text: "true",
     what: phrase`the condition ${test} is always true`,
   });
-  // Comparisons and `!a` already have their negation among their own alternatives.
+  // Skip comparisons and `!a`, whose own mutations already include the negation.
   if (!["BinaryExpression", "UnaryExpression"].includes(unwrap(node).type)) {
     candidates.push({
       mutator: "condition-negated",
@@ -135,7 +136,7 @@ function isRuleName(node: AstNode, rules: ReadonlySet<string>): boolean {
 /** Nodes that give a value to a name. */
 const DECLARING = /^(VariableDeclarator|PropertyDefinition|Property|AssignmentPattern)$/;
 
-/** "`b` instead of `a`", with the surrounding expression if it is short. */
+/** Describes a replacement as "`b` instead of `a`", with the surrounding expression if short. */
 function describeReplacement(node: AstNode, text: string, site: MutationSite): Phrase {
   const parent = site.ancestors.at(-1);
   const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
@@ -185,7 +186,7 @@ function mutateBinary(node: AstNode, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const relations = RELATIONS[operator];
   if (relations !== undefined) {
-    // Greater and less only make sense for numbers.
+    // Ordering operators only make sense for numbers.
     const isOrdered = ![left, right].some((side) => {
       const { type, value } = unwrap(side);
       return type === "Literal" && typeof value !== "number";
@@ -221,7 +222,7 @@ function mutateLogical(node: AstNode, site: MutationSite): Alternative[] {
     const other = operator === "&&" ? "||" : "&&";
     candidates.push(replacement("logic", node, withOperator(node, other, site), site));
   }
-  // Leaving out the left side of `??` ignores the given value. Leaving out the right side leaves no default.
+  // Never drop the right side of `??`, which would leave no default.
   if (operator !== "??" && !isRule(right, site)) {
     candidates.push(withoutOperand(left, right, node, site));
   }
@@ -260,7 +261,6 @@ const OPPOSITE_FUNCTIONS: Readonly<Record<string, string>> = {
   "Math.floor": "Math.ceil",
   "Math.ceil": "Math.floor",
 };
-/** Methods that change the order of a list. */
 const ORDERING = ["sort", "toSorted", "reverse", "toReversed"];
 
 function mutateCall(node: AstNode, site: MutationSite): Alternative[] {
@@ -304,7 +304,7 @@ function isSameType(callee: AstNode, i: number, { signatures }: MutationSite): b
   return known.length > 0 && known.every((types) => types[i] !== null && types[i] === types[i + 1]);
 }
 
-/** Whether it is a named constant, such as `message.ACK` or `HI`. Swapping such arguments isn't a plausible mistake. */
+/** Whether it is a named constant, such as `HI`. Swapping such arguments is an unlikely bug. */
 function isNamedConstant(node: AstNode): boolean {
   return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
@@ -324,7 +324,7 @@ function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {
   if (parent?.type === "BinaryExpression" && isCoercion(parent) && parent["right"] === node) {
     return [];
   }
-  // The initial size of an array isn't a rule.
+  // Skip constructor arguments: an array's initial size isn't a rule.
   if (parent?.type === "NewExpression") return [];
   const written = (number: number): string =>
     raw.startsWith("0x") ? `0x${number.toString(16)}` : String(number);
@@ -332,7 +332,7 @@ function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {
   return value === 0 ? [more] : [more, off(written(value - 1), "constant-minus-one")];
 }
 
-/** Whether a node is the whole value of a constant of the module. */
+/** Whether the site is the entire value of a module-level constant. */
 function isConstant({ ancestors: [first, ...others] }: MutationSite): boolean {
   return first?.type === "VariableDeclarator" && others.length === 0;
 }
@@ -379,7 +379,7 @@ function mutateParameter(node: AstNode, site: MutationSite): Alternative[] {
   }));
 }
 
-/** Names of the same type that share a word with this one, so that a programmer might confuse them. */
+/** Finds names with the same type and a word in common, which a programmer might confuse. */
 function similarNames(name: string, types: ReadonlyMap<string, string>): string[] {
   const type = types.get(name);
   if (type === undefined) return [];
@@ -388,7 +388,7 @@ function similarNames(name: string, types: ReadonlyMap<string, string>): string[
     .map(([other]) => other);
 }
 
-/** Kinds of mutations, the likeliest mistake first. It is an opinion: off-by-one errors and forgotten lines are common. */
+/** Kinds of mutation, likeliest first. The order is a judgement, not a measurement. */
 const MUTATORS_BY_PLAUSIBILITY: readonly string[] = [
   "constant-plus-one",
   "constant-minus-one",
@@ -413,7 +413,7 @@ const MUTATORS_BY_PLAUSIBILITY: readonly string[] = [
   "assignment",
 ];
 
-/** Ranks a kind of mistake; 0 is the likeliest. Mistakes in code specific to Assay's implementation come last. */
+/** Ranks a kind of mutation; 0 is the likeliest. Mutations of Assay-specific code come last. */
 export function plausibilityRank(mutator: string, isAssaySpecific: boolean): number {
   const index = MUTATORS_BY_PLAUSIBILITY.indexOf(mutator);
   const rank = index < 0 ? MUTATORS_BY_PLAUSIBILITY.length : index;

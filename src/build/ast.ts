@@ -1,6 +1,6 @@
 import { parseSync } from "rolldown/utils";
 
-/** A node of a parsed source (ESTree with TypeScript's types). The offsets are positions in the text. */
+/** An ESTree node, with TypeScript extensions. The offsets are positions in the source text. */
 export interface AstNode {
   readonly type: string;
   readonly start: number;
@@ -15,7 +15,7 @@ export interface Source {
   readonly comments: readonly AstNode[];
 }
 
-/** Throws an Error that names the file if it can't be parsed. */
+/** Parses TypeScript source. A syntax error is thrown with the file's path. */
 export function parse(path: string, text: string): Source {
   const { program, comments, errors } = parseSync(path, text);
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]?.message}`);
@@ -30,17 +30,17 @@ function isNode(value: unknown): value is AstNode {
   return typeof value === "object" && value !== null && "type" in value && "start" in value;
 }
 
-/** TypeScript nodes that wrap an expression. All others contain no code that runs. */
+/** TypeScript nodes that wrap an expression. No other TypeScript node contains runtime code. */
 const TYPE_WRAPPERS = ["TSAsExpression", "TSNonNullExpression", "TSSatisfiesExpression"];
 
-/** The child nodes that contain code to run, in the order of the text. */
+/** Returns the child nodes that contain runtime code, in source order. */
 export function children(node: AstNode): AstNode[] {
   const parts = Object.values(node)
     .flatMap((value) => (Array.isArray(value) ? value : [value]))
     .filter(isNode)
     .filter(({ type }) => !type.startsWith("TS") || TYPE_WRAPPERS.includes(type));
   parts.sort((a, b) => a.start - b.start);
-  // In `{ a }`, key and value are at the same place.
+  // Drop overlapping nodes, such as the key and value in `{ a }`.
   return parts.filter((part, i) => i === 0 || part.start >= (parts[i - 1] as AstNode).end);
 }
 
@@ -84,7 +84,7 @@ export function mayExitEarly(statement: AstNode): boolean {
   return some(statement, ({ type }) => leaves.test(type), true);
 }
 
-/** The paths of a module's imports as written, without those that import only types. */
+/** Lists a module's import paths as written, skipping type-only imports. */
 export function listModuleImports({ program }: Source): string[] {
   return (program["body"] as AstNode[]).flatMap((statement) => {
     if (!statement.type.startsWith("Import") && !statement.type.startsWith("Export")) return [];

@@ -3,8 +3,8 @@ import { buildPage, pageStamp } from "./build_page.ts";
 import { buildWorker } from "./build_worker.ts";
 
 /**
- * Builds a stale web UI and Worker in a process of its own, because the bundler keeps some 600 MB until its process ends. If that
- * fails, they stay stale, and the caller's own build says why.
+ * Rebuilds a stale web UI and Worker in a child process, because the bundler holds about 600 MB
+ * until it exits. Failures are ignored: the caller's own build then reports them.
  */
 export function buildApart(main: string): void {
   if (pageStamp().isCurrent) return;

@@ -21,7 +21,10 @@ import {
 
 export const DATA = join(import.meta.dirname, "../../data");
 
-/** Copies the cause index into a new folder of static assets, and adds each lab's directory and table. `scripts/causes/main.ts` computes the index. */
+/**
+ * Copies the cause index into a fresh assets folder, and adds each lab's directory and hash tables.
+ * `scripts/causes/main.ts` computes the index.
+ */
 export function copyCauseIndex(assets: string): void {
   const tables = new Map<string, Map<string, Map<number, string>>>();
   for (const path of globSync(`.${indexPath("*", "*")}`, { cwd: DATA }).sort()) {

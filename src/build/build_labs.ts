@@ -37,12 +37,12 @@ interface BuiltLabs {
   readonly warnings: readonly string[];
 }
 
-/** The files that make a folder a lab. A folder without them may hold layouts that several labs share. */
+/** The files that make a folder a lab. Other folders may hold shared layouts. */
 const LAB_MARKERS = "{cases.tsv,lab.yaml}";
 
 /**
- * Copies each lab folder under `labs` into the built web UI at `page`, with only the files that the server reads. Throws an Error
- * that names the first invalid file. `check` may throw to reject a lab.
+ * Copies each lab under `labs` into the built web UI at `page`, with only the files that the server
+ * reads. Throws at the first invalid file. `check` may throw to reject a lab.
  */
 export async function buildLabs(labs: string, page: string, check?: Check): Promise<BuiltLabs> {
   const built = join(page, "labs");
@@ -120,7 +120,7 @@ function countFiles(folder: string): number {
   ).length;
 }
 
-/** Throws an Error if no plan takes `total` files. Returns a warning if only the paid one does. */
+/** Throws if `total` files exceed the paid plan's limit, and warns above the free plan's. */
 export function checkAssetCount(folder: string, labFileCount: number, total: number): string[] {
   const { assets, free_plan_assets } = LIMITS;
   const message = `${folder}: its ${labFileCount} files bring the deployment to ${total}; Cloudflare allows ${free_plan_assets} on the free plan and ${assets} on the paid plan`;

@@ -38,7 +38,7 @@ const PUBLISHED_IDS = "data/published_ids.json";
 /** The folder of the instrumented simulations. They are generated and not committed. */
 export const GENERATED_FOLDER = join(SRC, "labs/mutations/generated");
 
-/** Modules that are copied unchanged, so that they import the instrumented ones: the lab's parameters and its run. */
+/** Modules copied without mutations, only so that they import the instrumented ones. */
 const ENTRIES = ["parameters.ts", "run.ts"];
 
 export interface InstrumentedSources {
@@ -48,7 +48,7 @@ export interface InstrumentedSources {
   readonly modules: ReadonlyMap<string, string>;
 }
 
-/** Generates the instrumented simulations of all labs and the table of their rules, unless they are up to date. */
+/** Generates all labs' instrumented simulations and the rule table, unless they are up to date. */
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED_FOLDER, "index.js");
   const tables = filesIn("data").filter((path) => /\/(changes|suites)\.json$/.test(path));
@@ -99,13 +99,12 @@ layoutBugs: ${JSON.stringify(lab === undefined ? null : findLayoutBugs(lab))},
 },`;
 }
 
-/** Reads the lab's mutation table, written by `node scripts/mutants/main.ts classify`; null if it doesn't exist. */
+/** Reads the table from `node scripts/mutants/main.ts classify`; null if it doesn't exist. */
 export function readMutationTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
 
-/** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
 export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
   const { simulation, sources } = await publishedSources(lab, read);
   const state: InstrumentationState = {
@@ -154,7 +153,7 @@ function readSource(path: string): string {
   return readFileSync(join(SRC, path), "utf8");
 }
 
-/** A lab's declaration and its modules, with the published names beside the current ones. */
+/** Loads a lab's simulation declaration and modules, writing renamed names as `new$was$old`. */
 export async function publishedSources(lab: string, read = readSource) {
   const listed: Record<string, ModuleNames> = readJson(PUBLISHED_NAMES);
   const listedIn = (path: string): ModuleNames => listed[`src/${path}`] ?? {};
@@ -181,7 +180,10 @@ function readJson(path: string) {
   return JSON.parse(readFileSync(join(ROOT, path), "utf8"));
 }
 
-/** Adds newly declared names to data/published_names.json. Renamed identifiers keep their published names. */
+/**
+ * Adds newly declared names to data/published_names.json. Renamed identifiers keep their published
+ * names.
+ */
 export async function publishNames(): Promise<void> {
   const names: Record<string, ModuleNames> = {};
   for (const lab of simulatedLabs()) {
@@ -201,7 +203,7 @@ function simulatedLabs(): string[] {
   );
 }
 
-/** The modules of a lab's simulation by path. A module comes after those that it imports. */
+/** Parses a simulation's modules, by path. Each module comes after those that it imports. */
 export function modulesOf(
   { cluster, apart }: SimulationSources,
   lab: string,
@@ -213,7 +215,7 @@ export function modulesOf(
     if (visited.has(path)) return;
     visited.add(path);
     const source = parse(path, read(path));
-    // The order numbers the mutations, and so breaks ties in reports. It must not depend on how imports are sorted.
+    // Sort the imports, because module order numbers the mutations and so breaks ties in reports.
     const imported = listModuleImports(source)
       .map((to) => join(dirname(path), to))
       .sort((a, b) => (basename(a) < basename(b) ? -1 : 1));
@@ -247,7 +249,7 @@ function outputOf(path: string): string {
   return path.replace(/\.ts$/, ".js");
 }
 
-/** Redirects a module's imports: to the instrumented modules if they are copied, and otherwise to the originals. */
+/** Points a module's imports at the instrumented copies, or at the originals if not copied. */
 function redirectImports(
   code: string,
   lab: string,
@@ -268,7 +270,7 @@ function redirectImports(
   });
 }
 
-/** Generates code for an array indexed by mutation number. It is delta-encoded, because the values mostly increase. */
+/** Generates code for an array indexed by mutation number, delta-encoded since it mostly rises. */
 function deltaEncoded(numbers: readonly number[]): string {
   return `sumsOf(${JSON.stringify(deltaEncode([0, ...numbers]))})`;
 }

@@ -13,7 +13,7 @@ import { writeWhole } from "./write_whole.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
-/** Lists the files under a repository path, recursively and sorted. If the path is a file, returns just that file. */
+/** Lists the files under a repository path, recursively and sorted. A file lists just itself. */
 export function filesIn(path: string): string[] {
   if (!statSync(join(ROOT, path)).isDirectory()) return [path];
   return readdirSync(join(ROOT, path), { withFileTypes: true })
@@ -25,8 +25,8 @@ export function filesIn(path: string): string[] {
 }
 
 /**
- * Records a hash of a build's sources. Timestamps would be wrong after a clock is set back. Create the stamp before building, so
- * that an edit during the build invalidates it.
+ * Records a hash of a build's sources. Timestamps would be wrong after a clock is set back. Create
+ * the stamp before building, so that an edit during the build invalidates it.
  */
 export class BuildStamp {
   /** Whether the output exists and was built from the current sources. */
@@ -34,7 +34,10 @@ export class BuildStamp {
   private readonly file: string;
   private readonly hash: string;
 
-  /** `product` is the output's path; `sources` are repository paths. Throws if a build is needed but build/stamps isn't writable. */
+  /**
+   * `product` is the output's path; `sources` are repository paths. Throws if a build is needed but
+   * build/stamps isn't writable.
+   */
   constructor(product: string, sources: readonly string[]) {
     this.file = join(ROOT, "build/stamps", `${basename(dirname(product))}-${basename(product)}`);
     const hash = createHash("sha256");
@@ -45,12 +48,12 @@ export class BuildStamp {
     const isBuilt = existsSync(product) && existsSync(this.file);
     this.isCurrent = isBuilt && readFileSync(this.file, "utf8") === this.hash;
     if (this.isCurrent) return;
-    // Check write access first, because each build tool reports its absence differently.
+    // Check write access up front, because each build tool reports that failure differently.
     mkdirSync(dirname(this.file), { recursive: true });
     accessSync(dirname(this.file), constants.W_OK);
   }
 
-  /** Call this when the product is complete. */
+  /** Marks the build as complete. */
   write(): void {
     writeWhole(this.file, this.hash);
   }

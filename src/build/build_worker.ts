@@ -9,7 +9,7 @@ import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
-/** The properties of an endpoint's declaration that only the OpenAPI document needs, at any depth. */
+/** The endpoint properties, at any depth, that only the OpenAPI document needs. */
 const DOC_PROPERTIES = new Set(["summary", "description", "responses", "schema", "example"]);
 
 /** Strips DOC_PROPERTIES from endpoint declarations, which also drops most schemas. */
@@ -38,7 +38,7 @@ interface Span {
   readonly end: number;
 }
 
-/** The source ranges of DOC_PROPERTIES in calls of defineEndpoint, in order. Handlers are skipped. */
+/** Finds the source ranges of DOC_PROPERTIES in defineEndpoint calls, skipping handlers. */
 function findDocProperties(node: unknown, isInEndpoint: boolean): Span[] {
   if (Array.isArray(node)) return node.flatMap((child) => findDocProperties(child, isInEndpoint));
   if (typeof node !== "object" || node === null) return [];
@@ -58,8 +58,8 @@ function findDocProperties(node: unknown, isInEndpoint: boolean): Span[] {
 }
 
 /**
- * Builds a Worker into its own folder, unless it is up to date. The folder has the main module, `<name>.js`, and `modules` with code
- * that is shared or loaded on first use (labs, alignment, diagnosis). Returns the path of the main module.
+ * Builds a Worker unless it is up to date, and returns the path of its main module, `<name>.js`.
+ * Shared and lazily loaded code goes into `modules` next to it.
  */
 export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
   const name = basename(main, ".ts");
@@ -94,15 +94,15 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       rolldownOptions: {
         treeshake: PURE_SCHEMAS,
         checks: QUIET,
-        // The runtime treats every export of the main module as a handler, so shared code must be in other modules.
+        // Add no exports to the main module, because the runtime treats each one as a handler.
         preserveEntrySignatures: "strict",
         // Provided by the runtime.
         external: [/^cloudflare:/],
         output: {
           entryFileNames: "[name].js",
           chunkFileNames: "modules/[name].js",
-          // One chunk for all startup code is smaller than dozens that import each other. The main module stays separate, because
-          // it may await the labs, which import that chunk.
+          // Put all startup code in one chunk, which is smaller than dozens. Exclude the main
+          // module, because it may await the labs, which import that chunk.
           codeSplitting: {
             groups: [
               { name: "start", tags: ["$initial"], test: (id) => id !== resolve(ROOT, main) },

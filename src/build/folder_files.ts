@@ -13,7 +13,7 @@ import {
 } from "../recorded/lab_files.ts";
 import { CASES_FILE, isLfsPointer } from "../recorded/recorded_lab.ts";
 
-/** Parsing takes many times a file's size in memory. */
+/** Lower size limits for parsed files, since parsing takes many times a file's size in memory. */
 const PARSED_BYTES = new Map<string, number>([
   [CONFIG_FILE, LIMITS.lab_config_bytes],
   [CASES_FILE, LIMITS.case_list_bytes],
@@ -21,11 +21,11 @@ const PARSED_BYTES = new Map<string, number>([
 
 interface ReadOptions {
   readonly maxBytes?: number;
-  /** Gets the path of each file, folder and link before that is read. */
+  /** Called with the path of each file, folder and link before it is read. */
   readonly onRead?: (path: string) => void;
 }
 
-/** The files of a lab on disk. A file that is there but can't be read gives a LabFileError. */
+/** Provides a lab's files from disk. An existing but unreadable file throws a LabFileError. */
 export function folderFiles(
   folder: string,
   options: ReadOptions = {},
@@ -51,7 +51,7 @@ function readFile(
 
 const MAY_BE_ABSENT = { throwIfNoEntry: false } as const;
 
-/** undefined if there is no such file. Throws a LabFileError if the path leads through a broken link. */
+/** Stats a file; undefined if it doesn't exist. Throws a LabFileError at a broken link. */
 function statsOf(folder: string, path: string) {
   const file = join(folder, path);
   const stats = withReadErrors(path, () => statSync(file, MAY_BE_ABSENT));
@@ -63,7 +63,7 @@ function statsOf(folder: string, path: string) {
   return undefined;
 }
 
-/** Follows links, but throws a LabFileError if one leaves the folder. */
+/** Lists the matching files. Follows links, but throws a LabFileError if one leaves the folder. */
 function listFiles(
   folder: string,
   patterns: readonly FilePattern[],

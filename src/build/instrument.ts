@@ -1,3 +1,14 @@
+/**
+ * Compiles every mutation into a single copy of a simulation, so that the search for a cause can
+ * switch mutations on at run time.
+ *
+ * Each mutable expression or statement is guarded by a slot, `$.s[n]`, where 0 selects the original
+ * code. The code is also divided into regions that set `$.c[n]` when they run, which shows whether
+ * a run reaches a mutation. Loops spend fuel (`$.f`), so a mutant can't run forever. For speed,
+ * most functions are also emitted without guards, and that version runs unless `$.b[n]` says that
+ * one of their mutations is on.
+ */
+
 import type { Mutation } from "../labs/mutations/index.ts";
 import type { BrokenRule, Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
@@ -30,28 +41,26 @@ import {
   usesSpecificationTerms,
 } from "./wording.ts";
 
-/** A mutation of a lab's simulation, and its place in the sources. */
 export interface InstrumentedMutation extends Mutation {
-  /** The region that a run must execute for the change to matter. Every run executes region 0. */
+  /** The region that a run must execute for the mutation to matter. Every run executes region 0. */
   readonly region: number;
-  /** How plausible the mistake is; 0 is the likeliest. */
+  /** How plausible the bug is; 0 is the likeliest. */
   readonly rank: number;
-  /** Whether it changes code specific to Assay: 64-bit arithmetic on halves or, for `ofMemory`, the memory layout. */
+  /** Whether it mutates Assay's emulated 64-bit arithmetic or, for `ofMemory`, memory layout. */
   readonly ofHalves: boolean;
   readonly ofMemory: boolean;
-  /** Whether it changes a constant of the module. */
+  /** Whether it mutates a module-level constant. */
   readonly inConstant: boolean;
-  /** The number of the first mutation at the same site. Only one mutation per site can be active. */
+  /** The number of the first mutation at the same site. Only one per site can be active. */
   slot: number;
-  /** The function or method that contains it; 0 if it is outside of functions. */
+  /** The number of the function body that contains it; 0 if that body has no unguarded version. */
   body: number;
 }
 
-/** A module of a simulation. */
 export interface SimulationFile {
   /** Relative to src/. */
   readonly path: string;
-  /** The functions and constants to change; all of them if missing. */
+  /** The functions and constants to mutate. Default: all. */
   readonly only?: readonly string[] | undefined;
 }
 
@@ -62,7 +71,7 @@ export interface InstrumentationState {
   readonly beside: ReadonlySet<string>;
   readonly own: SimulationSources["own"];
   readonly places: Places;
-  /** The constant that holds the rules, and the names of the boolean ones. */
+  /** The name of the constant that holds the rules, and the names of the boolean rules. */
   readonly rulesIn: string;
   readonly rules: ReadonlySet<string>;
   readonly signatures: MutationSite["signatures"];
@@ -82,11 +91,11 @@ interface MutatedCopy {
 }
 
 interface Region {
-  /** Null until something in the region is changed. */
+  /** Null until the region gets its first mutation. */
   id: number | null;
 }
 
-/** Code that labs share is named as if it were part of each lab: ids stay the same, and sentences use familiar names. */
+/** Names shared code as if it were in each lab, to keep ids stable and descriptions familiar. */
 const SHARED: Readonly<Record<string, string>> = {
   cluster_loop: "cluster",
   ClusterLoop: "Cluster",
@@ -95,7 +104,7 @@ const SHARED: Readonly<Record<string, string>> = {
 const nameInLab = (name: string): string =>
   (Object.hasOwn(SHARED, name) ? SHARED[name] : name) as string;
 
-/** For code that runs when modules are loaded. */
+/** The region for code that runs when modules load. */
 const EVERYWHERE: Region = { id: 0 };
 
 /** The function, class or constant around an expression. */
@@ -108,7 +117,7 @@ interface Scope {
 
 const NO_TYPES: ReadonlyMap<string, string> = new Map();
 
-/** The types of parameters by function name; for a constructor, by class name. */
+/** Lists each function's parameter types by its name, or by class name for a constructor. */
 export function signaturesOf({ program, text }: Source): [string, (string | null)[]][] {
   const signatures: [string, (string | null)[]][] = [];
   const visit = (node: AstNode, className: string): void => {
@@ -130,7 +139,7 @@ export function signaturesOf({ program, text }: Source): [string, (string | null
   return signatures;
 }
 
-/** The names of the boolean properties of an exported object. These rules are changed by the catalogue of known bugs. */
+/** Lists the boolean properties of the constant `name`: the rules that known bugs switch. */
 export function rulesOf({ program }: Source, name: string): string[] {
   const ruleNames: string[] = [];
   some(program, (node) => {
@@ -145,7 +154,7 @@ export function rulesOf({ program }: Source, name: string): string[] {
   return ruleNames;
 }
 
-/** The type of a field or parameter, as declared or as its initial value shows; null if neither does. */
+/** Infers a field's or parameter's type from its annotation or initial value; null if unknown. */
 function typeOf(node: AstNode, text: string): string | null {
   const declared = node["typeAnnotation"] ?? node["left"]?.typeAnnotation ?? null;
   if (declared !== null) return text.slice(declared.start, declared.end).replace(/^:\s*/, "");
@@ -157,13 +166,13 @@ function typeOf(node: AstNode, text: string): string | null {
     : null;
 }
 
-/** Rewrites one source file so that each of its mutations can be switched on, and records the mutations. */
+/** Rewrites one source file so that each mutation can be switched on, and records the mutations. */
 export class Instrumenter {
   private readonly file: SimulationFile;
   private readonly source: Source;
   private readonly state: InstrumentationState;
   private readonly ancestors: AstNode[] = [];
-  /** Additional alternatives that depend on an expression's position, such as being a condition. */
+  /** Extra mutations that depend on an expression's role, such as being a condition. */
   private readonly extra = new Map<AstNode, (place: MutationSite) => Alternative[]>();
   private names: readonly string[] = [];
   private scope: Scope;
@@ -200,7 +209,7 @@ export class Instrumenter {
     return this.slice({ ...statement, end: declared.start }) + this.emit(declared);
   }
 
-  /** Wraps constants that have mutations in a function, which recomputes them when a mutation is switched. */
+  /** Wraps mutable constants in a function that recomputes them when a mutation is switched. */
   private constants(declaration: AstNode): string {
     const before = this.state.mutations.length;
     this.inConstant = true;
@@ -217,7 +226,7 @@ export class Instrumenter {
     return `let ${names};\n$.constant(() => { ${values} });`;
   }
 
-  /** Writes code inside a function, class or constant with the name `declaredName`. */
+  /** Calls `write` in the scope of the function, class or constant `declaredName`. */
   private inScope<T>(
     declaredName: string,
     node: AstNode,
@@ -343,7 +352,6 @@ export class Instrumenter {
     }
   }
 
-  /** The text of a node, with its children rewritten. */
   private emitChildren(node: AstNode): string {
     return this.rewriteParts(node, children(node), (child) =>
       isStatement(child) ? this.statement(child) : this.emit(child),
@@ -364,7 +372,7 @@ export class Instrumenter {
     return text + this.source.text.slice(at, node.end);
   }
 
-  /** Emits code without mutations. Its loops and arrays still use up fuel, the budget that stops runaway mutants. */
+  /** Emits code without mutations. Its loops and arrays still spend fuel. */
   private withoutMutations<T>(write: () => T): T {
     this.disabledDepth++;
     const written = write();
@@ -422,7 +430,7 @@ export class Instrumenter {
     );
   }
 
-  /** Emits the statements of a block. A function body may also get a mutation that skips all of them. */
+  /** Emits a block's statements. A function body may also get a mutation that skips them all. */
   private body(node: AstNode): string {
     const [around, owner] = [this.ancestors.at(-2), this.ancestors.at(-3)];
     const statements = node["body"] as AstNode[];
@@ -436,7 +444,10 @@ export class Instrumenter {
       : write();
   }
 
-  /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
+  /**
+   * Builds the signature and call for a function's mutated copy; null for a generator, or if a
+   * parameter can't be forwarded by name.
+   */
   private mutatedCopyOf(around: AstNode, owner: AstNode | undefined): MutatedCopy | null {
     const names = (around["params"] as AstNode[]).map(
       (parameter): string | undefined => parameter["name"] ?? parameter["left"]?.name,
@@ -455,9 +466,10 @@ export class Instrumenter {
   }
 
   /**
-   * Emits a function's body twice, without and with its mutations. The plain version runs unless one of these mutations is active.
-   * Checks in every expression would double its run time, and cause recompilation for each mutation elsewhere. If possible, the
-   * mutated version becomes a separate function, because engines only inline short functions.
+   * Emits a function's body twice, with and without its mutations. The plain version runs unless
+   * one of them is active, because guards in every expression would double its run time and force
+   * recompilation for each mutation elsewhere. The mutated version becomes a separate function if
+   * possible, since engines only inline short functions.
    */
   private emitBothVersions(
     statements: readonly AstNode[],
@@ -468,7 +480,7 @@ export class Instrumenter {
     const first = mutations.length;
     const changed = write();
     const bodyMutations = mutations.slice(first);
-    // An inner function that was emitted twice checks for its own mutations.
+    // Emit one version if there are no mutations, or if an inner function already has both.
     if (bodyMutations.length === 0 || bodyMutations.some(({ body }) => body !== 0)) return changed;
     const body = ++this.state.bodies;
     for (const mutation of bodyMutations) mutation.body = body;
@@ -488,7 +500,7 @@ export class Instrumenter {
 
   // Statements
 
-  /** Writes statements in sequence. A statement that may leave early begins a new region after it. */
+  /** Emits statements in order, starting a new region after each one that may exit early. */
   private statements(list: readonly AstNode[], emptied: AstNode | null = null): string {
     const outer = this.region;
     const lines: string[] = [];
@@ -536,10 +548,10 @@ export class Instrumenter {
       /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
       !this.isBookkeeping(statement) &&
       !mayExitEarly(statement) &&
-      // The moved copy isn't instrumented, so its loops would cost no fuel.
+      // Don't move loops: the moved copy isn't instrumented, so it would spend no fuel.
       !some(statement, ({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
     if (!movable(first) || !movable(second)) return null;
-    // The order of two assignments rarely matters.
+    // Require a call, because the order of two assignments rarely matters.
     if (![first, second].some((statement) => some(statement, isCallStatement))) return null;
     const [a, b] = [first, second].map((statement) => headOf(statement, this.source.text)) as [
       string,
@@ -601,7 +613,10 @@ export class Instrumenter {
     return number === null ? text : `if ($.s[${number}] === 0) { ${text} }`;
   }
 
-  /** Whether the statement has siblings. Omitting the only `return` in an `if` would duplicate a mutation of the condition. */
+  /**
+   * Whether the statement has siblings. Omitting an `if`'s only statement would duplicate a
+   * mutation of its condition.
+   */
   private hasSiblings(node: AstNode): boolean {
     const around = this.ancestors.at(-1);
     const list: AstNode[] | undefined = around?.["body"] ?? around?.["consequent"];
@@ -646,7 +661,10 @@ export class Instrumenter {
     });
   }
 
-  /** Adds a mutation that runs the loop backwards. Returns its number and a rewrite for each part of the loop header. */
+  /**
+   * Adds a mutation that runs the loop backwards. Returns its number and a rewrite for each part of
+   * the loop header.
+   */
   private reversed(
     node: AstNode,
   ): { number: number; parts: Map<AstNode, (text: string) => string> } | null {
@@ -694,7 +712,7 @@ export class Instrumenter {
     this.extra.set(unwrap(test), (place) => mutateCondition(unwrap(test), place, isLoop));
   }
 
-  /** Writes an expression that isn't always evaluated. If something in it is changed, it gets a region of its own. */
+  /** Emits a conditionally evaluated expression, in its own region if it has mutations. */
   private arm(node: AstNode): string {
     const outer = this.region;
     const armRegion: Region = { id: null };
@@ -774,7 +792,7 @@ export class Instrumenter {
     return number;
   }
 
-  /** Whether an expression or the one around it uses one of the names. */
+  /** Whether the node or its enclosing expression uses one of the names. */
   private mentions(node: AstNode, names: readonly string[]): boolean {
     const around = this.ancestors.at(-1);
     const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
@@ -800,7 +818,7 @@ export class Instrumenter {
     // Kernel function names are specific to Assay, so `places` lists kernel code only by module.
     const names = KERNEL_MODULES.includes(this.file.path) ? [module] : [rule, where, module];
     const place = names.find((name) => name !== null && Object.hasOwn(places, name)) ?? null;
-    // If a call is left out, or made under another condition, the rule of the called function is broken.
+    // If a call is omitted or its condition changes, blame the called function's rule.
     const around = [...this.ancestors, node].findLast(isStatement) ?? node;
     const isGuard = around.type === "IfStatement" && !around["alternate"];
     const call = isGuard ? around["consequent"] : node;
@@ -822,7 +840,7 @@ export class Instrumenter {
     return beginsWithName ? `${text}.` : `${where}: ${text}.`;
   }
 
-  /** The id is made from the function's name and the texts of the statement, the expression and its replacement. */
+  /** Derives a unique id from the function's name, the mutated code and its replacement. */
   private idOf(node: AstNode, mutator: string, text: string): string {
     const module = this.file.path.replace(/^.*\//, "").replace(/\.ts$/, "");
     const around = this.ancestors.findLast(isStatement) ?? node;
@@ -845,7 +863,7 @@ function isStatement({ type }: AstNode): boolean {
   return type.endsWith("Statement") || type === "VariableDeclaration";
 }
 
-/** The beginning of a statement, up to the statements inside it. */
+/** Returns a statement's text up to its body, such as an `if` with its condition. */
 function headOf(node: AstNode, source: string): string {
   const inner: AstNode | undefined =
     node["consequent"] ?? (isStatement(node) ? node["body"] : undefined);

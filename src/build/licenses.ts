@@ -8,8 +8,8 @@ export const LICENSES_FILE = "LICENSES.md";
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 /**
- * Plugins that collect the licence notices of a build's modules. Add both to the main build, and `collect` to its web worker builds
- * too. Vite's own `build.license` doesn't see web workers.
+ * Creates plugins that collect and write licence notices. Add both to the main build, and `collect`
+ * to web worker builds, which Vite's own `build.license` misses.
  */
 export function licensePlugins(): [collect: Plugin, write: Plugin] {
   const folders = new Set<string>();

@@ -2,16 +2,16 @@
 
 import { escapeMarkup } from "./markup.ts";
 
-/** Blocks in these languages are commands or files with no output mixed in, so they are copied whole. */
+/** Blocks in these languages have no output mixed in, so they are copied whole. */
 const INPUT_LANGUAGES = new Set(["sh", "bash", "yaml", "toml", "js", "ts", "go"]);
 
-/** The shell syntax that can carry a command past a newline, or hide such syntax. */
+/** Shell syntax that can continue a command past a newline, and the quotes and comments to skip. */
 const SHELL_TOKEN =
   /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s)#[^\n]*|<<<|<<-? *['"\\]?(?<delimiter>[A-Za-z_]\w*)['"]?|(?<operator>\||&&)? *(?<newline>\n)/gs;
 
 export function renderCodeBlock(text: string, language = ""): string {
   if (language === "console") {
-    // Output scrolls on a phone, so the keyboard must be able to reach it.
+    // Make output focusable, because it scrolls on a narrow screen.
     return `<div class="snippet"><pre class="output" tabindex="0"><code>${renderTranscript(text)}</code></pre></div>\n`;
   }
   return INPUT_LANGUAGES.has(language)
@@ -35,7 +35,9 @@ function renderTranscript(text: string): string {
   );
 }
 
-/** Returns the length of the command that starts `text`, including continuation lines and a heredoc. */
+/**
+ * Returns the length of the command that starts `text`, including continuation lines and a heredoc.
+ */
 function measureCommand(text: string): number {
   let delimiter: string | undefined;
   for (const { 0: token, index, groups = {} } of text.matchAll(SHELL_TOKEN)) {

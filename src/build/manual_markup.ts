@@ -10,9 +10,9 @@ import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
 import { escapeMarkup } from "./markup.ts";
 import { writtenRules } from "./specification_steps.ts";
 
-/** The oracle in the manual's commands, as the repository has them. */
+/** The oracle's URL in the Markdown sources. */
 const LOCAL_ORACLE = "http://127.0.0.1:8787";
-/** Stands for the oracle in a served command, because a static file doesn't know its host. A browser's script replaces it. */
+/** Replaces that URL in served pages, which don't know their host. A script then fills it in. */
 const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
 /** A relative link. Code is matched too, so that it can be skipped. */
@@ -29,25 +29,25 @@ const MAX_UNBROKEN_LENGTH = 16;
 export interface Heading {
   readonly depth: number;
   readonly id: string;
-  /** As markup without elements. */
+  /** HTML-escaped, with the tags removed. */
   readonly text: string;
 }
 
 export interface RenderedPage {
   /** The Markdown, as it is served. */
   readonly text: string;
-  /** As markup without elements. */
+  /** HTML-escaped, with the tags removed. */
   readonly title: string;
   readonly headings: readonly Heading[];
   readonly markup: string;
 }
 
-/** The known bugs and the served files that a link may name. */
+/** The known bugs and served files that a link may point to. */
 export interface LinkTargets {
   readonly labs: Labs;
-  /** The address of each served file, by its path in the repository. */
+  /** Each served file's URL, by repository path. */
   readonly addresses: ReadonlyMap<string, string>;
-  /** The same, but with the address of each page's Markdown version. */
+  /** Like `addresses`, but pages map to their Markdown version. */
   readonly textAddresses: ReadonlyMap<string, string>;
 }
 
@@ -78,7 +78,7 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
       code: ({ text, lang }) => renderCodeBlock(text, lang),
       codespan({ text }) {
         const isLong = text.split(" ").some((word) => word.length > MAX_UNBROKEN_LENGTH);
-        // Browsers break a line after each hyphen of a flag.
+        // Wrap flags in a span, so that CSS can stop browsers from breaking them at a hyphen.
         const markup = escapeMarkup(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
       },
@@ -97,11 +97,11 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
   if (folder === SPECIFICATION_FOLDER) addAnchors(tokens);
   const markup = marked
     .parser(tokens.filter((token) => !isTableOfContents(token)))
-    // A heading without text confuses screen readers.
+    // Turn empty header cells into plain cells, since they confuse screen readers.
     .replaceAll("<th></th>", "<td></td>")
-    // Wide tables scroll on a phone, so the keyboard must reach them.
+    // Make wide tables focusable, because they scroll on a narrow screen.
     .replaceAll(WIDE_TABLE, '<table class="wide" tabindex="0"')
-    // Inside the heading, its old anchors take up no space and scroll to the same place.
+    // Move old anchors into the heading, where they take no space and scroll to the same place.
     .replaceAll(
       OLD_ANCHORS,
       (_, anchors: string, heading: string) => heading + anchors.replace(/<\/?p>|\n/g, ""),
@@ -125,19 +125,22 @@ function resolveTextLinks(text: string, folder: string, { textAddresses }: LinkT
   });
 }
 
-/** Gives each rule and step an anchor. A rule's anchor is at the next step, unless its heading has the same one. */
+/**
+ * Adds an anchor to each step, and one for each rule at its first step, unless the rule's heading
+ * already has that anchor.
+ */
 function addAnchors(tokens: readonly Token[]): void {
   const rules = [...writtenRules("page", tokens)];
   for (const [i, { id, heading, steps }] of rules.entries()) {
     const anchorOf = (rule: RuleId) => `<span id="${rule.split("#")[1]}"></span>`;
     for (const step of steps) step.prepend(anchorOf(step.id));
-    // A section may consist of procedures alone.
+    // If a section has only procedures, use the first procedure's first step.
     const first = steps[0] ?? rules[i + 1]?.steps[0];
     if (id !== `page#${anchorOfHeading(heading)}`) first?.prepend(anchorOf(id));
   }
 }
 
-/** Whether the token is a table of contents. It is dropped, because every page has one in its sidebar. */
+/** Whether the token is a table of contents, which the sidebar makes redundant. */
 function isTableOfContents(token: Token): boolean {
   if (token.type !== "list") return false;
   return (token as Tokens.List).items.every(({ text }) => /^\[[^\]]*\]\(#[^)]*\)$/.test(text));
@@ -149,7 +152,7 @@ function linkOf(href: string, markup: string, folder: string, targets: LinkTarge
   if (/^https?:/.test(path)) return `<a href="${escapeMarkup(href)}">${markup}</a>`;
   const file = join(folder, path);
   const address = path === "" ? "" : targets.addresses.get(file);
-  // Folders of programs aren't served, but they are in the package.
+  // Show the path instead of a link if the target isn't served, such as a program's folder.
   if (address === undefined) {
     const name = `<code class="long">${file}</code>`;
     return file.endsWith(markup.replace(/\/$/, "")) ? name : `${markup} (${name})`;

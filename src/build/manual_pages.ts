@@ -1,4 +1,4 @@
-/** Builds the static files of the manual that every oracle serves: the guide, the reference and the specification. */
+/** Builds the manual's static files: the guide, the reference and the specification. */
 
 import { createHash } from "node:crypto";
 import { transformSync } from "rolldown/utils";
@@ -17,8 +17,8 @@ const SCRIPT_SOURCE = "src/web/manual.ts";
 type BuiltPage = Page & RenderedPage;
 
 /**
- * The served files of the manual, by path: each page as HTML and as its Markdown source, plus their assets. `webUi` is the web UI's
- * built HTML, whose stylesheets they share.
+ * Builds the served files, by path: each page as HTML and Markdown, plus their assets. `webUi` is
+ * the web UI's built HTML, whose stylesheets they share.
  */
 export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, string | Buffer> {
   const sections = manualSections();
@@ -57,7 +57,7 @@ export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, stri
       const document = documentOf(page, { head, tabs, contents: contentsOf(pages, page) });
       for (const stem of page.stems) {
         files.set(`${stem}.html`, document);
-        // Some browsers save Markdown instead of showing it.
+        // Serve Markdown as `.txt`, because some browsers download `.md` files.
         files.set(`${stem}.txt`, page.text);
       }
     }
@@ -78,7 +78,7 @@ function tabsOf(sections: readonly Section[], current: Section): string {
   return tabs.join("");
 }
 
-/** The sidebar: the pages of a section, with the headings of the current one. */
+/** Renders the sidebar: the section's pages, and the current page's headings. */
 function contentsOf(pages: readonly BuiltPage[], current: BuiltPage): string {
   const headings = current.headings
     .filter(({ depth }) => depth > 1)

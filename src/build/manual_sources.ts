@@ -1,4 +1,4 @@
-/** Which files of the repository an oracle serves as its manual, and at which addresses. */
+/** Defines which repository files an oracle serves as its manual, and at which URLs. */
 
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -18,14 +18,14 @@ export interface Page {
   readonly stems: readonly string[];
 }
 
-/** A part of the manual. Its first page is its entry. */
+/** A section of the manual. Its first page is its index. */
 export interface Section {
   readonly title: string;
   readonly address: string;
   readonly pages: readonly Page[];
 }
 
-/** Other addresses that people have stored, by file. */
+/** Former URLs that must keep working, by file. */
 const ALIASES: Readonly<Record<string, string>> = { "docs/api.md": specificationOf("api") };
 
 const CONTRACT: Page = {
@@ -42,7 +42,7 @@ export function manualSections(): Section[] {
   ];
 }
 
-/** The pictures and example files that pages link to: the address of each, by its path in the repository. */
+/** Maps the repository paths of linked images and example files to their URLs. */
 export function attachments(): ReadonlyMap<string, string> {
   const text = pageFiles().map(readSource).join();
   const isLinked = (file: string) => text.includes(`/${basename(file)})`);
@@ -50,7 +50,7 @@ export function attachments(): ReadonlyMap<string, string> {
   const examples = filesMatching("action.yml", "conformance/examples/*.*").filter(isLinked);
   return new Map([
     ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),
-    // Browsers save a file of most other types instead of showing it.
+    // Add `.txt`, so that browsers display these files instead of downloading them.
     ...examples.map((file) => [file, manualPageOf(`examples/${basename(file)}.txt`)] as const),
   ]);
 }
@@ -68,7 +68,7 @@ export function readSource(file: string): Buffer {
   return readFileSync(join(ROOT, file));
 }
 
-/** A folder's pages, in the order in which its entry links to them. */
+/** Lists a folder's pages in the order that its README links to them. */
 function sectionOf(title: string, folder: string, address: string, ...more: Page[]): Section {
   const entry = `${folder}/${INDEX}.md`;
   const links = String(readSource(entry));

@@ -2,7 +2,6 @@ import type { ComponentChildren, VNode } from "preact";
 
 /** Elements without an end tag. */
 const VOID = new Set(["br", "hr", "img", "input", "link", "meta"]);
-/** Props that aren't attributes. */
 const NON_ATTRIBUTE_PROPS = new Set(["children", "key", "ref"]);
 
 /** Renders components as HTML. They can't use hooks, which only work in a browser. */
@@ -20,7 +19,7 @@ export function markupOf(node: ComponentChildren): string {
   return VOID.has(type) ? start : `${start}${markupOf(children)}</${type}>`;
 }
 
-/** HTML marks the selected option itself, not the `select` element. */
+/** Renders a `select`, moving its `value` to the matching option's `selected` attribute. */
 function selectOf({ value, ...props }: Readonly<Record<string, unknown>>, options: string): string {
   const chosen = `<option value="${escapeMarkup(String(value))}"`;
   return `<select${attributesOf(props)}>${options.replace(chosen, `${chosen} selected`)}</select>`;

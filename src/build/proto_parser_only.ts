@@ -3,10 +3,12 @@ import type { Plugin } from "vite";
 const LEFT_OUT = "\0left-out-of-protobufjs";
 const UNUSED =
   /(^|\/)(codegen|converter|decoder|encoder|verifier|fetch|fs|long|reader|writer|rpc|message|wrappers|aspromise|eventemitter|float|pool|longbits)$/;
-/** This module only sets up the readers and writers. The others add their exports to it. */
+/**
+ * This module only sets up readers and writers. Its stub is an object, which other modules extend.
+ */
 const RUNTIME = "/protobufjs/src/index-minimal.js";
 
-/** Assay only parses with protobufjs. No bundle has its readers and writers, its code generators (which need `eval`) or its loader. */
+/** Strips protobufjs to its parser: no readers, writers, loader or `eval`-based code generators. */
 export const PROTO_PARSER_ONLY: Plugin = {
   name: "proto-parser-alone",
   enforce: "pre",

@@ -1,18 +1,18 @@
 import { type AstNode, children, isFunction, nameOf, parse } from "./ast.ts";
 
 /**
- * Keeps mutation ids and descriptions stable. Both quote code and users store them, so they omit comments and use the names that the
- * simulation had when they were published.
+ * Keeps mutation ids and descriptions stable. Both quote code and users store them, so they omit
+ * comments and use the names that the simulation had when they were published.
  *
- * data/published_names.json lists the names of each module and function in order. A new name at the position of a listed name counts
- * as a rename. During instrumentation it is written `new$was$old`: generated code uses the new name, and ids and descriptions use
- * the old name.
+ * data/published_names.json lists the names of each module and function in order. A new name at the
+ * position of a listed name counts as a rename. During instrumentation it is written `new$was$old`:
+ * generated code uses the new name, and ids and descriptions use the old name.
  */
 
 /** Maps current names to published names. */
 type Renamings = ReadonlyMap<string, string>;
 
-/** A module's names as space-separated lists: locals under their function's name, and all others under {@link SHARED}. */
+/** A module's names as space-separated lists: locals by function, the rest under {@link SHARED}. */
 export type ModuleNames = Readonly<Record<string, string>>;
 const SHARED = "*";
 
@@ -20,7 +20,7 @@ const DECLARING = /^(VariableDeclarator|\w+Declaration|\w+Definition|TS\w+Signat
 const COMMENT = String.raw`\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*`;
 const STRING = String.raw`"[^"\n]*"`;
 
-/** The names that a module declares, as they were published. */
+/** Lists the names that a module declares, in their published form. */
 export function namesOf(program: AstNode): ModuleNames {
   const locals = functionsIn(program).map(([name, node]) => [name, localNames(node)] as const);
   const lists = [[SHARED, sharedNames(program)] as const, ...locals];
@@ -31,7 +31,7 @@ export function namesOf(program: AstNode): ModuleNames {
   );
 }
 
-/** The constants, functions, types and members of a module. Other modules may use them. */
+/** Lists the constants, functions, types and members that other modules could refer to. */
 export function sharedNames(node: AstNode): string[] {
   const declaredName: string | undefined = DECLARING.test(node.type)
     ? (node["id"] ?? node["key"])?.name
@@ -46,7 +46,7 @@ export function sharedNames(node: AstNode): string[] {
   ];
 }
 
-/** The outermost functions, by names such as `Node.propose`. */
+/** Lists the outermost functions, with names such as `Node.propose`. */
 export function functionsIn(node: AstNode, path: readonly string[] = []): [string, AstNode][] {
   const named: AstNode | null | undefined = node["id"] ?? node["key"];
   const names = named ? [...path, asPublished(nameOf(named) ?? "")] : path;
@@ -54,7 +54,7 @@ export function functionsIn(node: AstNode, path: readonly string[] = []): [strin
   return children(node).flatMap((child) => functionsIn(child, names));
 }
 
-/** The parameters and variables of a function, and of those inside it. */
+/** Lists the parameters and variables of a function and its inner functions. */
 export function localNames(node: AstNode): string[] {
   const patterns: AstNode[] =
     node.type === "VariableDeclarator" ? [node["id"]] : (node["params"] ?? []);
@@ -67,7 +67,10 @@ function boundNames(pattern: AstNode): string[] {
   return (part ? [part] : children(pattern)).flatMap(boundNames);
 }
 
-/** Detects renames: pairs each unlisted name with the nearest missing name that had the same predecessor. */
+/**
+ * Detects renames: pairs each unlisted name with the nearest missing name that had the same
+ * predecessor.
+ */
 export function renamingsOf(listed: readonly string[], declared: readonly string[]): Renamings {
   const count = (names: readonly string[], name: string) =>
     names.filter((candidate) => candidate === name).length;
@@ -84,7 +87,10 @@ export function renamingsOf(listed: readonly string[], declared: readonly string
   return renamings;
 }
 
-/** The renames that apply to all modules of a simulation. Skips a new name that another module has published, as it is ambiguous. */
+/**
+ * Finds the renames that apply to all of a simulation's modules. Skips a new name that another
+ * module has published, since it would be ambiguous.
+ */
 export function sharedRenamings(modules: readonly (readonly [AstNode, ModuleNames])[]): Renamings {
   const taken = new Set(modules.flatMap(([, listed]) => wordsOf(listed[SHARED])));
   const all = modules.flatMap(([program, listed]) => [
@@ -93,14 +99,14 @@ export function sharedRenamings(modules: readonly (readonly [AstNode, ModuleName
   return new Map(all.filter(([name]) => !taken.has(name)));
 }
 
-/** A module's source in which renamed names are written `new$was$old`. */
+/** Rewrites a module's source with each renamed name as `new$was$old`. */
 export function withBothNames(
   path: string,
   source: string,
   shared: Renamings,
   listed: ModuleNames,
 ): string {
-  // Comments and strings are matched to be left alone.
+  // Match comments and strings too, so that their contents are skipped.
   const text = source.replace(new RegExp(`${COMMENT}|${STRING}|\\w+`, "g"), (word) =>
     shared.has(word) ? `${word}$was$${shared.get(word)}` : word,
   );
@@ -113,7 +119,7 @@ export function withBothNames(
   });
 }
 
-/** Rewrites the variables in each function of a module. Members of the same name stay. */
+/** Renames the variables in each function of a module, but not properties with the same name. */
 export function withLocals(
   path: string,
   text: string,
@@ -147,7 +153,7 @@ function wordsOf(names: string | undefined): string[] {
   return names?.split(" ") ?? [];
 }
 
-/** Matches a string (captured, to preserve it), a whole-line comment with its newline, or an inline comment. */
+/** Matches a string (captured, to keep it), a comment line with its newline, or a comment. */
 const COMMENTED = new RegExp(`(${STRING})|^[ ]*(?:${COMMENT})\\n|[ ]*(?:${COMMENT})`, "gm");
 
 /** Strips comments, and resolves each `new$was$old` to the published name. */

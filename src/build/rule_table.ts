@@ -9,7 +9,7 @@ const FOLDER = join(import.meta.dirname, "../../docs/specification");
 /** The sections whose steps run in order. */
 const SEQUENCES = ["on_tick", "Cluster loop", "Workload"];
 
-/** Matches a link after a step that names the suite which catches violations of the step. */
+/** Matches a step's link to a known bug, whose text names the suite that catches the bug. */
 const BUG_LINK =
   /\s*\[(?:\w+: )?(?:published|catalogue|thorough|auto|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
 
@@ -27,7 +27,7 @@ export async function rulesModule(labs: readonly string[]): Promise<string> {
   return `export const RULES = ${JSON.stringify(rules)};\nexport const RULE_STEPS = ${JSON.stringify(byLab)};\n`;
 }
 
-/** Throws an Error that names each step which a lab refers to and the specification lacks. */
+/** Throws if a lab refers to steps that aren't in the specification. */
 export function checkIds(lab: string, declared: RuleSteps, rules: readonly Rule[]): void {
   const known = new Set<string>(rules.flatMap(({ steps }) => steps.map(({ id }) => id)));
   const idsIn = (value: unknown): string[] => {
@@ -40,13 +40,13 @@ export function checkIds(lab: string, declared: RuleSteps, rules: readonly Rule[
   throw new Error(`src/labs/${lab}/rule_steps.ts: the specification has no step ${names}`);
 }
 
-/** The rules of a page such as `kernel`, from its Markdown. */
+/** Extracts the rules from the Markdown of a page such as `kernel`. */
 export function rulesOfPage(page: string, markdown: string): Rule[] {
   const written = writtenRules(page, new Marked().lexer(markdown));
   const procedures = written.filter(({ isProcedure }) => isProcedure);
   const stepsUnder = (heading: string) =>
     written.find((candidate) => candidate.heading === heading)?.steps ?? [];
-  // The rows of the state's tables are named after their fields.
+  // Each row in the "Node state" tables is a step whose id ends with a field's name.
   const fields = stepsUnder("Node state").flatMap(({ id }) => /\.(\w\w+)$/.exec(id)?.[1] ?? []);
   return written
     .filter(({ heading }) => heading !== "Names")
@@ -71,7 +71,7 @@ function kindOf({ heading, isProcedure }: WrittenRule): Rule["kind"] {
   return SEQUENCES.includes(heading) ? "sequence" : "section";
 }
 
-/** A row of the table of names, as sentences. */
+/** Turns a row of the "Names" table into sentences. */
 function leadOf(row: string): string {
   const [name = "", meaning, contents = ""] = row.split("  ");
   return `${name.replaceAll("`", "")}: ${meaning}. ${contents}`.trimEnd();

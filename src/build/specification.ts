@@ -6,10 +6,10 @@ interface Page {
   readonly text: string;
 }
 
-/** Finds the section of the specification for a function: by its name there, or by a reference in the source's comments. */
+/** Finds a function's section in the specification, by name or by a reference in its comments. */
 export class Specification {
   private readonly pages: readonly Page[];
-  /** All words in its code and headings, and the names that its tables explain. */
+  /** All words in the pages' code, headings and first table columns. */
   private readonly names: ReadonlySet<string>;
   private readonly words: ReadonlySet<string>;
 
@@ -21,14 +21,17 @@ export class Specification {
     this.words = new Set(all.toUpperCase().match(/[A-Z]+/g));
   }
 
-  /** Whether readers of the specification would recognise a name, such as `vote_epoch` or `LEADER`. */
+  /** Whether readers of the specification would recognise a name, such as `vote_epoch`. */
   has(name: string): boolean {
     if (this.names.has(name)) return true;
     const words = name.toUpperCase().split("_");
     return (words.length > 1 || words[0] === name) && words.every((word) => this.words.has(word));
   }
 
-  /** The specification's name: `reset_timer` for `resetTimer`, `Commit` for `onCommit`. If it has none, the name itself. */
+  /**
+   * Translates a name to the specification's, if any: `reset_timer` for `resetTimer`, `Commit` for
+   * `onCommit`.
+   */
   nameOf(name: string): string {
     const message = /^on([A-Z]\w*)$/.exec(name)?.[1];
     if (message !== undefined && this.headingOf(message) !== null) return message;
@@ -42,12 +45,15 @@ export class Specification {
     return code.replace(/\b[a-z]+([A-Z][a-z0-9]+)+\b/g, (name) => this.nameOf(name));
   }
 
-  /** The section for a function: `lab.md, "Node state"`. Null if neither the specification nor a comment names one. */
+  /** Finds a function's section, such as `zab.md, "Node state"`; null if there is none. */
   sectionOf(name: string, comments: readonly string[]): string | null {
     return this.ruleOf(snake(name)) ?? this.handlerOf(name) ?? this.cited(comments);
   }
 
-  /** The first reference in the comments, for example `docs/specification/zab.md, "Cluster loop"`. `<lab>.md` is the lab's page. */
+  /**
+   * Finds the first reference in the comments, such as `docs/specification/zab.md, "Cluster loop"`.
+   * `<lab>.md` stands for the lab's page.
+   */
   private cited(comments: readonly string[]): string | null {
     for (const comment of comments) {
       const match = /docs\/specification\/([a-z]+|<lab>)\.md(?:,\s+(?:\*\s+)?"([^"]+)")?/.exec(
@@ -76,7 +82,7 @@ export class Specification {
   /** Finds the heading for an event: `## on_tick`, or `### Commit{e, z}` for onCommit. */
   private handlerOf(name: string): string | null {
     const event = name.startsWith("on") ? name.slice(2) : name;
-    // The function may handle just a part of the event, for example onTickLeading.
+    // Try shorter prefixes too: a function such as onTickLeading handles only part of an event.
     for (let part = snake(name); part.includes("_"); part = part.replace(/_[^_]*$/, "")) {
       const eventHeading = this.headingOf(`${part}|${event}`);
       if (eventHeading !== null) return eventHeading;

@@ -9,7 +9,7 @@ export interface WrittenStep {
   readonly text: string;
   readonly parent: RuleId | undefined;
   isCode?: true;
-  /** Puts markup before the step's text, in the page's tokens. */
+  /** Inserts markup before the step's text by modifying the page's tokens. */
   readonly prepend: (markup: string) => void;
 }
 
@@ -23,10 +23,10 @@ export interface WrittenRule {
 /** Explanatory sections that define no rules. Everything from "Invariants" on is skipped too. */
 const NOTES = /^(In words|Example|Published scenarios)/;
 const END = "Invariants";
-/** Matches the end of a paragraph that introduces a list, table or code block. Links may follow. */
+/** Matches the end of a paragraph that introduces a list, table or code block, plus any links. */
 const INTRODUCES_BLOCK = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
 
-/** The rules of a page such as `kernel`, in their order. Gives each rule and step its {@link RuleId}. */
+/** Extracts a page's rules in order, and gives each rule and step its {@link RuleId}. */
 export function writtenRules(page: string, tokens: readonly Token[]): WrittenRule[] {
   const rules: WrittenRule[] = [];
   let blocks: Token[] = [];
@@ -54,7 +54,7 @@ export function writtenRules(page: string, tokens: readonly Token[]): WrittenRul
   return rules;
 }
 
-/** Adds the steps in the blocks of a rule, or in the rest of an item. `owner` is the id of that rule or item. */
+/** Appends the steps in `blocks`, the body of the rule or list item whose id is `owner`. */
 function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: string): void {
   const names = new Set<string>();
   let letters = 0;
@@ -66,7 +66,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
       name === undefined || names.has(name) ? String.fromCharCode(97 + letters++) : name;
     names.add(stepName);
     const id: RuleId = `${owner}.${stepName}`;
-    // An `else` step needs its `if` as context, so that becomes its parent.
+    // Make the preceding `if` the parent of an `else` step, which needs it as context.
     const above = /^(\d+\. |- )?else\b/i.test(text) ? previous : parent;
     steps.push({ id, text: text.replace(/^/gm, indent), parent: above, prepend });
     previous = id;
@@ -110,7 +110,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
   }
 }
 
-/** The first word of the short bold label that begins a text. */
+/** Returns the first word of a step's leading bold label, if it has a short one. */
 function labelOf(text: string): string | undefined {
   return /^\*\*([A-Z]\w+)(,? \w+){0,2}\.?\*\*/.exec(text)?.[1];
 }

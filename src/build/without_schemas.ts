@@ -1,8 +1,9 @@
 import type { Plugin } from "vite";
 
 /**
- * Stubs out the schema library, which would be a third of the Worker and of the web UI. Schemas are only needed for the OpenAPI
- * document, which is built separately. Declaring a schema does nothing; using one throws an error.
+ * Stubs out the schema library, which would be a third of the Worker and of the web UI. Schemas are
+ * only needed for the OpenAPI document, which is built separately. Declaring a schema does nothing;
+ * using one throws an error.
  */
 export const WITHOUT_SCHEMAS: Plugin = {
   name: "without-schemas",
@@ -25,7 +26,7 @@ export const z = new Proxy(() => z, {
 });
 `;
 
-/** Options for rolldown: calls of the schema library have no side effects, so unused schemas and files are dropped. */
+/** Tells rolldown that schema calls have no side effects, so it drops unused schemas and files. */
 export const PURE_SCHEMAS = {
   manualPureFunctions: ["z"],
   moduleSideEffects: (id: string) => !/\/src\/report\//.test(id),

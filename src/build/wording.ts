@@ -11,7 +11,7 @@ export function clean(code: string): string {
     .replace(/\( /g, "(")
     .trim();
   for (;;) {
-    // Parentheses around a single name were needed for its type. Those of a call stay.
+    // Remove parentheses left around a single name by a type assertion, but not those of a call.
     const fewer = text.replace(/(^|[^\w\])])\(([\w.]+(\[[^[\]]*\])?)\)/g, "$1$2");
     if (fewer === text) return text.replace(/;$/, "");
     text = fewer;
@@ -47,7 +47,7 @@ export function snake(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-/** The words of a name in lower case. `acceptedEpoch` and `accepted_epoch` have the same. */
+/** Splits a camelCase or snake_case name into lower-case words. */
 export function wordsOf(name: string): readonly string[] {
   return snake(asPublished(name)).split("_");
 }
@@ -56,18 +56,18 @@ export function shareWord(a: string, b: string): boolean {
   return a !== b && wordsOf(a).some((word) => wordsOf(b).includes(word));
 }
 
-/** A hash of seven base-36 digits (32-bit FNV-1a), enough to tell the changes of one function apart. */
+/** Hashes to seven base-36 digits (32-bit FNV-1a), enough to tell a function's mutations apart. */
 export function shortHash(text: string): string {
   return textHash(text).toString(36).padStart(7, "0");
 }
 
-/** Names in code that need no specification. */
+/** Names that readers understand even though the specification doesn't define them. */
 const PLAIN =
   /^(Math|max|min|size|length|has|add|clear|fill|remove|if|true|false|id|index|peer|end|\d\w*)$/;
 /** Matches syntax that the specification doesn't use, such as shifts and ternaries. */
 const CODE_ONLY_SYNTAX = /\b[a-z]+\.[A-Z]|<<|>>|[^&|][&|][^&|]| \? |, (true|false)\b/;
 
-/** Whether a phrase can be shown to users: its code has only names and syntax that readers of the specification know. */
+/** Whether a phrase's code uses only names and syntax that readers of the specification know. */
 export function usesSpecificationTerms(
   { code }: Phrase,
   isKnown: (name: string) => boolean,

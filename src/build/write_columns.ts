@@ -3,9 +3,9 @@ import { deltaEncode, joinSentence, splitSentence } from "../labs/mutations/muta
 import { type MutationTable, mutationKey } from "../labs/parts/mutation_table.ts";
 import type { InstrumentedMutation } from "./instrument.ts";
 
-/** Generates the modules with each mutation's metadata, in the format of src/labs/mutations/mutation_columns.ts. */
+/** Generates modules of mutation metadata, as read by src/labs/mutations/mutation_columns.ts. */
 
-/** Shorter texts aren't worth an import. */
+/** The shortest string worth sharing between labs through an import. */
 const MIN_SHARED = 100;
 
 export function idRow({ id }: InstrumentedMutation): Record<IdColumn, string> {
@@ -26,7 +26,10 @@ export function textRow(mutation: InstrumentedMutation): Record<TextColumn, stri
   };
 }
 
-/** Generates `<lab>/<name>.js` with each lab's columns. Parts that come from shared source files are stored once, in `<name>.js`. */
+/**
+ * Generates `<lab>/<name>.js` with each lab's columns. Data that labs share is stored once, in
+ * `<name>.js`.
+ */
 export function columnModules(
   name: string,
   labs: ReadonlyMap<string, readonly InstrumentedMutation[]>,
@@ -62,8 +65,8 @@ export function columnModules(
 }
 
 /**
- * Generates the module with the equivalence classes of mutations worth trying. Omits mutations known to change no dump, crash or
- * hang. A mutation that isn't in the table gets its own class.
+ * Generates the module with the equivalence classes of mutations worth trying. Omits those known to
+ * crash, hang or leave every dump unchanged. A mutation missing from the table gets its own class.
  */
 export function classesModule(
   mutations: readonly InstrumentedMutation[],

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { dirname } from "node:path";
 
 /**
- * Replaces a generated file in one step, so that neither another process nor an interruption finds it half written. A file with the
- * same content stays untouched, because Vite and wrangler watch some of them.
+ * Replaces a generated file atomically, so that it is never seen half written. Leaves an unchanged
+ * file alone, because Vite and wrangler watch some of them.
  */
 export function writeWhole(file: string, content: string | Uint8Array): void {
   if (existsSync(file) && readFileSync(file).equals(Buffer.from(content))) return;

@@ -2,21 +2,21 @@ import type { FlagRow } from "../base/text/flag_table.ts";
 import { shellWord } from "../base/text/shell_word.ts";
 import { OpenQuoteError, shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
 
-/** Matches a name after spaces or a comma, which editors and spreadsheets may write instead of a tab. */
+/** Matches a name after spaces or a comma, which an editor may have written instead of a tab. */
 const TAB_SUBSTITUTE = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
 /** Matches the dashes that word processors and spreadsheets substitute for `--`. */
 const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
 
 /**
- * Quotes the words of a line if a shell would expand them. Earlier versions recorded such flags without quotes; those stay as they
- * are, because the recorded dump is that of the expanded flags.
+ * Quotes any flags that a shell would expand. Flags that an earlier version recorded unquoted are
+ * left alone, because their dump came from the expanded flags.
  */
 export function quotedFlags(
   flags: string,
   recorded: string | undefined,
   refuse: (why: string) => never,
 ): string {
-  // Earlier versions took the quotes of more cells for a part of the flags.
+  // Keep the surrounding quotes if an earlier version recorded them as part of the flags.
   if (recorded === `"${flags}"`) return recorded;
   if (flags === recorded || shellSyntaxIn(flags) === null) return flags;
   try {

@@ -8,7 +8,7 @@ const OPTION_WITH_VALUE = /(?<!\S)--?[a-z](?:[^\s=]*\s+(?!-))?(?:'[^']*'|"[^"]*"
 const HASH_IN_FLAGS =
   "missing tab before the hash; expected NAME<TAB>FLAGS<TAB>SHA256, or a Markdown table. If the hash is part of the flags, add a tab and a name after it";
 
-/** Reads the hash of a case from its cell; empty if it has none. */
+/** Validates a case's hash cell. Returns the hash in lower case, or "" if there is none. */
 export function readHashCell(
   cell: string,
   { name, isRecorded }: { readonly name: string; readonly isRecorded: boolean },
@@ -18,19 +18,19 @@ export function readHashCell(
   const hash = cell === name ? "" : cell.toLowerCase();
   if (hash === "" || SHA256_DIGITS.test(hash)) return hash;
   const why = `${JSON.stringify(cell)} is not a SHA-256; expected 64 hex digits, or an empty cell`;
-  // Earlier versions recorded cases with any remark there.
+  // Only warn about a remark in a recorded case, because earlier versions allowed one here.
   if (!isRecorded || /[0-9a-f]{32}/.test(hash)) refuse(why);
   warn(why);
   return "";
 }
 
-/** For a case without a hash: explains why one in its flags may be meant as its own; else null. */
+/** Returns an error if an unnamed case's hash seems to have ended up in its flags; else null. */
 export function findHashInFlags(flags: string, { name, isWritten }: CaseName): string | null {
   if (isWritten || !HAS_HASH.test(flags)) return null;
   return hasLooseHash(flags) || !isValidName(name) ? HASH_IN_FLAGS : null;
 }
 
-/** Whether the flags have a hash that belongs to no option. In `--key HASH` and `--key=HASH`, it belongs to one. */
+/** Whether the flags contain a hash that isn't an option's value, as in `--key HASH`. */
 function hasLooseHash(flags: string): boolean {
   return HAS_HASH.test(flags.replaceAll(OPTION_WITH_VALUE, ""));
 }

@@ -2,18 +2,21 @@ import type { FlagRow } from "../base/text/flag_table.ts";
 import { HEADING_ADVICE } from "../base/text/table_columns.ts";
 import { formerNameOf } from "./case_cells.ts";
 
-/** Names are parts of file names and URLs. */
+/** Names are restricted because they appear in file names and URLs. */
 const NAME = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
 
 export interface CaseName {
   readonly name: string;
-  /** Whether the row has a cell with a name. */
+  /** Whether the name is written in the row, rather than derived from the flags. */
   readonly isWritten: boolean;
   /** Whether only earlier versions read this name from the row. */
   readonly isFormer: boolean;
 }
 
-/** Names a case after its `cell`, or else after its flags. A case that is recorded only under its former name keeps that. */
+/**
+ * Names a case after `cell`, or else its flags. A case recorded only under the name that earlier
+ * versions derived keeps that name.
+ */
 export function caseNameOf(
   row: FlagRow,
   cell: string,

@@ -3,21 +3,27 @@ import { shellWord } from "../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
 import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
 
-/** How a program is asked for its final state, and where it puts it. All runners follow these rules. */
+/** Rules that all runners follow to get a program's final state. */
 
-/** At most one of the first three is set. With none, the program gets `--dump`. */
+/** At most one of the first three fields is set. With none, the program is passed `--dump`. */
 export interface OutputTraits {
-  /** The program prints only the hash of its final dump. Those 64 digits then stand in for the dump. */
+  /**
+   * The program prints only the hash of its final dump. Those 64 digits then stand in for the dump.
+   */
   readonly printsHash?: boolean;
   /** The program writes its dump without being asked. */
   readonly printsDump?: boolean;
-  /** The program prints the hash, or takes `--dump`, or both. A table of hashes doesn't say which. */
+  /**
+   * The program may print a hash, support `--dump`, or both. A table of hashes doesn't say which.
+   */
   readonly mayPrintHash?: boolean;
   /** With `mayPrintHash`: a program that never prints a hash may crash without `--dump`. */
   readonly mayNeedDump?: boolean;
-  /** The case has the rules of 0.8, so `{dump}` in its flags is plain text. See execution_rules.ts. */
+  /**
+   * The case uses the 0.8 rules, so `{dump}` in its flags is plain text. See execution_rules.ts.
+   */
   readonly hasFormerRules?: boolean | undefined;
-  /** The lab's files don't say which rules the case has. */
+  /** The lab's files don't say whether the case uses the 0.8 or 0.9 rules. */
   readonly mayHaveFormerRules?: boolean;
 }
 
@@ -26,9 +32,9 @@ export interface CaseCall extends OutputTraits {
   readonly input?: unknown;
 }
 
-/** The placeholder, in a command or in a case's flags, for the file that the program writes its dump to. */
+/** Stands for the path that the program writes its dump to, in a command or a case's flags. */
 export const DUMP_PLACEHOLDER = "{dump}";
-/** That file's name in printed commands. */
+/** The dump file's name in printed commands. */
 export const DUMP_FILE = "dump.bin";
 
 export const OUTPUT_ADVICE =
@@ -39,7 +45,7 @@ export function namesDumpPath({ flags, hasFormerRules }: CaseCall): boolean {
   return !hasFormerRules && flags.includes(DUMP_PLACEHOLDER);
 }
 
-/** Whether the final state is in the file at `{dump}`, not on standard output. */
+/** Whether the program writes its final state to the `{dump}` file instead of stdout. */
 export function writesFile(command: string, testCase: CaseCall): boolean {
   return command.includes(DUMP_PLACEHOLDER) || (!testCase.printsHash && namesDumpPath(testCase));
 }
@@ -58,7 +64,7 @@ export function requiredOutput(command: string, testCase: CaseCall): "hash" | "d
   return testCase.mayPrintHash && needsDumpFlag(command, testCase) ? "either" : "dump";
 }
 
-/** The case for a program that is asked for just this output. */
+/** Returns a copy of the case that asks the program for only this output. */
 export function askingFor<Case extends OutputTraits>(
   output: "hash" | "dump",
   testCase: Case,
@@ -66,10 +72,10 @@ export function askingFor<Case extends OutputTraits>(
   return { ...testCase, printsHash: output === "hash", mayPrintHash: false };
 }
 
-/** 64 digits and CR LF. */
+/** 64 hex digits and CRLF. */
 export const HASH_LINE_BYTES = 66;
 
-/** The hash that stands in for a dump; null if the output is the dump itself. */
+/** Extracts the hash that a program printed instead of its dump; null if the output is a dump. */
 export function printedHashOf(testCase: OutputTraits, output: Uint8Array): string | null {
   if (!(testCase.printsHash || testCase.mayPrintHash) || output.length > HASH_LINE_BYTES)
     return null;
@@ -80,12 +86,12 @@ export function withDumpPath(testCase: CaseCall, path = DUMP_FILE): string {
   const { flags } = testCase;
   if (!namesDumpPath(testCase)) return flags;
   const replace = (text: string) => text.replaceAll(DUMP_PLACEHOLDER, () => path);
-  // Flags that an earlier version recorded may need their shell.
+  // Don't requote flags with shell syntax: an earlier version recorded them with expansion.
   if (shellSyntaxIn(flags) !== null) return replace(flags);
   return splitWords(flags).map(replace).map(shellWord).join(" ");
 }
 
-/** The command that leaves a case's final state in {@link DUMP_FILE}. `program` has no placeholder. */
+/** Builds a command that saves a case's dump to {@link DUMP_FILE}. `program` has no placeholder. */
 export function saveStateCommand(program: string, testCase: CaseCall): string {
   const command = `${program} ${withDumpPath(testCase)}`.trimEnd();
   if (needsDumpFlag(program, testCase)) return dumpToFileCommand(command);

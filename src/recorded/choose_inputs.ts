@@ -11,7 +11,7 @@ import {
 } from "./lab_files.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 
-/** Applies `skip` and `list` to the files in a lab's folder, and accounts for the files that no case uses. */
+/** The inputs that remain after `skip` and `list`, with warnings about files that no case uses. */
 
 export interface ChosenInputs {
   readonly chosen: readonly PairedInput[];
@@ -23,7 +23,10 @@ export function searchedPatterns({ input, expected, rejected }: CasePatterns) {
   return [...input, ...expected, ...rejected];
 }
 
-/** Throws a LabFileError if a pattern finds nothing, a file is missing, or no case is left. */
+/**
+ * Selects a lab's input files. Throws a LabFileError if a pattern matches nothing, a file is
+ * missing, or no case is left.
+ */
 export async function chooseInputs(
   files: LabFiles,
   listing: FolderListing,
@@ -80,7 +83,7 @@ function checkPatterns(
   }
 }
 
-/** Reads a list with a path on each line. Paths start at the list's folder, or else at the lab's. */
+/** Reads one path per line, relative to the list's folder or else to the lab's. */
 async function readList(
   files: LabFiles,
   list: string,

@@ -3,7 +3,7 @@ import { plural } from "../base/text/plural.ts";
 import type { DigestList } from "../labs/any_lab.ts";
 import { parseDigestLine } from "../labs/digests/digest_line.ts";
 
-/** How two lists of digests compare. An exam reports it as its `DigestsCheck`, whose schema describes the members. */
+/** The result of comparing two digest lists. The `DigestsCheck` schema documents its fields. */
 export interface DigestComparison {
   readonly verdict: "match" | "mismatch";
   readonly expected_sha256: string;
@@ -15,9 +15,9 @@ export interface DigestComparison {
 
 /** The result for text that doesn't parse as digests. */
 export interface UnparsedDigests {
-  /** `line 1 is "step hash"; expected a number and a word for each step`. */
+  /** For example: `line 1 is "step hash"; expected a number and a word for each step`. */
   readonly parseError: string;
-  /** Whether the text looks like an attempt at digests. If not, the program printed something else. */
+  /** Whether the program seems to have tried to print digests, rather than something else. */
   readonly looksLikeDigests: boolean;
 }
 
@@ -35,13 +35,16 @@ class StepLineCounter {
     }
   }
 
-  /** Whether unparsable lines look like digests: they are numbered consecutively, or there are exactly `steps` of them. */
+  /** Whether the lines are numbered consecutively, or there are exactly `steps` of them. */
   looksLikeDigests(steps: number | null): boolean {
     return this.lines > 1 && (this.numbered === this.lines || this.lines === steps);
   }
 }
 
-/** Parses the digests of steps that are `stride` apart, ignoring empty lines. `steps` is the expected count, if it is known. */
+/**
+ * Parses the digests of steps that are `stride` apart, ignoring empty lines. `steps` is the
+ * expected count, if it is known.
+ */
 export function readDigests(
   text: string,
   steps: number | null = null,
@@ -77,7 +80,7 @@ export function digestText({ first, words }: DigestList): string {
   return words.map((word, i) => `${first + i} ${word}\n`).join("");
 }
 
-/** Finds the first step whose digest differs, and the first after it that is equal again. */
+/** Finds the first step whose digests differ, and the first later step where they agree again. */
 export async function compareDigests(
   expected: DigestList,
   actual: DigestList,
@@ -103,8 +106,8 @@ export async function compareDigests(
 }
 
 /**
- * Whether two programs seem to make digests in the same way, because some step agrees. If none does, either the states differ
- * from the first step on, or the digests can't be compared.
+ * Whether two programs seem to compute digests the same way, judging by whether any step agrees. If
+ * none does, the states may also just differ from the first step on.
  */
 export function areDigestsComparable(
   expected: DigestList,

@@ -12,8 +12,9 @@ import { recordingProgram } from "./manifest.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
 /**
- * Starts each case as it was recorded. Under the rules of 0.8, `{dump}` in flags is plain text, and a table of hashes adds no start
- * without --dump. The manifests of 0.8.0 and 0.9.0 don't name their rules.
+ * Runs each case under the rules that it was recorded with. Under the 0.8 rules, `{dump}` in flags
+ * is plain text, and a table of hashes never causes a run without --dump. Manifests from 0.8.0 and
+ * 0.9.0 don't state their rules, so these are inferred from the recordings where possible.
  */
 
 export const FORMER_RULES: OutputTraits = {
@@ -26,7 +27,10 @@ function hasPlaceholder({ flags }: { readonly flags: string }): boolean {
   return flags.includes(DUMP_PLACEHOLDER);
 }
 
-/** Returns the traits of a case with these flags. One that isn't recorded follows those that are like it. */
+/**
+ * Returns a function that gives a case's output traits from its flags. An unrecorded case gets the
+ * rules of recorded ones that likewise have, or lack, `{dump}`.
+ */
 export async function readExecutionRules(
   manifest: Manifest | null,
   output: OutputTraits,
@@ -40,7 +44,7 @@ export async function readExecutionRules(
   const byKind = new Map<boolean, ExecutionRules | undefined>();
   for (const kind of [true, false]) {
     const alike = entries.filter(([, recording]) => hasPlaceholder(recording) === kind);
-    // Reading a file is a subrequest, so one dump speaks for all.
+    // Inspect only one dump of each kind, because every file read costs a subrequest.
     const sample = alike.find(([, recording]) => rulesOf(recording) === undefined);
     const shown = sample && (await showsFormerRules(sample, table, readDump)) ? "0.8" : undefined;
     const all = alike.map(([, recording]) => rulesOf(recording) ?? shown);
@@ -61,7 +65,10 @@ function rulesOf(recording: ManifestCase): ExecutionRules | undefined {
   return recording.size_bytes === null ? "0.9" : undefined;
 }
 
-/** Under the rules of 0.9, a program never sees the placeholder, and a printed hash is never a table's dump. */
+/**
+ * Whether a recording must have used the 0.8 rules. Under 0.9, the program never sees `{dump}`, and
+ * a printed hash is never stored as the dump of a case in a hash table.
+ */
 async function showsFormerRules(
   [name, recording]: readonly [string, ManifestCase],
   table: readonly RecordedCase[],
@@ -70,7 +77,7 @@ async function showsFormerRules(
   const listed = table.find(
     ({ flags, sha256 }) => flags === recording.flags && sha256 === recording.sha256,
   );
-  // The name also stays when 0.9.0 replaces the dump with the file at the placeholder.
+  // A former name implies 0.8, except with `{dump}`, where 0.9.0 re-records under the same name.
   if (!hasPlaceholder(recording) && listed?.hasFormerName) return true;
   const maxBytes = hasPlaceholder(recording) ? LIMITS.reviewed_dump_bytes : HASH_LINE_BYTES;
   const dump =
@@ -80,13 +87,16 @@ async function showsFormerRules(
   return listed !== undefined && printedHashOf({ mayPrintHash: true }, dump) !== null;
 }
 
-/** Whether the table contradicts a recording that may be of 0.8.0, which took the table's hash for a remark. */
+/** Whether the table's hash contradicts a recording that may be from 0.8.0, which ignored it. */
 function mayBeRemark({ flags, sha256 }: RecordedCase, known: ManifestCase): boolean {
   const isOther = sha256 !== undefined && sha256 !== known.sha256;
   return isOther && known.rules === undefined && known.flags === flags;
 }
 
-/** The hash that 0.8.0 expects for a case; null unless it may have recorded the case, and would decide it differently. */
+/**
+ * Returns the hash that 0.8.0 would expect, if 0.8.0 may have recorded the case and could reach a
+ * different verdict; otherwise null.
+ */
 export function formerHashOf(manifest: Manifest | null, testCase: RecordedCase): string | null {
   const known = manifest?.cases.get(testCase.name);
   if (known?.flags !== testCase.flags) return null;
@@ -97,7 +107,10 @@ export function formerHashOf(manifest: Manifest | null, testCase: RecordedCase):
 export const UNDECIDED =
   "the program is correct if Assay 0.8.0 recorded this case, and wrong if 0.9.0 did";
 
-/** Says how to settle the rules, if they may be why a case didn't pass. `folder` is the lab's path. */
+/**
+ * Explains how to pin the rules version, if not knowing it may be why a case didn't pass. `folder`
+ * is the lab's path.
+ */
 export function adviceOnRules(
   manifest: Manifest | null,
   folder: string,

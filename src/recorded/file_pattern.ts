@@ -1,12 +1,12 @@
 /** Any number of folders, or any text within one name. */
 const STARS = /\*\*\/|\*/g;
 
-/** A glob pattern within a lab's folder. A star that is a whole name skips hidden names, such as `.git` and `.gitkeep`. */
+/** A glob within a lab's folder. A `*` that is a whole path segment skips hidden names. */
 export class FilePattern {
   readonly text: string;
-  /** Two patterns can be paired if their stars are equal. */
+  /** The pattern's wildcards, in order. Two patterns can be paired if these are equal. */
   readonly stars: string;
-  /** The extension that all its files have, such as `.toml`; empty if there is none. */
+  /** The extension shared by all matching files, such as `.toml`; empty if there is none. */
   readonly extension: string;
   private readonly file: RegExp;
   private readonly folder: RegExp;
@@ -30,7 +30,10 @@ export class FilePattern {
     return this.folder.test(`${folder}/`);
   }
 
-  /** Also matches files that were likely meant: in another case, or in a subfolder. The lab's own folder may hold a whole project. */
+  /**
+   * Widens the pattern to near misses: a different letter case, or a subfolder. A top-level pattern
+   * doesn't get subfolders, since the lab's folder may hold a whole project.
+   */
   loosened(): FilePattern {
     const text = this.text.includes("**")
       ? this.text
@@ -38,7 +41,7 @@ export class FilePattern {
     return new FilePattern(text, "i");
   }
 
-  /** Fills the stars of `other` with the text that this pattern's stars match in `path`. */
+  /** Fills the wildcards in `other` with the text that this pattern's wildcards match in `path`. */
   pair(path: string, other: FilePattern): string {
     const matched = this.file.exec(path)?.slice(1) ?? [];
     return other.text.replace(STARS, () => matched.shift() ?? "");
@@ -49,7 +52,7 @@ export function matchesAny(patterns: readonly FilePattern[], path: string): bool
   return patterns.some((pattern) => pattern.matches(path));
 }
 
-/** The regular expression for one name with its slash. It has a group for each star. */
+/** Converts one path segment to a regular expression, with a group for each wildcard. */
 function sourceOf(part: string): string {
   if (part === "**/") return "((?:[^./][^/]*/)*)";
   const source = part.replace(/[\\^$.+?()[\]{}|]/g, "\\$&").replaceAll("*", "([^/]*)");

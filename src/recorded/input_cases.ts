@@ -11,23 +11,23 @@ import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
 export interface FoundCases {
-  /** Whether a literal reading of `cases.tsv` would differ. */
+  /** Whether reading `cases.tsv` literally would give different cases. */
   readonly isInferred?: boolean | undefined;
   readonly cases: readonly RecordedCase[];
   /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
   readonly leftOut: number;
-  /** Doubts about the lab's files, such as those that may be lost cases. */
+  /** Warnings about the lab's files, such as inputs that seem to have been missed. */
   readonly warnings: readonly string[];
 }
 
-/** Makes a case of each input file. Throws a LabFileError if files are missing. */
+/** Creates a case for each input file. Throws a LabFileError if files are missing. */
 export async function findInputCases(files: LabFiles, patterns: CasePatterns): Promise<FoundCases> {
   const listing = files.list?.(searchedPatterns(patterns));
   if (listing !== undefined) {
     const { chosen, ...others } = await chooseInputs(files, listing, patterns);
     return { cases: casesOf(chosen, listing.describe), ...others };
   }
-  // A served lab has only the files that were chosen.
+  // A served lab's file list is already filtered by `skip` and `list`.
   const { byPath, leftOut } = await readFileList(files);
   const chosen = pairInputs([...byPath.keys()].sort(), patterns);
   if (chosen.length === 0) refuseFileList();
@@ -39,7 +39,7 @@ function casesOf(
   inputs: readonly PairedInput[],
   describe: (path: string) => ListedFile,
 ): RecordedCase[] {
-  // If there are files such as `a.good` and `a.bad`, names keep their extensions.
+  // Keep the extensions in all names if any would clash, as `a.good` and `a.bad` do.
   const areDistinct = new Set(inputs.map(({ name }) => name)).size === inputs.length;
   return inputs.map(({ name, input, expected, isRejected }) => ({
     name: areDistinct ? name : input,
@@ -50,16 +50,15 @@ function casesOf(
   }));
 }
 
-/** The inputs and expected outputs of cases, each once. */
+/** Lists the cases' inputs and expected outputs, without duplicates. */
 export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
   const all = cases.flatMap(({ input, expected }) => [input, expected]).filter((file) => !!file);
   return [...new Map(all.map((file) => [file.path, file])).values()];
 }
 
-/** Older versions read only the array. */
+/** Older versions can read only the array form. */
 type FileList = ListedFile[] | { files: ListedFile[]; left_out: number };
 
-/** The text of {@link FILE_LIST}. */
 export function fileListText({ cases, leftOut }: FoundCases): string {
   const files = filesOfCases(cases);
   const list: FileList = leftOut === 0 ? files : { files, left_out: leftOut };
@@ -87,7 +86,7 @@ function refuseFileList(): never {
   throw new LabFileError(`${FILE_LIST}: the list of inputs can't be read; serve the lab again`);
 }
 
-/** A name for a copy of an input. It is safe in any command, and keeps the extension, which a program may look at. */
+/** Returns a shell-safe name for a copy of an input, keeping the extension for the program. */
 export function copyName({ path }: ListedFile): string {
   return `input${/(\.\w{1,16}){1,2}$/.exec(path)?.[0] ?? ""}`;
 }

@@ -2,7 +2,7 @@ import { fileWord, shellWord } from "../base/text/shell_word.ts";
 import { copyName } from "./input_cases.ts";
 import type { CaseInput } from "./read_cases.ts";
 
-/** The placeholder for the input's path in a command. Without it, the program gets the input on standard input. */
+/** Stands for the input's path in a command. Without it, the input goes to stdin. */
 const INPUT_PLACEHOLDER = "{input}";
 /** Matches the placeholder, and the quoted or escaped parts of a command. */
 const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
@@ -16,7 +16,10 @@ function isPlaceholder(part: string): boolean {
   return part === INPUT_PLACEHOLDER || part.slice(1, -1) === INPUT_PLACEHOLDER;
 }
 
-/** Whether a path can safely replace the placeholder. Inside a longer quote, as in `sh -c 'cat {input}'`, it can't be escaped reliably. */
+/**
+ * Whether a path can safely replace the placeholder. Inside a longer quoted string, as in
+ * `sh -c 'cat {input}'`, it can't be escaped reliably.
+ */
 export function canSubstitutePath(command: string, path: string): boolean {
   return (
     shellWord(path) === path || (command.match(PARTS) ?? []).filter(takesPath).every(isPlaceholder)
@@ -30,7 +33,7 @@ export function withPath(command: string, path: string): string {
   );
 }
 
-/** A command that the user can paste to run the program on this input. */
+/** Builds a command that the user can paste to run the program on this input. */
 export function commandWithInput(command: string, input: CaseInput): string {
   const { file = input.path, download } = input;
   const copy = copyName(input);

@@ -31,10 +31,10 @@ const KEYS = [
   ...COMPARE_OPTIONS.map(({ name }) => name),
 ];
 
-/** Says which files are a lab's cases. */
+/** The settings in `lab.yaml` that select a lab's input files. */
 export interface CasePatterns {
   readonly input: readonly FilePattern[];
-  /** One for each of `input`, or none. */
+  /** One pattern per `input` pattern, or none. */
   readonly expected: readonly FilePattern[];
   readonly rejected: readonly FilePattern[];
   readonly skip: readonly FilePattern[];
@@ -47,13 +47,13 @@ export interface LabConfig {
   /** null if the cases are in `cases.tsv`. */
   readonly patterns: CasePatterns | null;
   readonly rejectionCodes?: readonly number[] | undefined;
-  /** Missing if the file doesn't say how programs give their state. */
+  /** Undefined if `lab.yaml` has no `output` key. */
   readonly output?: OutputTraits | undefined;
-  /** A file is given by its path in the lab's folder. */
+  /** The comparison options. File options hold a path in the lab's folder. */
   readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
 }
 
-/** Reads `lab.yaml`; `text` is null for a lab without one. Throws a LabFileError that names the line. */
+/** Parses `lab.yaml`; `text` is null for a lab without one. Throws a LabFileError with the line. */
 export function readConfig(text: string | null): LabConfig {
   if (text === null) return { patterns: null, options: {} };
   try {
@@ -162,7 +162,7 @@ function readOutput(entries: Entries): OutputTraits | undefined {
     : refuse(node, `output is hash, but ${other} needs dumps`);
 }
 
-/** `timeout` and shells end with these codes if a program hangs or can't be started. */
+/** `timeout` and shells exit with these codes if a program hangs or can't be started. */
 const RESERVED_CODES = [124, 126, 127];
 
 function readRejectionCodes(entries: Entries): number[] | undefined {

@@ -21,7 +21,7 @@ export interface LoadedLayout {
   readonly texts: readonly string[];
 }
 
-/** Reads `layout.ksy`, or the layout that is `named`, and its imports; null if there is no layout. */
+/** Loads the `named` layout, or else `layout.ksy`, with its imports; null if there is no layout. */
 export async function loadLayout(files: LabFiles, named?: string): Promise<LoadedLayout | null> {
   const mainFile = named ?? LAYOUT_FILE;
   const main = await readLabText(files, mainFile);
@@ -51,14 +51,17 @@ export async function loadLayout(files: LabFiles, named?: string): Promise<Loade
   }
 }
 
-/** The files that a layout imports. If it is too long, readLayout() says so. */
+/** Lists a layout's imports. Skips an oversized layout, which readLayout() reports. */
 function importsOf(file: string, text: string): string[] {
   if (text.length > LIMITS.layout_characters) return [];
   const imports = importsIn(readYaml(file, text));
   return imports.map((importNode) => importedFile(readYamlString(importNode, "an import"), file));
 }
 
-/** `../common/unit` in `parts/a.ksy` is `common/unit.ksy`. A leading slash means the lab's folder. */
+/**
+ * Resolves an import: `../common/unit` in `parts/a.ksy` is `common/unit.ksy`. A leading slash means
+ * the lab's folder.
+ */
 function importedFile(path: string, from: string): string {
   const parts = path.startsWith("/") ? [] : from.split("/").slice(0, -1);
   for (const part of path.split("/")) {
@@ -71,8 +74,8 @@ function importedFile(path: string, from: string): string {
 }
 
 /**
- * Parses a layout and its imports from texts; null if there are none. Throws a LabFileError if two have the same name, or if the
- * main layout is ambiguous because a second file isn't imported.
+ * Parses a layout and its imports; null if `texts` is empty. Throws a LabFileError if two files
+ * share a name, or if the main layout leaves a file unimported.
  */
 export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   const byName = new Map(texts.map((layoutText) => [layoutText.file, layoutText]));
@@ -81,7 +84,7 @@ export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile
   }
   const main = mainLayout(texts);
   if (main === undefined) return null;
-  // Yield, because finding the main layout has parsed every file.
+  // Yield here, because finding the main layout has just parsed every file.
   if (texts.length > 1) yield;
   const unused = new Set(texts.filter((layoutText) => layoutText !== main));
   const read = yield* readLayoutInSlices(main.file, main.text, (path) => {

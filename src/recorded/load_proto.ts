@@ -2,7 +2,7 @@ import type { OptionFile } from "../files/diff/compare_options.ts";
 import { listProtoImports, ProtoError } from "../files/formats/binary/protobuf/proto_files.ts";
 import { CONFIG_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
-/** Reads a lab's .proto file, and those of its imports that are in the lab's folder. The parser reports missing ones. */
+/** Reads a lab's .proto file and its imports. Missing imports are left for the parser to report. */
 export async function loadProto(files: LabFiles, main: string): Promise<OptionFile[]> {
   const text = await readLabText(files, main);
   if (text === null) throw new LabFileError(`${main}: no such file (named in ${CONFIG_FILE})`);

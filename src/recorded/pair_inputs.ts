@@ -1,22 +1,25 @@
 import { type FilePattern, matchesAny } from "./file_pattern.ts";
 import type { CasePatterns } from "./lab_config.ts";
 
-/** A case by its paths. */
 export interface PairedInput {
   readonly name: string;
   readonly input: string;
-  /** Where its expected output should be, unless that is recorded. */
+  /** The path of the expected output; undefined if the output is recorded instead. */
   readonly expected?: string | undefined;
   readonly isRejected?: true;
 }
 
-/** Finds the valid inputs among `paths`, then the invalid ones. A file that matches both is invalid, unless it has an expected output. */
+/**
+ * Lists the valid inputs among `paths`, then the invalid ones. A file that matches both `input` and
+ * `rejected` is invalid, unless it has an expected output.
+ */
 export function pairInputs(paths: readonly string[], patterns: CasePatterns): PairedInput[] {
   const existing = new Set(paths);
   const pairs = inputsAmong(paths, patterns.input, patterns.expected);
   const outputOf = ({ input, expected = input }: PairedInput) =>
     expected !== input && existing.has(expected) ? expected : null;
-  // `*.json` also matches the output `a.out.json`, so exclude outputs. But a file may be its own expected output.
+  // `*.json` also matches the output `a.out.json`, so exclude outputs. But a file may be its own
+  // expected output.
   const outputs = new Set(pairs.map(outputOf));
   const valid = pairs
     .filter(({ input }) => !outputs.has(input))

@@ -3,7 +3,6 @@ import { CONFIG_FILE } from "./lab_files.ts";
 import type { RecordedCase } from "./read_cases.ts";
 import { CASES_FILE, expectationOf, inputError, type RecordedLab } from "./recorded_lab.ts";
 
-/** How many cases an error message names. */
 const SHOWN_CASES = 12;
 
 export function describeCases(cases: readonly RecordedCase[]): string {
@@ -11,7 +10,7 @@ export function describeCases(cases: readonly RecordedCase[]): string {
   return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
 }
 
-/** Says which cases must be recorded before an oracle can serve the lab's suite; null if there are none. */
+/** Describes the cases to record before an oracle can serve the suite; null if there are none. */
 export function describeUnrecordedCases(lab: RecordedLab): string | null {
   const missing = lab.cases.filter(
     (testCase) => !testCase.isRejected && expectationOf(lab, testCase) === undefined,

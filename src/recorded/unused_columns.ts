@@ -3,7 +3,7 @@ import { HAS_HASH, type TableHeading } from "../base/text/table_columns.ts";
 
 const HASH_ADVICE = "put just the 64 digits in a column titled sha256";
 
-/** The cells of a row that aren't empty, and are no part of its case. */
+/** A row's non-empty cells that its case doesn't use. */
 export interface UnusedCells {
   readonly line: number;
   readonly columns: readonly number[];
@@ -20,7 +20,7 @@ export function unusedCellsOf(
   return { line, columns, hashColumn };
 }
 
-/** Names the column with a hash that wouldn't be checked; null if the row has none. */
+/** Returns an error if an unused column has a hash that wouldn't be checked; otherwise null. */
 export function findUncheckedHash(
   { hashColumn }: UnusedCells,
   heading: TableHeading | null,
