@@ -32,7 +32,7 @@ inputs:
   known-failing:
     description: "A file of known failures, one GLOB [FIELD] per line."
     default: ""
-  # A release sets its own version and hash as defaults. Other commits have none.
+  # Releases set their own version and hash as the defaults for `package` and `integrity`.
   package:
     description: "The path or URL of an Assay tarball, or an exact scoped version that you have published (@OWNER/assay@1.2.3). By default, the action builds Assay from its own checkout."
     default: ""
@@ -71,8 +71,8 @@ runs:
   steps:
     - id: exam
       shell: bash
-      # Pass inputs only in the environment: in the line below, the shell would run their text.
-      # GitHub signals only the step's first process, so the script must replace that shell.
+      # Pass inputs only through the environment, because the shell would execute text interpolated
+      # here. Use exec, because GitHub signals only the step's first process.
       run: exec bash "$GITHUB_ACTION_PATH/scripts/action.sh"
       env:
         ASSAY_LAB: ${{ inputs.lab }}

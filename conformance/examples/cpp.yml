@@ -1,7 +1,9 @@
 # Tests your C++ program. Copy this file to .github/workflows/conformance.yml in your repository.
-# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit hash
-# (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and the oracle.
-# The `auto` suite follows Assay's specification. If you followed the course, use three_ports.yml or the `published` suite.
+# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit
+# hash (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and
+# the oracle.
+# The `auto` suite follows Assay's specification. If you followed the course, use three_ports.yml or
+# the `published` suite.
 name: Conformance
 
 on: [push, pull_request]

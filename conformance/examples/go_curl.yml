@@ -1,7 +1,9 @@
 # Posts your Go program's dumps to an oracle, using bash and curl.
 # Copy this file to .github/workflows/conformance.yml in your repository, and post_dumps.sh to ci/.
-# Set ORACLE below to your oracle's URL. Hard-code it: it isn't secret, and pull requests from forks may not get repository variables.
-# The `auto` suite follows Assay's specification. If you followed the course, use the `published` suite and see docs/course.md.
+# Set ORACLE below to your oracle's URL. Hard-code it: it isn't secret, and pull requests from forks
+# may not get repository variables.
+# The `auto` suite follows Assay's specification. If you followed the course, use the `published`
+# suite and see docs/course.md.
 name: Conformance
 
 on: [push, pull_request]

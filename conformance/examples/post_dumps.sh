@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Runs a program as an Assay oracle asks, posts the results, and prints the report.
-# Ends with 1 unless the suite passes. Needs bash 3.2, curl 7.55, and sha256sum or shasum.
+# Runs your program as an Assay oracle instructs, posts the results, and prints the report.
+# Exits with 1 unless the suite passes. Needs bash 3.2, curl 7.55, and sha256sum or shasum.
 #
 #   ORACLE=URL LAB=NAME PROGRAM=COMMAND bash post_dumps.sh [FORMAT=FILE ...]
 #
 #   SUITE          the suite to run; published by default
-#   REQUIRE        what the program must offer, such as dump,digests,outage
+#   REQUIRE        what the program must support, such as dump,digests,outage
 #   WITHOUT        flags that mean something else to the program, such as dump,outage
-#   TIMEOUT        the seconds for each run of the program; 60 by default
-#   ASSAY_HEADERS  headers for the oracle's login, one NAME: VALUE a line
+#   TIMEOUT        the time limit for each run, in seconds; 60 by default
+#   ASSAY_HEADERS  headers for the oracle's login, one NAME: VALUE per line
 #
-# The oracle chooses the program's arguments and input. It gets PROGRAM and what the program writes.
+# The oracle chooses the program's arguments and input. It receives PROGRAM and its output.
 
 # shellcheck enable=check-unassigned-uppercase
 if [ -z "${BASH_VERSION:-}" ]; then
@@ -18,7 +18,7 @@ if [ -z "${BASH_VERSION:-}" ]; then
   exit 1
 fi
 
-# ---- The caller's environment, which is saved for the program before the script changes it
+# ---- Saving the caller's environment for the program, before the script changes it
 
 assay_options=("SHELLOPTS=$SHELLOPTS" "BASHOPTS=${BASHOPTS:-}")
 set -f +aeuC
@@ -35,8 +35,8 @@ untraced() {
   fi
 }
 
-# Keeps only the exported lists in `assay_options`, and sets `assay_variables` to the exported
-# variables whose names the script may use: those in lower case, and its constants.
+# Drops shell options that aren't exported from `assay_options`. Saves in `assay_variables` the
+# exported variables that this script might overwrite: lower-case names, and its constants.
 save_environment() {
   local assay_name
   [[ $(declare -p SHELLOPTS) == 'declare -rx '* ]] || unset 'assay_options[0]'
@@ -64,7 +64,7 @@ untraced save_environment
 
 PROTOCOL=2
 FORMATS='text json markdown junit sarif github tap'
-# The exit codes that stand for a run that took too long, or wrote too much.
+# The exit codes reported for a run that took too long, or wrote too much.
 TIMED_OUT=124
 TOO_LARGE=153
 TOOLS='curl sh cat cut grep head mkdir mktemp mv rm sed sleep tail wc'
@@ -73,7 +73,7 @@ CPU_LIMIT='the request hit a Cloudflare CPU or memory limit (error 1102)'
 CPU_LIMIT+='; deploy the oracle with its Durable Object or on the paid plan'
 CPU_LIMIT+=' (see its /docs/deploy.html)'
 
-# Every instruction must have one of these forms. A name becomes part of a path and of curl's -F.
+# Instructions must match one of these forms. Names are restricted, as they go into paths and -F.
 NAME_FORM='[A-Za-z0-9][A-Za-z0-9._-]*'
 ARGUMENT_FORM=':([A-Za-z0-9_=,./-]|[\]x[0-9a-f][0-9a-f])*'
 INSTRUCTION_FORMS=(
@@ -84,7 +84,7 @@ INSTRUCTION_FORMS=(
   "note $NAME_FORM [A-Za-z0-9%,._~!*'()-]+"
 )
 
-# The start and the end of a report in each format. A log may have a report among other text.
+# Patterns for both ends of a report, so that a log which merely contains one doesn't match.
 LINE_FORM=$'[^\n]*\n'
 TOTALS_FORM="[0-9] passed, [0-9]+ failed, [0-9]+ in trouble$LINE_FORM"
 TEXT_FORM='[0-9]+ of [0-9]+ case|[0-9]+ passed, |Passing |(case|FAILED|ENDED|[a-z ]{8})  '
@@ -123,7 +123,7 @@ fail() {
 
 # ---- Settings
 
-# Sets `login`, which no other process inherits.
+# Moves ASSAY_HEADERS into `login`, so that child processes don't inherit it.
 read_login() {
   local line number=0
   local form='^[[:space:]]*([^[:space:]:]+:[[:space:]]*[[:print:]]*[[:graph:]])[[:space:]]*$'
@@ -175,7 +175,7 @@ find_tools() {
   type "${hasher[0]}" &>/dev/null || fail 'sha256sum and shasum are missing; install one of them'
 }
 
-# quote WORD: prints it for a shell.
+# quote WORD: prints the word, quoted for a shell.
 quote() {
   local mark="'" escaped="'\\''"
   if [[ $1 == *[!A-Za-z0-9_=,./:+@%{}-]* ]]; then
@@ -185,7 +185,7 @@ quote() {
   fi
 }
 
-# quote_file COMMAND: quotes the path of a file at its beginning, even if it has spaces.
+# quote_file COMMAND: if the command starts with a file's path, even with spaces, quotes that path.
 quote_file() {
   local rest="$1 " file=
   while [ -n "$rest" ]; do
@@ -208,14 +208,14 @@ read_program() {
     fail 'PROGRAM is blank; expected a command, such as ./zabctl'
   program=$(quote_file "${BASH_REMATCH[0]}")
   sh -n -c "$program" 2>/dev/null && return
-  # What a shell can't read is taken as plain words.
+  # PROGRAM isn't valid shell syntax, so treat it as plain words.
   for word in $PROGRAM; do
     words+=("$(quote "$word")")
   done
   program=${words[*]}
 }
 
-# Sets `needs_shell`, unless the system can run `program` itself. A shell slows every run.
+# Sets `needs_shell` unless `program` can be executed directly, which is faster.
 choose_shell() {
   local magic LC_ALL=C
   needs_shell=yes
@@ -224,7 +224,7 @@ choose_shell() {
   [[ $magic != '#!' && $magic != *[![:print:]]* ]] || needs_shell=
 }
 
-# Arguments are appended to PROGRAM. Unless it ends in a command, the first of them would be run.
+# Fails unless PROGRAM ends with a command. Otherwise the shell would execute the first argument.
 check_takes_arguments() {
   local word="([^[:space:]'\"]|'[^']*'|\"[^\"]*\")*" variable='[A-Za-z_][A-Za-z0-9_]*'
   local prefix="$variable=$word|[0-9]*[<>]+ *$word|env|exec|command|time|eval|!"
@@ -239,12 +239,12 @@ check_takes_arguments() {
   fi
 }
 
-# Sets `work`. Its path goes into commands, so it must need no quotes.
+# Creates the `work` folder. Its path goes into commands, so it must not need quoting.
 make_work_folder() {
   local file parent=${TMPDIR:-/tmp}
   [[ $parent == /* && $parent != *[!A-Za-z0-9_./-]* ]] || parent=/tmp
   work=$(mktemp -d "$parent/assay.XXXXXX") || fail "can't write to $parent; set TMPDIR"
-  # The names that the oracle chooses stay within `inputs` and `outputs`.
+  # Files named by the oracle stay inside `inputs` and `outputs`.
   mkdir "$work/inputs" "$work/outputs"
   for file in starts sums notes part running; do
     : >"$work/$file"
@@ -252,7 +252,7 @@ make_work_folder() {
   printf %s "$program" >"$work/program"
 }
 
-# Whether the work folder takes a few more blocks. On a full disk, any output may have been cut off.
+# Whether the disk has 16 KiB free. If it doesn't, any output may have been truncated.
 has_space() {
   printf %16384s '' 2>/dev/null >"$work/space" && : >"$work/space"
 }
@@ -277,17 +277,17 @@ find_descriptor() {
   fi
 }
 
-# is_overwritten FILE: a stream may be redirected to a log, so it is never truncated.
+# is_overwritten FILE: true for a regular file. Streams may lead to a log, so they aren't truncated.
 is_overwritten() {
   local descriptor
   [[ -f $1 && $1 != /dev/stdin && $1 != /proc/*/fd/* ]] && ! find_descriptor "$1"
 }
 
-# is_old_report FILE: whether it is Assay's report, or is empty, as a cleared report is.
+# is_old_report FILE: whether the file is an Assay report, or empty like a cleared one.
 is_old_report() {
   local form ends LC_ALL=C
   [ -s "$1" ] || return 0
-  # The dot keeps the last newline.
+  # The dot preserves the last newline.
   ends=$(head -c 4096 <"$1" && tail -c 4096 <"$1" && echo .)
   for form in "${REPORT_FORMS[@]}"; do
     [[ ! ${ends%.} =~ ^$form$ ]] || return 0
@@ -295,7 +295,7 @@ is_old_report() {
   return 1
 } 2>/dev/null
 
-# is_input FILE: whether it is this script, or is named in PROGRAM.
+# is_input FILE: whether the file is this script, or is named in PROGRAM.
 is_input() {
   local i word path words command=${PROGRAM:-} separators="[\"'<>;|&()]"
   [[ ! $1 -ef $0 ]] || return 0
@@ -309,7 +309,7 @@ is_input() {
     for word in "${words[@]:i:16}"; do
       path+=${path:+ }$word
       [[ $1 -ef $path || $1 -ef ${path#*=} ]] || continue
-      # A plain word, such as json, is only a name if its file is an old report.
+      # A plain word, such as json, may match by chance, so ignore it if the file is an old report.
       [[ $path != *[./]* ]] && is_old_report "$1" || return 0
     done
   done
@@ -330,8 +330,8 @@ check_report() {
   fi
 }
 
-# An earlier run's report must not outlive a job that writes none. The job may still be rejected,
-# so this clears no other file.
+# Clears old reports, so that they don't outlive a job that writes none. Leaves other files alone,
+# because the job may still be rejected.
 clear_stale_reports() {
   local report file
   for report in "${reports[@]}"; do
@@ -343,7 +343,7 @@ clear_stale_reports() {
   done
 }
 
-# Clears all report files, once the oracle has had its chance to reject the settings.
+# Clears all report files, once the oracle has had a chance to reject the settings.
 accept_job() {
   local report file
   [ -z "$is_accepted" ] || return 0
@@ -376,7 +376,7 @@ is_too_large() {
   [[ -f $1 && -s $1 ]] && size=$(wc -c 2>/dev/null <"$1") && ((size > $2 * 1024 * 1024))
 }
 
-# Prints the id, the parent and the group of each process. Many images have no ps.
+# Prints each process's id, parent and group. Prefers /proc, because many images have no ps.
 list_processes() (
   [ -e /proc/self/stat ] || exec ps -A -o pid= -o ppid= -o pgid=
   form='^([0-9]+).*[)] .( [0-9]+ [0-9]+)'
@@ -386,7 +386,7 @@ list_processes() (
   done
 )
 
-# Prints the processes that still have the error output of a run, even without their parent.
+# Prints the processes whose stderr is still a run's stderr file, which finds orphans too.
 list_strays() (
   set +f
   for folder in /proc/[0-9]*; do
@@ -394,7 +394,8 @@ list_strays() (
   done
 )
 
-# kill_families PID...: ends these, and all that they started. `timeout` takes a group of its own.
+# kill_families PID...: kills these processes, their groups and all descendants, including those
+# that start a new group, as `timeout` does.
 kill_families() {
   local i pid family=" $* " known='' table
   # shellcheck disable=SC2207 # It prints only numbers.
@@ -411,7 +412,7 @@ kill_families() {
   done
 } 2>/dev/null
 
-# stop_start PID CODE MESSAGE
+# stop_start PID CODE MESSAGE: kills a run, and records CODE as its exit code.
 stop_start() {
   [ ! -e "$work/stopped.$1" ] || return
   echo "$2" >"$work/stopped.$1"
@@ -419,7 +420,7 @@ stop_start() {
   kill_families "$1"
 }
 
-# Runs in the background: shows progress, and ends a run that takes too long or writes too much.
+# Runs in the background: shows progress, and kills a run that takes too long or writes too much.
 watch_starts() {
   local pid began name label shown=$SECONDS
   while kill -0 $$ 2>/dev/null; do
@@ -441,11 +442,11 @@ watch_starts() {
       fi
     fi
   done
-  # The job was killed before it could do this.
+  # The job was killed before it could clean up.
   remove_work
 }
 
-# launch PERTURBATION ARGUMENT...: becomes the program. The arguments are data to its shell.
+# launch PERTURBATION ARGUMENT...: execs the program. The shell never interprets the arguments.
 launch() {
   local input_mark='{input}' dump_mark='{dump}' line=$program stdin=$input
   [ "$1" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$1}
@@ -468,10 +469,10 @@ set_running() {
 # start_program NAME PERTURBATION ARGUMENT...: returns the program's exit code.
 start_program() {
   local pid code label="run $((++started)) of $planned: $program ${*:3}"
-  # In a process group of its own, so that its children can be ended with it.
+  # Give the program its own process group, so that its children can be killed with it.
   set -m
   {
-    # A trace would pass for the program's error output.
+    # Turn off tracing, which would end up in the program's stderr.
     set +x
     launch "${@:2}" >"$work/outputs/$1" 2>"$work/stderr"
   } &
@@ -496,7 +497,7 @@ print_head() {
   printf %s "$text"
 }
 
-# print_report PATTERNS EXCERPT: prints the first report of a crash, unless the excerpt has it.
+# print_report PATTERNS EXCERPT: prints the first crash report in stderr, unless EXCERPT has it.
 print_report() {
   local report
   LC_ALL=C grep -q -a -E "$1" "$work/stderr" || return
@@ -504,7 +505,7 @@ print_report() {
   [[ $2 == *"$report"* ]] || printf '%s\n' "$report"
 }
 
-# Prints the first and the last 2 KiB of the error output.
+# Prints the first and last 2 KiB of stderr.
 print_ends() {
   head -c 2048 "$work/stderr"
   if (($(wc -c <"$work/stderr") > 4096)); then
@@ -513,7 +514,7 @@ print_ends() {
   tail -c +2049 "$work/stderr" | tail -c 2048
 }
 
-# print_errors CODE: prints what matters of the error output. After a good end, that is little.
+# print_errors CODE: prints an excerpt of stderr, which is shorter after exit code 0.
 print_errors() {
   local excerpt
   if [ "$1" = 0 ]; then
@@ -528,7 +529,7 @@ print_errors() {
   printf %s "$excerpt"
 }
 
-# run NAME PERTURBATION OUTPUT :ARGUMENT...: runs the program, and prints the record of that.
+# run NAME PERTURBATION OUTPUT :ARGUMENT...: runs the program, and prints a record of the run.
 run() {
   local word code output=$work/outputs/$1 words=("$1" "$2") dump_mark='\x7bdump\x7d'
   for word in "${@:4}"; do
@@ -555,7 +556,7 @@ run() {
   printf '\0'
 }
 
-# hash_outputs NAME...: takes them in chunks that fit any command line.
+# hash_outputs NAME...: records hashes and sizes, in batches that fit any command line.
 hash_outputs() (
   cd "$work/outputs" || exit
   for ((i = 1; i <= $#; i += 500)); do
@@ -566,12 +567,12 @@ hash_outputs() (
 
 # ---- Asking the oracle
 
-# header NAME: prints a header of the last answer.
+# header NAME: prints a header from the last response.
 header() {
   sed -n "s/^$1: *\([[:print:]]*\).*/\1/p" "$work/headers" | tail -n 1
 }
 
-# await PID: bash runs a trap at once during `wait`, but only after a command in the foreground.
+# await PID: waits for a background command. Unlike a foreground command, this doesn't delay traps.
 await() {
   local code
   awaited=$1
@@ -581,9 +582,9 @@ await() {
   return "$code"
 }
 
-# request PATH FILE [CURL_ARGUMENT...]: saves an answer, and sets `status`; 000 if there is none.
+# request PATH FILE [CURL_ARGUMENT...]: saves a response and sets `status`, to 000 if there is none.
 request() {
-  # The login goes through a pipe, so that it is in no process list.
+  # Pipe the login to curl, to keep it out of the process list.
   untraced print_login | curl -sS --globoff --no-location --max-time 120 -H @- -D "$work/headers" \
     -o "$2" -w '%{http_code}\n' "${@:3}" --url "${ORACLE%/}$1" 2>"$work/curl" >"$work/status" &
   await $! && read -r status <"$work/status" && return
@@ -591,7 +592,7 @@ request() {
   status=000
 }
 
-# describe_problem FILE: prints the sentence of an error in JSON.
+# describe_problem FILE: prints the message from a JSON error response.
 describe_problem() {
   local form='"detail": *"(([^"\]|[\].)*)"' detail="HTTP $status"
   if [[ $(head -c 4096 "$1") =~ $form ]]; then
@@ -605,12 +606,12 @@ describe_problem() {
   esac
 }
 
-# describe_answer FILE: prints what is wrong with the last answer, and the remedy.
+# describe_answer FILE: prints what is wrong with the last response, and what to do.
 describe_answer() {
   local type none='no response from the oracle'
   local remedy='check ORACLE, or log in with ASSAY_HEADERS'
   type=$(header '[Cc]ontent-[Tt]ype' 2>/dev/null)
-  # Cloudflare's errors come as text, as a page, or as JSON.
+  # Cloudflare's errors come as text, HTML or JSON.
   if [[ $status == 5* ]] && grep -q -E '([Ee]rror|code)[^0-9]{1,12}1102([^0-9]|$)' "$1"; then
     echo "$none: $CPU_LIMIT"
     return
@@ -624,8 +625,8 @@ describe_answer() {
   esac
 }
 
-# ask HEADER_PATTERN PATH FILE [CURL_ARGUMENT...]: fails unless the answer has such a header.
-# Tries again after 429, 5xx or a lost connection.
+# ask HEADER_PATTERN PATH FILE [CURL_ARGUMENT...]: fails unless the response has a matching header.
+# Retries after 429, 5xx or a lost connection.
 ask() {
   local pause reason
   for pause in 1 2 4 none; do
@@ -643,7 +644,7 @@ ask() {
   done
 }
 
-# post QUERY FILE...: posts files of the work folder, and sets `verdict`.
+# post QUERY FILE...: posts files from the work folder, and sets `verdict`.
 post() {
   local file form=(-F ":protocol=$PROTOCOL")
   local path="/v1/labs/$LAB/suites/$suite/verify?$1${required:+&require=$required}"
@@ -658,8 +659,8 @@ post() {
 
 # ---- Following instructions
 
-# Sets `instructions` to the lines of the last answer. It checks each as bash has read it, because
-# another tool may see other lines, for example if they have a NUL.
+# Sets `instructions` to the lines of the last response. Validates them in bash, because another
+# tool might read the lines differently, for example if they contain a NUL.
 read_instructions() {
   local line form LC_ALL=C remedy='check ORACLE, or download its /post_dumps.sh again'
   instructions=()
@@ -679,7 +680,7 @@ fetch_input() {
   ask application/octet-stream "$2" "$input" || fail "$(describe_answer "$input")"
 }
 
-# compare NAME...: posts some outputs alone, and keeps the oracle's notes on them.
+# compare NAME...: posts just these outputs, and saves the oracle's notes on them.
 compare() {
   local name line files=() instructions
   for name; do
@@ -692,7 +693,7 @@ compare() {
   done >>"$work/notes"
 }
 
-# Sets `posted` to the files of the next request.
+# Carries out the oracle's instructions, and sets `posted` to the files for the next request.
 follow_instructions() {
   local line words instructions input=/dev/null started=0 planned=0 unhashed=()
   local has_arguments='' has_hung=''
@@ -708,7 +709,7 @@ follow_instructions() {
   for line in "${instructions[@]}"; do
     # shellcheck disable=SC2206 # Its words have no spaces, and globbing is off.
     words=($line)
-    # After a timeout, the oracle decides which of the other runs it still needs.
+    # After a timeout, skip the remaining runs. The oracle asks again for those it still needs.
     [[ -z $has_hung || ! ${words[0]} =~ ^(input|run)$ ]] || continue
     case ${words[0]} in
       input) fetch_input "${words[@]:1}" ;;
@@ -722,7 +723,7 @@ follow_instructions() {
   has_space || fail "$DISK_FULL"
 }
 
-# exam QUERY: follows the oracle's instructions until it answers with a report.
+# exam QUERY: follows the oracle's instructions until it responds with a report.
 exam() {
   local answer previous=
   while post "$1" "${posted[@]}"; do
@@ -740,7 +741,7 @@ exam() {
 write_report() {
   until exam "format=$1$shortcut"; do
     [[ $status == 4* ]] || accept_job
-    # A server may end the search for the cause. The verdicts don't need it.
+    # The search for a cause may hit a server limit, so retry once for just the verdicts.
     [[ -s $work/starts && -z $shortcut && $status =~ 000|413|42.|5.. ]] ||
       fail "$(describe_answer "$work/answer")"
     say 'retrying without the search for a cause'
@@ -748,7 +749,7 @@ write_report() {
     posted=(starts sums notes)
   done
   accept_job
-  # A reader of standard output may stop early.
+  # Ignore write errors on stdout, whose reader may stop early.
   save_answer "$2" || [ "$2" = - ] || fail "can't write $2; use another file"
 }
 
@@ -771,8 +772,8 @@ start_watcher() {
   watcher=$!
   set +m
   disown "$watcher"
-  # A signal may come while a run has standard error redirected.
-  # The copy takes a free descriptor, because a report may go to /dev/fd/3.
+  # Save stderr for the traps, because a run may have it redirected when a signal arrives. Pick a
+  # free descriptor, because a report may go to /dev/fd/3.
   saved_stderr=3
   while is_open $saved_stderr; do
     saved_stderr=$((saved_stderr + 1))
@@ -780,12 +781,12 @@ start_watcher() {
   eval "exec $saved_stderr>&2"
   trap 'clean_up 2>&"$saved_stderr"' EXIT
   trap 'exit 1' HUP TERM
-  # A caller's loop only stops if Ctrl-C ends the job as a signal.
+  # Re-raise SIGINT, or Ctrl-C wouldn't stop a loop in the caller.
   trap 'clean_up 2>&"$saved_stderr"; trap - EXIT INT; kill -INT $$' INT
 }
 
 clean_up() {
-  # Otherwise bash reports that the running program was killed.
+  # Disown the jobs, or bash would report that the program was killed.
   disown -a
   kill -KILL -- "-$watcher"
   remove_work

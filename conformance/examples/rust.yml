@@ -1,7 +1,9 @@
 # Tests your Rust program. Copy this file to .github/workflows/conformance.yml in your repository.
-# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit hash
-# (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and the oracle.
-# The `auto` suite follows Assay's specification. If you followed the course, use three_ports.yml or the `published` suite.
+# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit
+# hash (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and
+# the oracle.
+# The `auto` suite follows Assay's specification. If you followed the course, use three_ports.yml or
+# the `published` suite.
 name: Conformance
 
 on: [push, pull_request]
@@ -17,7 +19,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # The runner has rustup. If your repository has a rust-toolchain.toml, it chooses the version.
+      # The runner has rustup, which follows your rust-toolchain.toml if you have one.
       - run: cargo build --release
       - uses: OWNER/assay@COMMIT
         id: exam

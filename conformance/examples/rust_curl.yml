@@ -1,7 +1,9 @@
 # Posts your Rust program's dumps to an oracle, using bash and curl.
 # Copy this file to .github/workflows/conformance.yml in your repository, and post_dumps.sh to ci/.
-# Set ORACLE below to your oracle's URL. Hard-code it: it isn't secret, and pull requests from forks may not get repository variables.
-# The `auto` suite follows Assay's specification. If you followed the course, use the `published` suite and see docs/course.md.
+# Set ORACLE below to your oracle's URL. Hard-code it: it isn't secret, and pull requests from forks
+# may not get repository variables.
+# The `auto` suite follows Assay's specification. If you followed the course, use the `published`
+# suite and see docs/course.md.
 name: Conformance
 
 on: [push, pull_request]
@@ -17,7 +19,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # The runner has rustup. If your repository has a rust-toolchain.toml, it chooses the version.
+      # The runner has rustup, which follows your rust-toolchain.toml if you have one.
       - run: cargo build --release
       - run: bash ci/post_dumps.sh
         env:

@@ -1,7 +1,10 @@
-# For ports based on the course: checks that each matches the published hashes, and that all three agree in far more scenarios.
-# Copy this file to .github/workflows/conformance.yml in your repository, and adjust the three folders.
-# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit hash
-# (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and the oracle.
+# For ports based on the course: checks that each matches the published hashes, and that all three
+# agree in far more scenarios.
+# Copy this file to .github/workflows/conformance.yml in your repository, and adjust the three
+# folders.
+# Replace OWNER with the owner of your copy of the Assay repository, and COMMIT with a full commit
+# hash (git rev-parse HEAD). There is no tagged release yet, so the commit pins both the action and
+# the oracle.
 name: Conformance
 
 on: [push, pull_request]
