@@ -3,32 +3,32 @@ import { defineConfig } from "vitest/config";
 import { clearRunnerVariables } from "./test/support/runner_variables.ts";
 import { SlowestFirst } from "./test/support/slowest_first.ts";
 
-// Here, so that every project and its global setup inherit the result.
+// Clear them here, so that every project and global setup inherits the clean environment.
 clearRunnerVariables();
 
-/** Generates the instrumented simulations; building the page does it too. */
+/** Generates the instrumented simulations. Building the web UI does that too. */
 const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
 
 const COMMANDS = "test/cli/**/*.test.ts";
 
-/** The main path of each command. */
+/** Tests of each command's main path. */
 const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/commands/serve.node.test.ts"];
 
-/** Replaces a module, so it has a process of its own. */
+/** This test replaces a module, so it needs its own process. */
 const ISOLATED = "test/cli/ring.node.test.ts";
 
-/** These install the packed tarball. */
+/** These tests install the packed tarball. */
 const INSTALLING = "test/cli/packaged/{package,guide,miniflare,git_install,old_node}.node.test.ts";
 
-/** Needs a browser. */
+/** These tests need a browser. */
 const PAGES = "test/web/**/*.node.test.ts";
 
-/** Gives all properties the same samples in every run. */
+/** Seeds the property tests, so that every run uses the same samples. */
 const SEED = "./test/support/seed.ts";
 
 const IN_WORKERD = [
   "test/worker/**/*.test.ts",
-  // Code that depends on the runtime: arithmetic, hashing, streams and texts.
+  // Code that depends on the runtime: arithmetic, hashing, streams and strings.
   "test/labs/kernel/splitmix64.test.ts",
   "test/dumps/layout/numbers.test.ts",
   "test/files/formats/binary/gzip.test.ts",
@@ -38,10 +38,15 @@ const IN_WORKERD = [
   "test/api/http/json_body.test.ts",
 ];
 
-/** Node loads the sources itself: a module runner reads every import as a property, which makes simulations three times slower. */
+/**
+ * Lets Node load the sources. Vite's module runner turns imports into property reads, which makes
+ * simulations three times slower.
+ */
 const NATIVE = { viteModuleRunner: false };
 
-/** Only a test that hangs should run out of time. A hook may be the first to load the Worker or to start a browser. */
+/**
+ * Generous, so that only a hang times out. A hook may have to load the Worker or start a browser.
+ */
 const TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 const COMMAND_LINE = {
@@ -52,8 +57,9 @@ const COMMAND_LINE = {
 };
 
 /**
- * The projects. `core` runs the pure core under Node. `commands` and `shells` run the command line, `page` the page in Chromium.
- * `package` installs the tarball. `worker` runs the HTTP API in workerd, the runtime that is deployed.
+ * `core` tests the engine under Node, `commands` and `shells` the CLI, `page` the web UI in
+ * Chromium, and `package` the tarball. `worker` tests the HTTP API in workerd, the deployed
+ * runtime.
  */
 export default defineConfig({
   test: {
@@ -105,7 +111,7 @@ export default defineConfig({
           name: "page",
           include: [PAGES],
           ...TIMEOUTS,
-          // Pages render late on a busy machine.
+          // Rendering can be slow on a busy machine.
           expect: { poll: { timeout: 30_000 } },
           globalSetup: "./test/web/browser_setup.ts",
           setupFiles: "./test/web/hooks.ts",
@@ -117,11 +123,11 @@ export default defineConfig({
         plugins: [
           cloudflareTest({
             main: "./test/worker/main.js",
-            // This environment doesn't have the limits of a plan.
+            // The `local` environment has no plan limits.
             wrangler: { configPath: "./wrangler.toml", environment: "local" },
             miniflare: {
               cf: false,
-              // workerd loads the deployed bundle itself. Vite would take as long to transform it as most of the tests take.
+              // Let workerd load the bundle: Vite's transform would take as long as most tests.
               modulesRules: [{ type: "ESModule", include: ["**/build/worker/worker.js"] }],
             },
           }),
@@ -130,7 +136,7 @@ export default defineConfig({
           name: "worker",
           include: IN_WORKERD,
           isolate: false,
-          // These tests compile code from text (ajv), which workerd forbids.
+          // These tests compile code from strings (ajv), which workerd forbids.
           exclude: ["test/**/*.node.test.ts"],
           ...TIMEOUTS,
           globalSetup: "./test/worker/global_setup.ts",

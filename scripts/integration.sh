@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# The quick tests of the command line and of the web UI, the longer checks of the ports, the examples, and the checks of generated files
-# that no test covers. Needs Python, the compilers of cross_test.sh, gdb, shellcheck and a Chromium. It installs all but Python if it can.
-# Ends with `=== OK ===`.
+# Runs the quick CLI and web UI tests, the longer checks of the ports and examples, and the checks
+# of generated files that no test covers. Needs Python, the compilers for cross_test.sh, gdb,
+# shellcheck and Chromium, and installs all but Python if it can. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 bash scripts/ci/setup_tools.sh
@@ -20,9 +20,9 @@ other_checks() {
 }
 
 step "shellcheck" shellcheck conformance/examples/post_dumps.sh
-# Once, before all that follows needs it.
+# Build once, before the later steps need the result.
 step "build" node scripts/build.ts
-# Not beside the tests, because this builds the programs that they run.
+# Run this before the tests, because it builds the programs that they run.
 counted deep_exam node scripts/exam/deep_exam.ts unit
 side_by_side quick_tests other_checks
 echo "not run here: the tests tagged deep (npm run deep)"

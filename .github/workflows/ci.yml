@@ -1,4 +1,4 @@
-# The three stages of .ci/run, side by side. release.yml calls this workflow too.
+# Runs the three stages of .ci/run in parallel. release.yml calls this workflow too.
 name: CI
 
 on:

@@ -31,7 +31,7 @@ jobs:
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb shellcheck libcurl4-openssl-dev nlohmann-json3-dev
       - run: bash .ci/run --all
 
-  # The README's two commands, each on a machine that has only what the README asks for.
+  # Runs the README's two commands, each on a machine with only the listed prerequisites.
   debian:
     runs-on: ubuntu-latest
     container: debian:12

@@ -1,11 +1,12 @@
-# Publishes the package when a version is tagged and all checks have passed, with the provenance of this run. npm's trusted
-# publishing needs no token.
+# Publishes the package, with provenance, when a version is tagged and all checks pass. npm's
+# trusted publishing needs no token.
 #
-# The bare name `assay` on npm is not ours, so never tell anybody to install it. The package is published as @OWNER/assay, where
-# OWNER is the owner of this repository in lower case. That must also be your user or organization on npm.
+# The bare name `assay` on npm is not ours, so never tell anybody to install it. The package is
+# published as @OWNER/assay, where OWNER is this repository's owner in lower case. That must also be
+# your user or organization on npm.
 #
-# npm trusts a workflow only for a package that exists, so publish a prerelease yourself before you push the first tag. You need
-# npm 11.15 or later, and an account with two-factor authentication:
+# npm trusts a workflow only for an existing package, so publish a prerelease yourself before you
+# push the first tag. You need npm 11.15 or later, and two-factor authentication:
 #
 #   npm login
 #   npm version --no-git-tag-version X.Y.Z-0
@@ -43,11 +44,11 @@ jobs:
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 24
-          # Another workflow could have poisoned a cache.
+          # Skip the cache, which another workflow could have poisoned.
           package-manager-cache: false
           registry-url: https://registry.npmjs.org
       - run: npm ci
-      # The tag must match the package's version. Provenance requires the URL of this repository.
+      # The tag must match the package's version. Provenance requires this repository's URL.
       - run: |
           test "$GITHUB_REF_NAME" = "v$(npm pkg get version | tr -d '"')"
           npm pkg set "name=@${GITHUB_REPOSITORY_OWNER,,}/assay"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# `npm run nightly`: the checks that take hours, for a nightly job and before a release. Has the same needs as cross_test.sh. Ends
-# with `=== OK ===`.
+# `npm run nightly`: the checks that take hours. Needs the same tools as cross_test.sh. Ends with
+# `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . scripts/support/setup_compilers.sh

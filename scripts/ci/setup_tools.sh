@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Chromium, gdb and shellcheck if they are missing, or says that it can't. Run it from the repository's root.
+# Installs Chromium, gdb and shellcheck if they are missing. Run it from the repository root.
 set -euo pipefail
 . scripts/support/apt.sh
 bash scripts/support/setup_browser.sh

@@ -1,13 +1,13 @@
 # Runs the steps of a check and counts them. Other scripts source this file.
 
-# Node processes share what they have compiled.
+# Share compiled code between Node processes.
 export NODE_COMPILE_CACHE="$PWD/build/compile-cache"
 
 passed=0
 failed=0
 failures=()
 
-# step NAME COMMAND...: runs a command that counts as one check, and prints how many seconds it took.
+# step NAME COMMAND...: runs a command as one check, and prints its duration.
 step() {
   local name=$1 start=$SECONDS
   shift
@@ -22,13 +22,14 @@ step() {
   fi
 }
 
-# Removes colour codes unless stdout is a terminal. vitest's --no-color leaves them in diffs, and NO_COLOR would reach the tests.
+# Removes colour codes unless stdout is a terminal. vitest's --no-color leaves them in diffs, and
+# NO_COLOR would affect the tests themselves.
 plain_unless_terminal() {
   if [ -t 1 ]; then cat; else LC_ALL=C sed -u $'s/\e\\[[0-9;]*m//g'; fi
 }
 
-# tests quick|TAG GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
-# Name the longest group first.
+# tests quick|TAG GROUP...: runs the tests of that kind, counting each as one check. A group is a
+# comma-separated list of vitest projects. List the slowest group first.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
   local folder="build/tests/$kind" options=(--reporter=./scripts/ci/progress_reporter.ts --reporter=json)
@@ -39,15 +40,15 @@ tests() {
   esac
   echo "--- $kind tests: $*"
   mkdir -p "$folder"
-  # The groups run side by side. The first gets a process for each core. The others get fewer, because each process loads and
-  # optimizes the same code again.
+  # Run the groups in parallel. The first gets one worker per core. The others get fewer, because
+  # each worker has to load and optimise the same code again.
   for group; do
     local projects=() workers=25%
     if [ "$group" = "$1" ]; then workers=100%; fi
     for project in ${group//,/ }; do projects+=(--project "$project"); done
     reports+=("$folder/$group.json")
     rm -f "$folder/$group.json"
-    # workerd warns whenever a test reads NDJSON as text.
+    # Filter out the warning that workerd prints whenever a test reads NDJSON as text.
     vitest run "${projects[@]}" "${options[@]}" --maxWorkers="$workers" --outputFile.json="$folder/$group.json" 2>&1 |
       grep --line-buffered -av -e '^JSON report written' -e '^console warning; message = Called .text() on an HTTP body' | plain_unless_terminal &
     pids+=("$!")
@@ -62,14 +63,14 @@ tests() {
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
 }
 
-# counted NAME COMMAND...: runs a command that prints its own totals, `NAME: N passed, N failed`, and adds them.
+# counted NAME COMMAND...: runs a command, and adds up its `NAME: N passed, N failed` line.
 counted() {
   local name=$1 start=$SECONDS log="build/$1.log" status=0 own_passed own_failed
   shift
   echo "--- $name"
   mkdir -p build
   "$@" 2>&1 | tee "$log" || status=$?
-  # Without totals, or with an exit code but no counted failure, it has failed.
+  # Count one failure if the totals are missing, or if the command failed without reporting any.
   read -r own_passed own_failed < <(sed -nE "s/^$name: ([0-9]+) passed, ([0-9]+) failed$/\\1 \\2/p" "$log" | tail -n 1) ||
     { own_passed=0 own_failed=1; }
   if [ "$status" != 0 ] && [ "$own_failed" = 0 ]; then own_failed=1; fi
@@ -79,7 +80,7 @@ counted() {
   echo "    $((SECONDS - start)) s"
 }
 
-# side_by_side FIRST SECOND: runs two functions that consist of steps at the same time. The output of the second comes last.
+# side_by_side FIRST SECOND: runs two functions of steps in parallel, printing SECOND's output last.
 side_by_side() {
   local output="build/$2.out"
   mkdir -p build
@@ -94,7 +95,7 @@ side_by_side() {
   counted "$2" cat "$output"
 }
 
-# finish NAME: names the checks that failed, prints the totals, and fails if there are any.
+# finish NAME: prints the failed checks and the totals, and fails if any check did.
 finish() {
   if [ "${#failures[@]}" != 0 ]; then printf 'failed check: %s\n' "${failures[@]}"; fi
   echo "$1 took $SECONDS s"

@@ -2,7 +2,7 @@
 
 has() { command -v "$1" >/dev/null 2>&1; }
 
-# apt_command PREFIX PACKAGE...: prints the shell line that installs the packages. PREFIX is empty, or ends with a space.
+# apt_command PREFIX PACKAGE...: prints the install command. PREFIX is empty, or ends with a space.
 apt_command() { echo "$1apt-get update -qq && $1apt-get install -y -qq --no-install-recommends ${*:2}"; }
 
 # install_advice PACKAGE...: prints how the user can install the packages.
@@ -16,14 +16,15 @@ install_advice() {
   fi
 }
 
-# apt_install PACKAGE...: installs the packages as root, or through sudo in CI. It never uses sudo on a developer's machine, where
-# a cached password would let it change the system without being asked to. If it can't install them, it prints advice and fails.
+# apt_install PACKAGE...: installs the packages as root, or with sudo in CI; otherwise prints advice
+# and fails. It never uses sudo on a developer's machine, where a cached password would let it
+# change the system unasked.
 apt_install() {
   local line=
   if [ "$(id -u)" = 0 ]; then
     line=$(apt_command '' "$@")
   elif [[ ! ${CI:-} =~ ^(0|false)?$ ]] && has sudo; then
-    # sudo clears the environment.
+    # Pass the variable through env, because sudo clears the environment.
     line=$(apt_command 'sudo -n env DEBIAN_FRONTEND=noninteractive ' "$@")
   fi
   if [ -n "$line" ] && has apt-get; then

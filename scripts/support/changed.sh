@@ -6,15 +6,15 @@ sources() { find "$@" -type f -not -path '*/generated/*'; }
 # contents PATH...: prints a checksum of the source files under the paths.
 contents() { sources "$@" | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cat | cksum; }
 
-# untouched STAMP PATH...: whether no source file is newer than STAMP. Also fails if STAMP is newer than a file created just now:
-# then the clock was set back, and timestamps are unreliable.
+# untouched STAMP PATH...: whether no source file is newer than STAMP. Also fails if STAMP is in the
+# future, since timestamps are then unreliable.
 untouched() {
   local stamp=$1
   shift
   [ -f "$stamp" ] && [ ! "$stamp" -nt /dev/fd/3 ] 3<<<"" && [ -z "$(sources "$@" -newer "$stamp" -print -quit)" ]
 }
 
-# changed STAMP PATH...: whether the checksum of the source files differs from the one stored in STAMP.
+# changed STAMP PATH...: whether the source files' checksum differs from the one in STAMP.
 changed() {
   [ -f "$1" ] || return 0
   ! untouched "$@" && [ "$(contents "${@:2}")" != "$(cat "$1")" ]

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# If the installed Go is too old for the Go port, fetches the official toolchain into Go's module cache, and prints its GOROOT.
-# Prints nothing if the installed Go is new enough, or if its settings forbid a download. Run it from the repository's root.
+# If the installed Go is too old for the Go port, fetches the official toolchain into Go's module
+# cache and prints its GOROOT. Prints nothing if Go is new enough, or its settings forbid a
+# download. Run it from the repository root.
 set -euo pipefail
 
 port=$PWD/conformance/ports/go
-# For a Go that can't switch toolchains itself. Keep it at or above the version in the port's go.mod.
+# The version to fetch if Go can't switch toolchains itself. Keep it at or above the port's go.mod.
 TOOLCHAIN=go1.24.9
 
 # Leave the module, whose go.mod an old Go can't read.
@@ -22,7 +23,7 @@ if ((minor >= 21)); then
   exit
 fi
 
-# An older Go doesn't know this setting, so `go env` doesn't print it.
+# Read GOTOOLCHAIN directly, because an older `go env` doesn't know it.
 setting=${GOTOOLCHAIN:-$(sed -n 's/^GOTOOLCHAIN=//p' "$(go env GOENV)" 2>/dev/null || true)}
 if [[ ${setting:-auto} != *auto ]]; then
   echo "Go 1.$minor is too old, and GOTOOLCHAIN=$setting forbids downloading a newer one" >&2
@@ -38,6 +39,6 @@ module=golang.org/toolchain@v0.0.1-$TOOLCHAIN.$(go env GOHOSTOS)-$(go env GOHOST
 echo "Go 1.$minor is too old; using $TOOLCHAIN: go mod download $module" >&2
 GONOSUMDB=none GOFLAGS=-mod=mod go mod download "$module" >&2
 root=$(go env GOMODCACHE)/$module
-# A module's zip file has no permissions.
+# Module zip files don't preserve permissions.
 chmod +x "$root"/pkg/tool/*/* "$root"/bin/*
 echo "$root"

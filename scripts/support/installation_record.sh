@@ -14,7 +14,7 @@ is_recorded() (
   } <node_modules/.installed
 ) 2>/dev/null
 
-# Checks every package against the lock file, and writes the record. Run it in the clone's root.
+# Checks every package against the lock file, and writes the record. Run it in the repository root.
 record_installation() {
   local files record=node_modules/.installed
   if [ ! node_modules/.bin/node -ef node_modules/node/bin/node ]; then

@@ -1,4 +1,4 @@
-# Functions for the scripts that install npm packages. They source this file from the repository's root.
+# Functions for installing npm packages. Source this file from the repository root.
 . scripts/support/apt.sh
 
 # Fails with a message unless the machine has npm, and a Node that can run the installation.
@@ -16,7 +16,7 @@ require_npm() {
   fi
 }
 
-# Whether the machine's Node satisfies the `engines` of all native packages. npm silently skips those that it doesn't satisfy.
+# Whether Node satisfies every native package's `engines`. If not, npm silently skips the package.
 is_node_recent() {
   local major minor
   IFS=v. read -r _ major minor _ < <(node --version)
@@ -33,14 +33,15 @@ fetch_node() {
   require_npm && rm -rf build/node && node scripts/support/install_node.js && cp package-lock.json build/node/.installed
 }
 
-# npm_on_fetched_node ARGUMENT...: changing PATH isn't enough, because a version manager's `npm` selects a Node itself.
+# npm_on_fetched_node ARGUMENT...: runs npm on the pinned Node. Changing PATH isn't enough, because
+# a version manager's `npm` picks its own Node.
 npm_on_fetched_node() {
   local script
   script=$(npm exec --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
     PATH=${fetched_node%/*}:$PATH "$fetched_node" --no-deprecation "$script" "$@"
 }
 
-# Waits for the process that has locked descriptor 9. The lock ends with that process. macOS has no flock.
+# Locks descriptor 9, waiting if another process holds it. Falls back to perl: macOS has no flock.
 lock() {
   if has flock; then
     flock -n 9 || { echo "waiting for another installation to finish ..." && flock 9; }
@@ -49,7 +50,8 @@ lock() {
   fi
 }
 
-# once DONE WORK: runs WORK unless DONE succeeds. Two installations at the same time would delete each other's files.
+# once DONE WORK: runs WORK unless DONE succeeds. It takes a lock, because concurrent installations
+# would delete each other's files.
 once() {
   "$1" && return
   if ! mkdir -p build 2>/dev/null || [ ! -w build ]; then

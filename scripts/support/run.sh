@@ -1,4 +1,4 @@
 #!/usr/bin/env bash
-# run.sh COMMAND...: runs a command of an npm script with all packages, which it installs if they are missing.
+# run.sh COMMAND...: installs any missing packages, then runs the command.
 . scripts/support/setup.sh >&2 || exit 2
 exec "$@"

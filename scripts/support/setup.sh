@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
-# Installs all packages of the repository once. Other scripts source it from the repository's root. Needs bash, Node 18 and npm,
-# and installs its own Node (the npm package `node`). What only the command line needs comes from
-# scripts/support/setup_commands.sh.
+# Installs all packages once, including a pinned Node (the npm package `node`). Needs bash, npm and
+# Node 18. Source it from the repository root. setup_commands.sh installs only what the CLI needs.
 . scripts/support/installing.sh
 . scripts/support/installation_record.sh
 
 installed() { is_recorded . || record_installation 2>/dev/null; }
 
 install_all() {
-  # Under `npm run`, PATH leads to the Node of the installation that is about to be deleted.
+  # Remove the pinned Node first: `npm run` puts it on PATH, and `npm ci` is about to delete it.
   rm -f node_modules/.bin/node node_modules/.installed
   hash -r
   require_npm || return
@@ -18,7 +17,7 @@ install_all() {
     npm=npm_on_fetched_node
   fi
   echo "installing all pinned packages, including the Workers runtime and test tools (npm ci) ..."
-  # The flags override the user's settings, and those inherited from an npm that runs this script, such as --dry-run.
+  # These flags override the user's settings and any inherited from a parent npm, such as --dry-run.
   "$npm" ci --include=dev --include=optional --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error &&
     record_installation
 }

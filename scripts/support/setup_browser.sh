@@ -8,7 +8,7 @@ if ! command -v chromium-headless-shell chromium chromium-browser google-chrome 
   apt_install chromium-headless-shell 2>/dev/null || apt_install chromium
 fi
 
-# Tests measure the layout with Arial's widths. Debian's Chromium only recommends that font, so it may be missing.
+# Layout tests need this font for its Arial metrics, and Debian's Chromium only recommends it.
 if has apt-get && ! dpkg -s fonts-liberation >/dev/null 2>&1; then
   apt_install fonts-liberation || echo "layout tests may fail without fonts-liberation" >&2
 fi

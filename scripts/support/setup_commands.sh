@@ -1,6 +1,6 @@
-# Builds the command line, and writes the checksum of its sources to $built. bin/assay sources this file from the repository's root.
-# Without a full installation, it installs only the packages that the command line needs. If Node is too old for them, it runs the
-# full installation, which includes a newer Node.
+# Builds the CLI, and writes its sources' checksum to $built. bin/assay sources this file from the
+# repository root. It installs only the packages that the CLI needs, unless Node is too old for
+# them. Then it runs the full installation, which includes a newer Node.
 . scripts/support/installing.sh
 
 own=node_modules/node/bin/node

@@ -1,5 +1,6 @@
-# Installs the ports' compilers if they are missing, and puts a recent Go on PATH. Other scripts source this file from the repository's
-# root. It never fails: scripts/exam/ports.ts checks the versions, and a port without a compiler counts as not run.
+# Installs the ports' compilers if they are missing, and puts a recent Go on PATH. Source it from
+# the repository root. It never fails: scripts/exam/ports.ts checks the versions, and a port without
+# a compiler counts as not run.
 . scripts/support/apt.sh
 
 missing_packages=()
