@@ -10,12 +10,12 @@ const HEAL_FLAGS = ["--replica", "--stop"];
 export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "vigna-constant",
-    title: "splitmix64 has Vigna's multiplier, not the labs' own",
+    title: "splitmix64 uses Vigna's multiplier instead of the lab's",
     description: "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it.",
     effect: `Every operation differs. ${STAYS_SAFE}`,
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "key-set",
-    fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
+    fix: "The first multiplier must be 0xBF58476D1CE4E7B5.",
     variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
@@ -23,7 +23,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "The generator mixes before it adds, instead of after",
     description:
       "next() returns mix(state) and adds gamma afterwards: the first output is mix(seed) instead of mix(seed + gamma), which is splitmix64(seed).",
-    effect: `Every draw comes one too late, so every operation differs. ${STAYS_SAFE}`,
+    effect: `The random sequence is shifted by one, so every operation differs. ${STAYS_SAFE}`,
     cause: "The state is returned before it advances, like i++.",
     runbook: "key-set",
     fix: "state = state + gamma, then return mix(state): the i-th output is splitmix64(seed + i * gamma).",
@@ -33,7 +33,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "draws-on-demand",
     title: "A Del skips its third draw",
     description:
-      "A Del draws only r1 and r2, so the next operation begins with the draw that was meant as r3.",
+      "A Del draws only r1 and r2, so the next operation begins with the number that should have been r3.",
     effect: `All operations after the first Del differ. ${STAYS_SAFE}`,
     cause: "The value is only drawn when it is used.",
     runbook: "key-set",
@@ -45,7 +45,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "The kind comes from the low bits instead of the high ones",
     description: "kind = r1 & 3 instead of (r1 >> 62) & 3.",
     effect: `The wrong operations become Dels, so the wrong keys remain. ${STAYS_SAFE}`,
-    cause: "Using the low bits is a habit.",
+    cause: "The low bits were used out of habit.",
     runbook: "key-set",
     fix: "kind = (r1 >> 62) & 3.",
     variants: correctExcept({ kindIsHighBits: false }),
@@ -85,7 +85,8 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "no-commit-count",
     title: "commit_index stays 0",
     description: "commit_index is 0 in the snapshot, though entries are applied.",
-    effect: "A snapshot doesn't say which entries it contains. Its keys and values are correct.",
+    effect:
+      "The snapshot's keys and values are correct, but it doesn't record how many entries they reflect.",
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
     fix: "Count the entries as they are applied.",
@@ -96,7 +97,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "A gap is not repaired",
     description: "A follower with a gap in its log isn't repaired and doesn't acknowledge.",
     effect: "After a partition, such followers stay behind until heal(), or forever.",
-    cause: "The false of try_append is treated as a refusal.",
+    cause: "A false result from try_append is treated as a rejection.",
     runbook: "followers",
     fix: "If try_append returns false, call truncate_and_replay with the leader's log and count the follower.",
     variants: correctExcept({ gapIsRepaired: false }),
@@ -115,7 +116,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "leader-cut-still-sends",
     title: "A leader that is cut off still sends",
     description:
-      "A partitioned leader still sends to the followers that are not cut off, and counts them, though not itself.",
+      "A partitioned leader still sends to the connected followers. It counts their acknowledgements, but not its own.",
     effect: "Followers commit entries that the leader doesn't, so the replicas disagree.",
     cause: "The partition is checked for each follower, but not for the leader.",
     runbook: "commit-count",
@@ -128,7 +129,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description: "heal() ends the partition and replays no follower.",
     effect:
       "The followers that were cut off are still behind when heal() returns. Only the next proposal repairs them.",
-    cause: "heal() only clears the set.",
+    cause: "heal() only clears the set of partitioned replicas.",
     runbook: "followers",
     fix: "Replay every follower that was cut off.",
     variants: correctExcept({ healReplays: false }),

@@ -49,10 +49,10 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.roleAsInteger,
   {
     id: "struct-padded",
-    title: "A node's head is written as a padded struct",
+    title: "A node's header is written as a padded struct",
     description:
-      "The fields before a node's log have 48 bytes, with four zero bytes after id, seven after role and four after log_len.",
-    effect: "Every node has fifteen additional zero bytes.",
+      "The fields before a node's log take 48 bytes, with four zero bytes after id, seven after role and four after log_len.",
+    effect: "Every node has fifteen extra zero bytes.",
     cause: "C and C++: the compiler aligns u64 fields and the end of a struct.",
     runbook: "current_term",
     fix: "Write the fields one by one, or declare the struct packed.",
@@ -64,7 +64,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.bigEndian,
   {
     id: "vote-none-zero",
-    title: "No vote is written as 0",
+    title: "The absence of a vote is written as 0",
     description: "voted_for is 0 if the node hasn't voted.",
     effect: "A node without a vote looks like one that has voted for node 0.",
     cause: "The language's zero value, or an option that was unwrapped with a default.",
@@ -86,7 +86,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     id: "vote-i32",
     title: "The vote is an i32",
     description: "voted_for is written in four bytes instead of eight.",
-    effect: "Four bytes are missing in every node.",
+    effect: "Four bytes are missing from every node.",
     cause: "An int in C and C++, or a signed version of the id's type.",
     runbook: "voted_for",
     fix: "Write voted_for as an i64.",
@@ -97,8 +97,8 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     title: "Terms are u32",
     description:
       "current_term and the terms of entries are written in four bytes instead of eight.",
-    effect: "Four bytes are missing in every node, and four in every entry.",
-    cause: "Terms have the width of the other integers.",
+    effect: "Four bytes are missing from every node, and four in every entry.",
+    cause: "Terms were given the same width as the other integers.",
     runbook: "current_term",
     fix: "Write every term as a u64.",
     variants: changed((field, kind) =>
@@ -112,7 +112,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     id: "payload-unprefixed",
     title: "Payloads have no length",
     description: "payload_len is left out.",
-    effect: "Four bytes are missing in every log entry.",
+    effect: "Four bytes are missing from every log entry.",
     cause: "A byte string was written without its length.",
     runbook: "entry-payload",
     fix: "Write payload_len as a u32 before each payload.",

@@ -9,22 +9,21 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "vigna-constant",
     course: "open",
-    title: "splitmix64 has Vigna's multiplier, not the labs' own",
-    description:
-      "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it, in all uses.",
+    title: "splitmix64 uses Vigna's multiplier instead of the lab's",
+    description: "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it.",
     effect: `Election timers and delays differ, so another node may lead, at another time. ${STAYS_SAFE}`,
     cause:
-      "splitmix64 comes from a library, or was checked with the original unit test, which is for Vigna's generator.",
+      "splitmix64 comes from a library, or was checked with the course's unit test, which is for Vigna's generator.",
     runbook: "current_term",
-    fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
+    fix: "The first multiplier must be 0xBF58476D1CE4E7B5.",
     variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "delay-by-seq",
     title: "Delays are drawn by seq instead of by tick",
-    description: "The key of a message's delay contains the message's seq instead of the tick.",
-    effect: `Messages get other delays, so they arrive in other ticks. ${STAYS_SAFE}`,
-    cause: "The key was copied from another lab.",
+    description: "A message's delay is computed from its seq instead of the tick.",
+    effect: `Messages get different delays, so they arrive in different ticks. ${STAYS_SAFE}`,
+    cause: "The formula was copied from another lab.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ t) % 3, with the tick in which the message is sent.",
     variants: correctExcept({ delayKey: "sequence" }),
@@ -34,7 +33,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "Messages are wrongly kept in order",
     description:
       "A message waits for earlier ones on its link, by the rule at = max(at, previous at). In this lab, it must be able to overtake them.",
-    effect: `Some messages arrive a tick or two late, and your handlers are never tested with another order. ${STAYS_SAFE}`,
+    effect: `Some messages arrive a tick or two late, and your handlers never see reordered messages. ${STAYS_SAFE}`,
     cause: "The network was copied from another lab, or links were assumed to be like TCP.",
     runbook: null,
     fix: "A message arrives at t + 1 + delay, regardless of earlier messages.",
@@ -44,10 +43,9 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "payload-two-digits",
     course: "taught",
     title: "Payloads are p00, p01, … instead of cmd-0, cmd-1, …",
-    description:
-      'The payload of command i is "p" and i in decimal digits, with a leading zero where there is only one.',
+    description: 'The payload of command i is "p" followed by i, zero-padded to two digits.',
     effect: `Every payload and payload_len differs, except those of no-ops. ${STAYS_SAFE}`,
-    cause: "The original page says so, but the published hashes need cmd-<i>.",
+    cause: "The course says so, but the published hashes need cmd-<i>.",
     runbook: "entry-payload",
     fix: "The payload of command 3 is cmd-3, five bytes.",
     variants: correctExcept({ payload: "two-digits" }),
@@ -77,9 +75,9 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   // Before vote-ignores-log: if both fit a dump, reports name them in this order, and this bug is the narrower claim.
   {
     id: "vote-by-length",
-    title: "Votes go by the log's length instead of its last term",
+    title: "Votes are based on the log's length instead of its last term",
     description:
-      "RequestVote grants the vote to a log that is at least as long as the node's own, even if its last term is lower. If only the lengths are compared, it also refuses a shorter log with a higher last term.",
+      "RequestVote grants the vote to a log that is at least as long as the node's own, even if its last term is lower. If only the lengths are compared, it also rejects a shorter log with a higher last term.",
     unsafe: "a candidate with many stale entries can win and erase committed ones.",
     cause:
       "Only the lengths are compared, or the vote is granted if either the term or the length is high enough.",
@@ -105,9 +103,9 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "votes-never-granted",
     title: "No vote is ever granted",
     description:
-      "RequestVote never grants a vote, for example because an equal log counts as behind: all logs begin empty.",
+      "RequestVote never grants a vote, for example because an equal log counts as outdated, and all logs start empty.",
     effect: "Nobody is ever elected in a cluster of several nodes.",
-    cause: "The logs are compared with > instead of >=, or another condition is turned around.",
+    cause: "The logs are compared with > instead of >=, or another condition is inverted.",
     runbook: "current_term",
     fix: "Grant a vote if the term is current_term, voted_for is none or the candidate, and the candidate's log is at least as new. An equal log must get the vote.",
     variants: correctExcept({ wrongLogOrder: (terms, entries) => terms || entries || 1 }),
@@ -125,11 +123,11 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "vote-needs-length-too",
-    title: "A vote is wrongly refused to a shorter log with a higher last term",
+    title: "A vote is wrongly denied to a shorter log with a higher last term",
     description:
-      "RequestVote refuses a candidate whose log is shorter than the node's own, even if its last term is higher.",
+      "RequestVote rejects a candidate whose log is shorter than the node's own, even if its last term is higher.",
     effect:
-      "A node with many stale entries refuses a candidate that is up to date, so an election can fail.",
+      "A node with many stale entries rejects a candidate that is up to date, so an election can fail.",
     cause: "The two comparisons are joined by AND: last_term >= and last_index >=.",
     runbook: "current_term",
     fix: "Compare the last terms first. Only compare the lengths if the last terms are equal.",
@@ -150,7 +148,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "The vote is not cleared in a new term",
     description: "become_follower doesn't clear voted_for.",
     effect:
-      "A node that has voted refuses all other candidates in later terms, so elections fail and the cluster may stay without a leader.",
+      "A node that has voted rejects all other candidates in later terms, so elections fail and the cluster may stay without a leader.",
     cause: "voted_for is never cleared, or only when an election begins.",
     runbook: "voted_for",
     fix: "On a higher term set voted_for = none.",
@@ -169,7 +167,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "refusals-counted",
-    title: "A candidate counts refusals as votes",
+    title: "A candidate counts rejections as votes",
     description: "RequestVoteReply adds its sender to votes even if the vote isn't granted.",
     unsafe:
       "two leaders can be elected in a term, and a candidate can win without the committed entries.",
@@ -238,18 +236,18 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "prev-term-unchecked",
     title: "prev_term is not checked",
     description:
-      "AppendEntries is only refused if prev_index > length. The term of the entry prev_index isn't compared.",
+      "AppendEntries is only rejected if prev_index > length. The term of the entry prev_index isn't compared.",
     unsafe: "entries are appended to a log whose earlier entries differ from the leader's.",
     cause: "The consistency check only compares lengths.",
     runbook: "entry-term",
-    fix: "Also refuse if the term of the node's entry prev_index isn't prev_term.",
+    fix: "Also reject if the term of the node's entry prev_index isn't prev_term.",
     variants: correctExcept({ prevTermIsChecked: false }),
   },
   {
     id: "heartbeat-skips-check",
     title: "An empty AppendEntries is not checked",
     description:
-      "An AppendEntries without entries is never refused, and commits up to min(commit, prev_index, length). The reply is as usual.",
+      "An AppendEntries without entries is never rejected, and commits up to min(commit, prev_index, length). The reply is as usual.",
     unsafe:
       "a follower commits entries that the leader doesn't have, and the leader counts them as stored.",
     unsafe_in:
@@ -261,15 +259,15 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "truncate-always",
-    title: "The log is cut off even without a conflict",
+    title: "The log is truncated even without a conflict",
     description:
       "AppendEntries first removes all of the node's entries after prev_index, even if it carries none.",
-    unsafe: "a delayed AppendEntries removes the entries that a later one had brought.",
+    unsafe: "a delayed AppendEntries removes the entries that a later one delivered.",
     unsafe_in:
       "seed=11636002039123606648&nodes=3&rounds=408&proposals=5&outage=274,420,1,0,274,420,2,1",
     cause: "The handler always truncates and appends, without looking for a conflict.",
     runbook: "log_len",
-    fix: "Only remove entries from the first one with a different term on. If there is none, remove nothing.",
+    fix: "Truncate the log at the first entry whose term differs. If there is none, remove nothing.",
     variants: correctExcept({ truncates: "always" }),
   },
   {
@@ -285,12 +283,12 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "commit-any-term",
-    title: "Entries of earlier terms wrongly commit by counting",
+    title: "Entries from earlier terms are wrongly committed by counting replicas",
     description: "advance_commit doesn't check whether the entry is of the current term.",
     unsafe: "a committed entry can be overwritten (figure 8 of the Raft paper).",
     unsafe_in:
       "seed=47796&nodes=3&rounds=1133&proposals=3&outage=244,566,0,1,244,566,0,2,566,764,2,0,566,764,2,1,764,1164,0,1,764,1164,0,2",
-    cause: "Section 5.4.2 of the paper was overlooked.",
+    cause: "Section 5.4.2 of the Raft paper was overlooked.",
     runbook: "commit_index",
     fix: "Only count entries whose term is current_term. Earlier entries commit with them.",
     variants: correctExcept({ commitNeedsCurrentTerm: false }),
@@ -347,7 +345,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description:
       "The AppendEntries that on_tick sends carry no entries, even right after a no-op. prev_index is still next_index.",
     effect: "A follower that lost a proposal stays behind until the next proposal.",
-    cause: "One original page says that a heartbeat is empty.",
+    cause: "One page of the course says that a heartbeat is empty.",
     runbook: "log_len",
     fix: "A heartbeat carries all entries after next_index, like any AppendEntries.",
     variants: correctExcept({ heartbeatsCarryEntries: false }),
@@ -359,19 +357,19 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description:
       "AppendReply, ok: next_index[f] = match_index[f] + 1. prev_index is next_index, but at most the leader's length.",
     effect:
-      "An AppendEntries begins one entry too late, so it is refused or lacks an entry, and followers get entries late.",
+      "An AppendEntries begins one entry too late, so it is rejected or lacks an entry, and followers get entries late.",
     cause:
-      "The original text says so, because its indexes count from 1. Here, next_index is a number of entries.",
+      "The course says so, because its indexes count from 1. Here, next_index is a number of entries.",
     runbook: "log_len",
     fix: "next_index[f] = match_index[f].",
     variants: correctExcept({ nextBeyondMatch: 1 }),
   },
   {
     id: "match-from-length",
-    title: "The leader wrongly takes its own log length for match_index",
+    title: "The leader wrongly sets match_index to its own log length",
     description:
       "AppendReply, ok: match_index[f] = max(match_index[f], the leader's length), whatever the reply acknowledges.",
-    unsafe: "entries that are still under way or lost count as stored.",
+    unsafe: "entries that are still in transit or lost count as stored.",
     unsafe_in: "seed=0&nodes=3&rounds=632&proposals=1&outage=317,637,0,1,317,637,0,2",
     cause: "The reply was assumed to be for the last AppendEntries.",
     runbook: "commit_index",
@@ -385,7 +383,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description: "AppendReply, ok: match_index[f] = match, even if that is less than before.",
     effect:
       "A late reply makes the leader forget which entries a follower has, so it sends them again and may commit later.",
-    cause: "The original text says so. It makes no difference if replies arrive in order.",
+    cause: "The course says so. It makes no difference if replies arrive in order.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match).",
     variants: correctExcept({ matchIsKept: false }),
@@ -393,13 +391,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "reject-no-retry",
     course: "taught",
-    title: "A refused AppendEntries isn't retried at once",
+    title: "A rejected AppendEntries isn't retried at once",
     description: "AppendReply, not ok: next_index[f] goes down, but nothing is sent.",
     effect:
       "A follower that is behind catches up slowly: the leader only goes back one entry with each heartbeat or proposal.",
-    cause: "In the original text, the next heartbeat retries.",
+    cause: "In the course, the next heartbeat retries.",
     runbook: "log_len",
-    fix: "After a refusal, immediately send the entries after the new next_index.",
+    fix: "After a rejection, immediately send the entries after the new next_index.",
     variants: correctExcept({ refusalIsRetried: false }),
   },
   {
@@ -408,8 +406,8 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "No-ops are never appended",
     description: "on_tick appends no no-op at a heartbeat.",
     effect:
-      "Without new proposals, entries of an earlier term are never committed, and additional entries of followers stay.",
-    cause: "The original text has no no-ops, and the Raft paper only mentions them in section 8.",
+      "Without new proposals, entries of an earlier term are never committed, and followers keep their extra entries.",
+    cause: "The course has no no-ops, and the Raft paper only mentions them in section 8.",
     runbook: "log_len",
     fix: "At a heartbeat, append an empty entry if last_term != current_term and (length > commit_index or tail_seen).",
     variants: correctExcept({ noOps: "never" }),
@@ -430,8 +428,8 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "Commands are lost while nobody leads",
     description:
       "Step 2 of a tick empties the queue of pending commands even if there is no leader.",
-    effect: "Commands that are due during an election are missing in all logs.",
-    cause: "The queue is emptied before the leader is determined.",
+    effect: "Commands that are due during an election are missing from all logs.",
+    cause: "The queue is emptied before checking for a leader.",
     runbook: "log_len",
     fix: "Keep commands in the queue until there is a Leader.",
     variants: correctExcept({ commandsWaitForLeader: false }),
@@ -442,7 +440,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description:
       "RequestVoteReply also counts for a Leader, so each vote after the quorum calls become_leader again.",
     effect:
-      "The leader sends extra AppendEntries, forgets which entries its followers have, and puts off its heartbeat.",
+      "The leader sends extra AppendEntries, forgets which entries its followers have, and delays its heartbeat.",
     cause: "The handler checks the term and the quorum, but not the role.",
     runbook: "commit_index",
     fix: "Ignore a RequestVoteReply unless the node is a Candidate.",
@@ -450,14 +448,14 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "refused-append-no-reset",
-    title: "A refused AppendEntries does not reset the timer",
+    title: "A rejected AppendEntries does not reset the timer",
     description:
       "AppendEntries only resets the election timer if the entry prev_index matches the leader's.",
     effect:
       "A follower whose log doesn't match yet can start an election although it hears from the leader, and so depose it.",
     cause: "The timer is reset at the end of the handler, and a failed log check returns early.",
     runbook: "current_term",
-    fix: "In AppendEntries, call reset_timer(t) after the check of the term and before the check of the log.",
+    fix: "In AppendEntries, call reset_timer(t) after checking the term and before checking the log.",
     variants: correctExcept({ refusedAppendResetsTimer: false }),
   },
   {
@@ -487,9 +485,9 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "commit-before-check",
     title: "A follower commits before it has checked its log",
     description:
-      "AppendEntries sets commit_index = max(commit_index, min(commit, length)) before it checks the entry prev_index, so also if it then refuses.",
+      "AppendEntries sets commit_index = max(commit_index, min(commit, length)) before it checks the entry prev_index, even if it then rejects the message.",
     unsafe: "a follower commits stale entries that the leader doesn't have.",
-    cause: "The handler takes over the leader's term, role and commit together, at its start.",
+    cause: "The handler updates the term, role and commit_index together, at its start.",
     runbook: "commit_index",
     fix: "Only change commit_index after the log check has passed and the carried entries are stored.",
     variants: correctExcept({ commitFollowsCheck: false }),
@@ -513,24 +511,24 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "heartbeat-returns-early",
     title: "An empty AppendEntries gets no log check, commit update or reply",
     description:
-      "An AppendEntries without entries only sets the role and resets the timer. One of an older term is still refused.",
+      "An AppendEntries without entries only sets the role and resets the timer. One of an older term is still rejected.",
     effect:
-      "Followers only commit when entries arrive, so their commit_index lags. A new leader gets no refusal to its heartbeats, so a follower that is behind stays so until the next entry.",
-    cause: "A heartbeat was taken for a mere sign of life, so the handler returns early.",
+      "Followers only commit when entries arrive, so their commit_index lags. A new leader's heartbeats are never rejected, so a lagging follower stays behind until the next entry.",
+    cause: "A heartbeat was treated as only a sign of life, so the handler returns early.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other: check the log, update commit_index and reply.",
     variants: correctExcept({ emptyAppendIsAnswered: false }),
   },
   {
     id: "reject-jumps-back",
-    title: "After a refusal, next_index wrongly jumps to the follower's length",
+    title: "After a rejection, next_index wrongly jumps to the follower's length",
     description:
       "AppendReply, not ok: next_index[f] = max(0, min(next_index[f] - 1, n)), where n is the length in the reply.",
     effect: `A follower that is far behind catches up sooner and with fewer messages than in a correct run. ${STAYS_SAFE}`,
     cause:
       "Section 5.3 of the Raft paper suggests a faster back-off, but this lab doesn't have one.",
     runbook: "log_len",
-    fix: "After a refusal, go back by one entry: next_index[f] = max(0, next_index[f] - 1).",
+    fix: "After a rejection, go back by one entry: next_index[f] = max(0, next_index[f] - 1).",
     variants: correctExcept({ refusalGoesBackOne: false }),
   },
   {
@@ -539,7 +537,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description: "A broadcast begins with the peer that has the highest id.",
     effect:
       "None known: delays don't depend on seq, which only orders the messages of one sender. No tested run had a different dump or digest.",
-    cause: "A loop counts down, or a map has another order.",
+    cause: "A loop counts down, or iterates over an unordered map.",
     runbook: null,
     fix: "Send to the peers in ascending id order.",
     variants: correctExcept({ peersAscend: false }),
@@ -564,7 +562,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     description: "AppendEntries: commit_index = max(commit_index, min(commit, length)).",
     effect:
       "None known: an AppendEntries carries the leader's whole log after prev_index, so it contains all entries that it commits. No tested run had a different dump or digest.",
-    cause: "The original text says so.",
+    cause: "The course says so.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
     variants: correctExcept({ commitsUpTo: "length" }),

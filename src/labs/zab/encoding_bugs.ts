@@ -36,17 +36,14 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.magicDigit("DSEZAB02"),
   common.magicShort("DSEZAB1", "zero"),
   common.magicNul,
-  common.rolesBackwards(
-    "role-leading-first",
-    "The role of every node that leads or looks differs.",
-  ),
+  common.rolesBackwards("role-leading-first", "The role of every Leading or Looking node differs."),
   common.rolesFromOne,
   common.roleAsInteger,
   {
     id: "role-padded",
     title: "The role is padded to four bytes",
     description: "The role's byte is followed by three zero bytes.",
-    effect: "Every node has three additional zero bytes.",
+    effect: "Every node has three extra zero bytes.",
     cause: "C and C++: a whole struct was written, with the padding that aligns the next field.",
     runbook: "role",
     fix: "Write the fields one by one, or declare the struct packed.",
@@ -73,7 +70,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     title: "The two epochs are swapped",
     description: "accepted_epoch is written before current_epoch.",
     effect:
-      "Both epochs are wrong in nodes with two different ones. If all nodes are synced, nothing differs.",
+      "Both epochs are wrong in nodes where they differ. If all nodes are synced, nothing differs.",
     cause: "The fields are written in the order in which the handshake sets them.",
     runbook: "epochs",
     fix: "Write current_epoch, then accepted_epoch.",
@@ -89,7 +86,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     description: "last_committed is written before last_zxid.",
     effect:
       "Both are wrong in nodes with uncommitted transactions. In other nodes, nothing differs.",
-    cause: "The fields are written in the order of their importance.",
+    cause: "The fields are written in order of importance.",
     runbook: "last_zxid",
     fix: "Write last_zxid, then last_committed.",
     variants: changed((field, kind) =>
@@ -103,7 +100,7 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     id: "payload-unprefixed",
     title: "Payloads have no length",
     description: "payload_len is left out.",
-    effect: "Four bytes are missing in every history entry.",
+    effect: "Four bytes are missing from every history entry.",
     cause: "A byte string was written without its length.",
     runbook: "history-entry",
     fix: "Write payload_len as a u32 before each payload.",
@@ -113,10 +110,10 @@ export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
     id: "payload-nul",
     title: "Payloads end with a NUL",
     description: "Every payload ends with a NUL, and payload_len counts it.",
-    effect: "Every payload_len is one too high, and every payload has an additional byte.",
-    cause: "C: strlen + 1 was copied, or sizeof of a literal.",
+    effect: "Every payload_len is one too high, and every payload has an extra byte.",
+    cause: "C: the length is strlen + 1, or sizeof of a literal.",
     runbook: "history-entry",
-    fix: "Only write the text: zab-0 has five bytes.",
+    fix: "Omit the NUL: zab-0 has five bytes.",
     variants: changed((field, kind) => {
       if (kind === PAYLOAD) {
         const { value } = field as TextField<Transaction>;
