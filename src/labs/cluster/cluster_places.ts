@@ -1,9 +1,8 @@
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 
-export const WRONG_COMMAND_ROUTING =
-  "Commands go to the wrong leader, in the wrong tick or nowhere";
+export const WRONG_COMMAND_ROUTING = "Commands are lost, mistimed or sent to the wrong leader";
 export const WRONG_HEARTBEATS = "Heartbeats aren't sent when they are due";
-const WRONG_TIMER = "The election timer runs out in the wrong tick";
+const WRONG_TIMER = "The election timer expires in the wrong tick";
 
 /**
  * Describes the shared parts of a cluster. `arrival` is the section about the arrival of messages. `fields` are the fields of a node's
@@ -11,37 +10,37 @@ const WRONG_TIMER = "The election timer runs out in the wrong tick";
  */
 export function clusterPlaces(lab: string, arrival: string, fields: readonly string[]): Places {
   const arrives: RulePlace = {
-    about: "when and in which order messages arrive",
+    about: "the timing and order of message delivery",
     wrong: "Messages arrive in the wrong tick or in the wrong order",
     section: arrival,
     word: "splitmix64",
   };
   const timer: RulePlace = {
-    about: "when the election timer runs out",
+    about: "the election timeout",
     wrong: WRONG_TIMER,
     section: `${lab}.md, "Node state"`,
     word: "reset_timer",
   };
   const generator: RulePlace = {
-    about: "how splitmix64 is computed",
-    wrong: "splitmix64 gives wrong numbers",
+    about: "the splitmix64 function",
+    wrong: "splitmix64 returns wrong numbers",
     section: 'kernel.md, "splitmix64"',
     word: "splitmix64",
   };
   const loop: RulePlace = {
-    about: "what happens in a tick, and in which order",
+    about: "the sequence of steps in a tick",
     wrong: "The steps of a tick are wrong, or in the wrong order",
     section: `${lab}.md, "Cluster loop"`,
     word: "Schedule",
   };
   const injected: RulePlace = {
-    about: "which leader takes the commands",
+    about: "the choice of leader for a command",
     wrong: WRONG_COMMAND_ROUTING,
     section: `${lab}.md, "Cluster loop"`,
     word: "Inject",
   };
   const quorum: RulePlace = {
-    about: "the size of a quorum",
+    about: "the quorum size",
     wrong: "The quorum has the wrong size",
     section: `${lab}.md, "Parameters"`,
     word: "quorum",
@@ -49,8 +48,8 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   const initialValues = fields.map((name) => [
     name,
     {
-      about: `${name} at the start of a run`,
-      wrong: `Nodes begin with a wrong ${name}`,
+      about: `the initial ${name}`,
+      wrong: `Nodes start with the wrong ${name}`,
       section: `${lab}.md, "Node state"`,
       word: name,
     },
@@ -62,20 +61,20 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     "splitmix64.ts": generator,
     "u64.ts": timer,
     "links.ts": {
-      about: "which messages are lost",
+      about: "the rule for dropping messages",
       wrong: "The wrong messages are lost",
       section: `${lab}.md, "Cluster loop"`,
       word: "Discard",
     },
     "schedule.ts": {
-      about: "when a command is due",
-      wrong: "Commands fall due in the wrong tick",
+      about: "the command schedule",
+      wrong: "Commands are scheduled for the wrong tick",
       section: `${lab}.md, "Cluster loop"`,
       word: "Schedule",
     },
     "peer_set.ts": {
-      about: "how a set of nodes is kept",
-      wrong: "The nodes that answered are counted wrongly",
+      about: "the handling of node sets",
+      wrong: "The nodes that replied are miscounted",
       section: `${lab}.md, "Node state"`,
       word: "set of",
     },
@@ -86,14 +85,14 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     leader: injected,
     send: {
       isCalledByAll: true,
-      about: "what a message carries, and to whom it goes",
+      about: "a message's contents or recipient",
       wrong: "Messages carry wrong values, or go to the wrong node",
       section: `${lab}.md, "Handlers"`,
       word: "carries",
     },
     broadcast: {
       isCalledByAll: true,
-      about: "to whom a broadcast goes",
+      about: "the recipients of a broadcast",
       wrong: "Broadcasts go to the wrong nodes, or in the wrong order",
       section: 'kernel.md, "Ticks and messages"',
       word: "Broadcast.",
@@ -106,7 +105,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     reset_timer: timer,
     timer_start: timer,
     HEARTBEAT_TICKS: {
-      about: "when heartbeats are sent",
+      about: "the timing of heartbeats",
       wrong: WRONG_HEARTBEATS,
       section: `${lab}.md, "on_tick"`,
       word: "heartbeat_due =",
@@ -117,7 +116,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
 /** Adds the descriptions of broken rules that all clusters share to a lab's own. */
 export function clusterRules(labRules: BrokenRules): BrokenRules {
   return {
-    start_election: "A node begins its election wrongly",
+    start_election: "A node starts its election incorrectly",
     ...labRules,
   };
 }

@@ -10,7 +10,7 @@ import { EXPECTED_TIMING, jitter, parseTimingId, type Timing, timingId } from ".
 const NAMES: readonly (readonly [keyof Timing, string])[] = [
   ["heartbeat", "heartbeat interval"],
   ["min", "minimum election timeout"],
-  ["span", "election timeout's random span"],
+  ["span", "election timeout range"],
 ];
 
 /** Extra samples needed to confirm a fit: one sample always fits, and a second fits by chance in a few percent of runs. */

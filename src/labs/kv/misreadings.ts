@@ -20,7 +20,7 @@ const WRONG_REMAINDERS: readonly (readonly [
   how: string,
   remainder: WorkloadVariant["key"],
 ])[] = [
-  ["of-signed", "read as signed, which may be negative", remainderBy(signedRemainder)],
+  ["of-signed", "read as signed, so it may be negative", remainderBy(signedRemainder)],
   ...REMAINDERS.map(
     ([id, how, remainder]) =>
       [id === "of-signed" ? "of-magnitude" : id, how, remainderBy(remainder)] as const,
@@ -57,14 +57,14 @@ const KEY_MISREADINGS: readonly Row[] = [
     ([id, how, key]): Row => [
       `key-${id}`,
       "key",
-      `The number of a key is the remainder of r2 ${how}.`,
+      `The key number is computed from r2 ${how}.`,
       { key },
     ],
   ),
   [
     "key-by-multiplication",
     "key",
-    "The number of a key is the upper half of the product of r2 and keys, not a remainder.",
+    "The key number is the upper 64 bits of r2 * keys instead of r2 % keys.",
     { key: scaleToRange },
   ],
 ];
@@ -74,7 +74,7 @@ const VALUE_MISREADINGS: readonly Row[] = [
     ([id, how, remainder]): Row => [
       `value-${id}`,
       "value",
-      `A value is the remainder of r3 ${how}.`,
+      `The value is computed from r3 ${how}.`,
       { value: (draw) => remainder(draw, BigInt(VALUES)) },
     ],
   ),
@@ -107,19 +107,19 @@ const ITERATION_MISREADINGS: readonly Row[] = [
   [
     "cut-after-operation",
     "cut_from",
-    "The cut begins after the operation cut_from, not before it.",
+    "The cut begins after operation cut_from, not before it.",
     { parts: ["heal", "operation", "cut"] },
   ],
   [
     "heal-after-operation",
     "cut_until",
-    "heal() comes after the operation cut_until, not before it.",
+    "heal() comes after operation cut_until, not before it.",
     { parts: ["cut", "operation", "heal"] },
   ],
   [
     "cut-and-heal-after-operation",
     "step",
-    "The cut begins after the operation cut_from, and heal() comes after the operation cut_until.",
+    "The cut begins after operation cut_from, and heal() comes after operation cut_until.",
     { parts: ["operation", "cut", "heal"] },
   ],
 ];

@@ -53,7 +53,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
     mix: mixer({ multipliers: [SECOND_MULTIPLIER, FIRST_MULTIPLIER] }),
   },
   {
-    does: "has Vigna's first multiplier, which ends in E5B9; the labs' ends in E7B5",
+    does: "uses Vigna's first multiplier, which ends in E5B9 instead of E7B5",
     mix: mixer({ multipliers: [VIGNA_MULTIPLIER, SECOND_MULTIPLIER] }),
   },
   {
@@ -66,7 +66,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
   },
   { does: "doesn't add gamma", mix: mixer({ gamma: 0n }) },
   { does: "adds gamma twice", mix: mixer({ gamma: 2n * GAMMA }) },
-  { does: "shifts a signed number, so the sign is copied", mix: mixWithSignedShifts },
+  { does: "uses signed shifts, which copy the sign bit", mix: mixWithSignedShifts },
   ...(
     [
       [27n, 30n, 31n],
@@ -79,7 +79,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
       [30n, 27n, 33n],
     ] as const
   ).map((shifts) => ({
-    does: `shifts by ${shifts.join(", ")}, not by 30, 27, 31`,
+    does: `shifts by ${shifts.join(", ")} instead of 30, 27, 31`,
     mix: mixer({ shifts }),
   })),
   { does: "leaves out its last step, z ^ (z >> 31)", mix: mixer({ shifts: [30n, 27n, 64n] }) },

@@ -26,12 +26,12 @@ export const REMAINDERS: readonly (readonly [
 ])[] = [
   [
     "of-signed",
-    "read as signed, without the minus sign",
+    "read as signed, ignoring the sign",
     (hi, lo, divisor) => magnitude(signedRemainder(hi, lo, divisor)),
   ],
   [
     "of-floored",
-    "read as signed, computed like floorMod",
+    "read as signed, using floorMod",
     (hi, lo, divisor) => (signedRemainder(hi, lo, divisor) + divisor) % divisor,
   ],
   [
@@ -39,14 +39,14 @@ export const REMAINDERS: readonly (readonly [
     "without its highest bit",
     (hi, lo, divisor) => moduloU32(hi & ~HIGHEST_BIT, lo, divisor),
   ],
-  ["of-lower-half", "cut to its lower 32 bits", (_, lo, divisor) => (lo >>> 0) % divisor],
+  ["of-lower-half", "truncated to 32 bits", (_, lo, divisor) => (lo >>> 0) % divisor],
   [
     "of-signed-half",
-    "cut to its lower 32 bits and read as signed, without the minus sign",
+    "truncated to a signed 32-bit integer, ignoring the sign",
     (_, lo, divisor) => magnitude(lo | 0) % divisor,
   ],
-  ["of-31-bits", "cut to its lower 31 bits", (_, lo, divisor) => (lo & ~HIGHEST_BIT) % divisor],
-  ["of-upper-half", "cut to its upper 32 bits", (hi, _, divisor) => (hi >>> 0) % divisor],
+  ["of-31-bits", "truncated to 31 bits", (_, lo, divisor) => (lo & ~HIGHEST_BIT) % divisor],
+  ["of-upper-half", "shifted right by 32 bits", (hi, _, divisor) => (hi >>> 0) % divisor],
   [
     "of-double",
     "rounded to a double",

@@ -7,43 +7,43 @@ const PROMISE = 'paxos.md, "Promise{b, a}"';
 
 export const brokenRules: BrokenRules = clusterRules({
   learn: "A node learns the wrong values",
-  obey: "A node obeys a ballot wrongly",
-  win: "A new leader proposes the wrong values again",
+  obey: "A node handles a ballot incorrectly",
+  win: "A new leader re-proposes the wrong values",
   propose: "A leader gives a new value the wrong slot",
-  propose_at: "A leader proposes a value wrongly",
+  propose_at: "A leader proposes a value incorrectly",
   try_decide: "A value is decided too early, too late or not at all",
-  on_tick: "Heartbeats or elections don't begin when they are due",
-  Prepare: "Ballots are promised or refused wrongly",
-  Promise: "A candidate counts or merges promises wrongly",
-  Accept: "Values are accepted or refused wrongly",
-  Accepted: "A leader counts the acceptors of a value wrongly",
+  on_tick: "Heartbeats or elections don't start on time",
+  Prepare: "The wrong ballots are promised or rejected",
+  Promise: "A candidate counts or merges promises incorrectly",
+  Accept: "The wrong values are accepted or rejected",
+  Accepted: "A leader miscounts a value's acceptors",
   Decided: "A node learns the wrong values",
-  Heartbeat: "A follower handles heartbeats wrongly",
-  CatchUp: "A node that lags behind is sent the wrong values",
-  Nack: "A node that is refused steps down wrongly",
+  Heartbeat: "A follower mishandles heartbeats",
+  CatchUp: "A lagging node is sent the wrong values",
+  Nack: "A node steps down incorrectly after a Nack",
 });
 
 const merged: RulePlace = {
-  about: "which accepted value wins when promises are merged",
-  wrong: "A candidate counts or merges promises wrongly",
+  about: "the choice of value when merging promises",
+  wrong: "A candidate counts or merges promises incorrectly",
   section: PROMISE,
   word: "merged",
 };
 const repeated: RulePlace = {
-  about: "which slots a leader proposes again",
-  wrong: "A leader repeats the wrong Accepts",
+  about: "the choice of Accepts to resend",
+  wrong: "A leader resends the wrong Accepts",
   section: 'paxos.md, "on_tick"',
   word: "slot",
 };
 const granted: RulePlace = {
-  about: "which ballots are obeyed",
-  wrong: "Ballots are promised or refused wrongly",
+  about: "the check of incoming ballots",
+  wrong: "The wrong ballots are promised or rejected",
   section: 'paxos.md, "Prepare{b}"',
   word: "promised",
 };
 const accepts = state(
   "accepts",
-  "which accepted values are kept",
+  "the storage of accepted values",
   "A node keeps the wrong accepted values",
 );
 
@@ -53,13 +53,13 @@ export const places: Places = {
   mergedWith: merged,
   merge: merged,
   countPromise: {
-    about: "how promises are counted",
-    wrong: "A candidate counts or merges promises wrongly",
+    about: "the counting of promises",
+    wrong: "A candidate counts or merges promises incorrectly",
     section: PROMISE,
     word: "promises",
   },
   beat: {
-    about: "what a leader does in a tick",
+    about: "a leader's actions in a tick",
     wrong: "A leader sends the wrong heartbeats",
     section: 'paxos.md, "on_tick"',
     word: "Heartbeat",
@@ -70,26 +70,26 @@ export const places: Places = {
   refuse: granted,
   decide: state(
     "try_decide",
-    "what happens when a value is decided",
+    "the handling of a decided value",
     "A value is decided too early, too late or not at all",
   ),
   fillGap: state(
     "win",
-    "what a new leader proposes for empty slots",
-    "A new leader proposes the wrong values again",
+    "a new leader's proposals for empty slots",
+    "A new leader re-proposes the wrong values",
   ),
-  stepDown: state("obey", "when a node steps down", "A node steps down wrongly"),
+  stepDown: state("obey", "the rule for stepping down", "A node steps down incorrectly"),
   "accepts.ts": accepts,
   "pvalues.ts": accepts,
-  "learned.ts": state("learn", "which values are learned", "A node learns the wrong values"),
+  "learned.ts": state("learn", "the rule for learning values", "A node learns the wrong values"),
   "proposals.ts": state(
     "try_decide",
-    "how acceptors are counted",
+    "the counting of acceptors",
     "A value is decided too early, too late or not at all",
   ),
   "ballots.ts": {
-    about: "how ballots are compared",
-    wrong: "Ballots are compared wrongly",
+    about: "the comparison of ballots",
+    wrong: "Ballots are compared incorrectly",
     section: 'paxos.md, "Canonical dump"',
     word: "_ballot_",
   },

@@ -11,32 +11,32 @@ const state = placesIn('raft.md, "Node state"');
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 
 export const brokenRules: BrokenRules = clusterRules({
-  become_follower: "A node steps down wrongly",
-  become_leader: "A new leader begins wrongly",
+  become_follower: "A node steps down incorrectly",
+  become_leader: "A new leader is initialised incorrectly",
   replicate: "A leader sends the wrong AppendEntries",
-  propose: "A leader appends or sends a command wrongly",
+  propose: "A leader appends or sends a command incorrectly",
   advance_commit: "A leader commits the wrong entries",
-  on_tick: "Heartbeats or elections don't begin when they are due",
-  RequestVote: "Votes are granted or denied wrongly",
-  RequestVoteReply: "A candidate counts its votes wrongly",
-  AppendEntries: "A follower handles AppendEntries wrongly",
-  AppendReply: "A leader handles AppendReply wrongly",
+  on_tick: "Heartbeats or elections don't start on time",
+  RequestVote: "The wrong votes are granted or denied",
+  RequestVoteReply: "A candidate miscounts its votes",
+  AppendEntries: "A follower mishandles AppendEntries",
+  AppendReply: "A leader mishandles AppendReply",
 });
 
 const committed = state(
   "advance_commit",
-  "which entries a quorum has",
+  "the quorum check for commits",
   "A leader commits the wrong entries",
 );
 const noOp: RulePlace = {
-  about: "when a no-op is appended",
+  about: "the rule for appending a no-op",
   wrong: "A leader appends its no-op in the wrong tick, or not at all",
   section: 'raft.md, "on_tick"',
   word: "no-op",
 };
 const merged: RulePlace = {
-  about: "how entries are taken over into the log",
-  wrong: "A follower takes the wrong entries into its log",
+  about: "the merging of entries into the log",
+  wrong: "A follower stores the wrong entries in its log",
   section: APPEND,
   word: "For the k-th carried entry",
 };
@@ -49,31 +49,31 @@ export const places: Places = {
   appendNoOp: noOp,
   needsNoOp: noOp,
   sendHeartbeats: {
-    about: "what a leader does when a heartbeat is due",
+    about: "a leader's actions at a heartbeat",
     wrong: WRONG_HEARTBEATS,
     section: 'raft.md, "on_tick"',
     word: "heartbeat_due =",
   },
   append: state(
     "Append the entry",
-    "how a command is appended",
-    "A leader appends or sends a command wrongly",
+    "the appending of commands",
+    "A leader appends or sends a command incorrectly",
   ),
   compareLog: {
-    about: "how two logs are compared before a vote",
-    wrong: "Votes are granted or denied wrongly",
+    about: "the log comparison before a vote",
+    wrong: "The wrong votes are granted or denied",
     section: 'raft.md, "RequestVote{term, last_index, l}"',
     word: "last_term",
   },
   continues: {
-    about: "how prev_index and prev_term are checked",
-    wrong: "AppendEntries is accepted or refused wrongly",
+    about: "the check of prev_index and prev_term",
+    wrong: "The wrong AppendEntries are accepted or rejected",
     section: APPEND,
     word: "prev_term",
   },
   refuse: {
-    about: "how entries are refused",
-    wrong: "AppendEntries is accepted or refused wrongly",
+    about: "the rejection of entries",
+    wrong: "The wrong AppendEntries are accepted or rejected",
     section: APPEND,
     word: "prev_term",
   },
@@ -81,7 +81,7 @@ export const places: Places = {
   takeOver: merged,
   replicateToAll: state(
     "replicate",
-    "what a leader sends to its peers",
+    "a leader's messages to its peers",
     "AppendEntries isn't sent to every follower",
   ),
 };
