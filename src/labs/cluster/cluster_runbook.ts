@@ -34,7 +34,7 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",
     where: "0x08-0x0b, node_count",
-    culprit: "It can't differ if --nodes is read correctly.",
+    culprit: "Check that --nodes is parsed correctly.",
     source,
     parameter: "nodes",
     matches: matchKinds("node_count"),
@@ -44,7 +44,8 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
 export const nodeIdRow: RunbookRow = {
   id: "node-id",
   where: "a node's id",
-  culprit: "The nodes aren't sorted by id, or the bytes before them are too many or too few.",
+  culprit:
+    "The nodes aren't sorted by id, or an earlier field is missing, extra or the wrong size.",
   source: "assay",
   matches: matchKinds("nodes[].id"),
 };
@@ -52,8 +53,7 @@ export const nodeIdRow: RunbookRow = {
 export const trailingBytesRow: RunbookRow = {
   id: "end",
   where: "after the last byte of the dump",
-  culprit:
-    "Something was written after the dump: a trailing newline, or additional data that isn't in the layout.",
+  culprit: "The dump is followed by a trailing newline, or by data that isn't in the layout.",
   source: "assay",
   matches: matchKinds("end_of_dump"),
   culpritAt: (place) =>

@@ -75,7 +75,7 @@ export function* findUnorderedCommands(
   for (const [index, { payload }] of entries.entries()) {
     const number = numberIn(payload, prefix);
     if (number === null) continue;
-    if (number <= before) yield `${name}[${index}], ${payload}, comes after ${prefix}${before}`;
+    if (number <= before) yield `${name}[${index}] (${payload}) comes after ${prefix}${before}`;
     before = number;
   }
 }

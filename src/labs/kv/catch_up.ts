@@ -13,11 +13,11 @@ export const catchUp: CatchUp = {
   progress: "commit_index",
   bugs: ["heal-forgotten", "heal-live-log", "heal-aliased-log", "gap-refused"],
   advice:
-    "heal() must call truncate_and_replay on each follower that was cut off: take the leader's log, empty the state, and apply all that the leader has committed.",
+    "heal() must call truncate_and_replay on each follower that was cut off: copy the leader's log, clear the state, and apply every entry that the leader has committed.",
   laterAdvice:
-    "There are three suspects: propose(), which must reach every connected follower; a partition that heal() didn't clear; and the log that its truncate_and_replay left behind, which no snapshot shows.",
+    "Check that propose() reaches every connected follower, that heal() clears the partition, and that truncate_and_replay leaves the correct log, which isn't in the snapshot.",
   replayAdvice:
-    "No failing run was compared when heal() returned, so also check that the replay applies every committed entry.",
+    "No failing run was compared right after heal(), so also check that the replay applies every committed entry.",
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader.",
   hasCut: ({ workload }) => workload === "partition",

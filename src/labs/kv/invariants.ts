@@ -49,7 +49,7 @@ export class InvariantChecker {
       const { id, commit_index, log_length } = replica;
       const add = (broken: string, how: string) => problems.push([broken, `replica ${id} ${how}`]);
       if (!this.isReplay(replica))
-        add("state-is-replay", "has other keys than its committed operations give");
+        add("state-is-replay", "has a state that doesn't match its committed operations");
       // By construction, each log is a prefix of the leader's unless it is too long.
       if (log_length > this.cluster.log.length)
         add("logs-agree", `has entry ${log_length}, which the leader lacks`);
@@ -59,15 +59,12 @@ export class InvariantChecker {
           `has committed up to entry ${commit_index}, but its log ends at entry ${log_length}`,
         );
       if (commit_index < (this.commit_index[id] as number)) {
-        add(
-          "commit-never-goes-down",
-          `has taken back the commit of entry ${this.commit_index[id]}`,
-        );
+        add("commit-never-goes-down", `has undone the commit of entry ${this.commit_index[id]}`);
       }
       this.commit_index[id] = commit_index;
     }
     if (this.cluster.hasJustHealed && !this.areAllEqual()) {
-      problems.push(["healed-is-equal", "the replicas still differ after all are connected again"]);
+      problems.push(["healed-is-equal", "the replicas still differ after they reconnect"]);
     }
     return problems;
   }

@@ -59,14 +59,14 @@ export function endsWithNewline(place: DivergenceSite): boolean {
 }
 
 export const EXTRA_BYTES =
-  "Something was written after the dump, such as a message, a second dump, or a field that isn't in the layout.";
+  "Extra data follows the dump, such as a message, a second dump or a field that isn't in the layout.";
 
 export const sharedRows: readonly RunbookRow[] = [
   {
     id: "empty",
     where: "the submission is empty",
     culprit:
-      "Nothing was sent: the file does not exist or is empty, or the program printed nothing to standard output.",
+      "Nothing was sent. Check that the file exists and isn't empty, and that the program prints to stdout.",
     source: "assay",
     matches: ({ is_truncated, actual_size_bytes }) => is_truncated && actual_size_bytes === 0,
   },
@@ -74,69 +74,69 @@ export const sharedRows: readonly RunbookRow[] = [
     id: "ends-early",
     where: "the dump ends too early but is correct up to there",
     culprit:
-      "The output was cut off: a buffer not flushed before exit, a partial write, a crash, or curl -d, which strips bytes (use --data-binary).",
+      "The output was truncated. Check for an unflushed buffer, a partial write, a crash, or curl -d, which strips bytes (use --data-binary).",
     source: "assay",
     matches: ({ is_truncated }) => is_truncated,
   },
   {
     id: `${SENT_PREFIX}text-first`,
     where: "text before the magic",
-    culprit: "The program printed text before the dump. Print messages to standard error.",
+    culprit: "The program printed text before the dump. Print messages to stderr.",
     source: "assay",
     matches: hasLineBeforeMagic,
   },
   notADump(
     "hash",
     "the submission is a hash",
-    "It is 64 hex digits, the hash that a program prints by default. Send the dump (--dump), or send the hash with assay verify --sha256 or as JSON over HTTP.",
+    "Programs print the hash by default. Pass --dump to get the dump, or check the hash with assay verify --sha256 or by posting it as JSON.",
     /^(sha256=)?[0-9a-fA-F]{64}( .*|\\x0a|\\x0d\\x0a)?$/,
   ),
   notADump(
     "digests",
     "the submission is a list of digests",
-    "It begins like the output of --digests. Send it to POST /v1/labs/LAB/digests/verify, or use assay explain, which runs the program itself.",
+    "This looks like --digests output. Send it to POST /v1/labs/LAB/digests/verify, or use assay explain, which runs the program itself.",
     /^[0-9]+ [0-9a-fA-F]{64}/,
   ),
   notADump(
     "events",
     "the submission is an event log",
-    "It begins like the output of --events. Send it to POST /v1/labs/LAB/events/verify, or use assay explain, which runs the program itself.",
+    "This looks like --events output. Send it to POST /v1/labs/LAB/events/verify, or use assay explain, which runs the program itself.",
     /^\{"kind":/,
   ),
   notADump(
     "numbers",
     "the submission is a list of numbers",
-    "It begins like a printed byte array. Send the raw bytes.",
+    "This looks like a printed byte array. Send the raw bytes.",
     /^\[((\\x0a|\\x0d|[ ,])*(0x)?[0-9a-fA-F]{1,3}[ ,]){8}/,
   ),
   notADump(
     "json",
     "the submission is JSON",
-    "It begins like JSON. Send a hash with Content-Type: application/json (curl --json), and a dump as raw bytes.",
+    "This looks like JSON. Send a hash with Content-Type: application/json (curl --json), and a dump as raw bytes.",
     /^(\\x0a|\\x0d|\\x09| )*[{[]/,
   ),
   notADump(
     "gzip",
     "the submission is compressed",
-    "It begins like gzip. Send it with Content-Encoding: gzip, or decompress it first.",
+    "This looks like gzip. Send it with Content-Encoding: gzip, or decompress it first.",
     /^\\x1f\\x8b/,
   ),
   notADump(
     "hex-listing",
     "the submission is a hex dump",
-    "It begins like the output of xxd or hexdump. Send the raw bytes.",
+    "This looks like xxd or hexdump output. Send the raw bytes.",
     /^0{7,8}:? /,
   ),
   notADump(
     "hex-text",
     "the submission is hex text",
-    "It is the dump written as hex digits. Send the raw bytes.",
+    "The dump is written as hex digits. Send the raw bytes.",
     /^([0-9a-fA-F]{2}( |\\x0d|\\x0a)*){32,}[0-9a-fA-F]?$/,
   ),
   {
     id: "byte-order",
     where: "an integer with its bytes in reverse order",
-    culprit: "The byte order: this integer is little-endian.",
+    culprit: "This integer must be little-endian.",
     source: "assay",
     matches: isReversed,
   },
@@ -144,7 +144,7 @@ export const sharedRows: readonly RunbookRow[] = [
     id: "zeroed-magic",
     where: "bytes of the magic are 00",
     culprit:
-      "The dump begins with 00 where the magic should be: it was damaged, or its header was never written.",
+      "The dump begins with 00 instead of the magic, so it is damaged or its header was never written.",
     source: "assay",
     matches: ({ kind, kinds: all, expected, actual }) =>
       kind === "magic" &&
@@ -156,7 +156,7 @@ export const sharedRows: readonly RunbookRow[] = [
     id: NOT_A_DUMP,
     where: "the first bytes aren't the magic",
     culprit:
-      "This isn't a dump of this lab. Check the file name and the program that wrote the file.",
+      "This isn't a dump for this lab. Check the file name and the program that wrote the file.",
     source: "assay",
     matches: (place) => place.kind === "magic" && !isMisspelt(place),
     culpritAt: ({ head }) => describeFileName(head),

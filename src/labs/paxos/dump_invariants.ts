@@ -66,7 +66,7 @@ function* findUnorderedSlots(
   for (const [index, { slot }] of slots.entries()) {
     const before = slots[index - 1]?.slot;
     if (before === undefined || before < slot) continue;
-    yield `${name}[${index}], slot ${slot}, comes after slot ${before}`;
+    yield `${name}[${index}] (slot ${slot}) comes after slot ${before}`;
   }
 }
 
@@ -98,11 +98,11 @@ function* findBallotsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const limitText = `a quorum has only promised ${formatBallot(highest)}`;
   for (const [index, { role, my_ballot, accepts }] of nodes.entries()) {
     if (role === LEADER && compare(my_ballot, highest) > 0) {
-      yield `node ${index}: it leads under ${formatBallot(my_ballot)}; ${limitText}`;
+      yield `node ${index}: it leads under ${formatBallot(my_ballot)}, but ${limitText}`;
     }
     for (const [place, { ballot }] of accepts.entries()) {
       if (compare(ballot, highest) <= 0) continue;
-      yield `node ${index}: accepts[${place}].ballot is ${formatBallot(ballot)}; ${limitText}`;
+      yield `node ${index}: accepts[${place}].ballot is ${formatBallot(ballot)}, but ${limitText}`;
     }
   }
 }
@@ -136,7 +136,7 @@ function* findConflictingAccepts(nodes: readonly Node[]): Iterable<string> {
       const acceptance = accepted.get(`${slot}:${formatBallot(ballot)}`);
       if (acceptance === undefined || acceptance.value === value) continue;
       const [first = index] = acceptance.by;
-      yield `nodes ${first} and ${index}: slot ${slot} under ${formatBallot(ballot)} is ${formatValue(acceptance.value)} and ${formatValue(value)}`;
+      yield `nodes ${first} and ${index}: slot ${slot} under ${formatBallot(ballot)} has both ${formatValue(acceptance.value)} and ${formatValue(value)}`;
     }
   }
 }
@@ -159,7 +159,7 @@ function* findReplacedChoices(nodes: readonly Node[]): Iterable<string> {
         value === chosenValue.value
       )
         continue;
-      yield `node ${index}: slot ${slot} is ${formatValue(value)} under ${formatBallot(ballot)}; a quorum has accepted ${formatValue(chosenValue.value)} under ${formatBallot(chosenValue.ballot)}`;
+      yield `node ${index}: slot ${slot} is ${formatValue(value)} under ${formatBallot(ballot)}, but a quorum accepted ${formatValue(chosenValue.value)} under ${formatBallot(chosenValue.ballot)}`;
     }
   }
 }
@@ -171,7 +171,7 @@ function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
       const other = known.get(slot);
       if (other === undefined) known.set(slot, { value, index });
       else if (other.value !== value) {
-        yield `nodes ${other.index} and ${index}: slot ${slot} is ${formatValue(other.value)} and ${formatValue(value)}`;
+        yield `nodes ${other.index} and ${index}: slot ${slot} has both ${formatValue(other.value)} and ${formatValue(value)}`;
       }
     }
   }
@@ -203,7 +203,7 @@ function* findValuesInTwoSlots(nodes: readonly Node[]): Iterable<string> {
       const other = slots.get(value);
       if (other === undefined) slots.set(value, slot);
       else if (other !== slot) {
-        yield `node ${index}: ${quoteDumpText(value)} is in slot ${slot}, and also in slot ${other}`;
+        yield `node ${index}: ${quoteDumpText(value)} is in slot ${slot} and in slot ${other}`;
       }
     }
   }
@@ -218,7 +218,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     if (!isCandidateOrLeader(node)) return;
     if (compare(my_ballot, ZERO) === 0) yield `it is a ${ROLE_NAMES[role]} under (0, 0)`;
     else if (compare(promised, my_ballot) !== 0) {
-      yield `it is a ${ROLE_NAMES[role]} under ${formatBallot(my_ballot)}, and has promised ${formatBallot(promised)}`;
+      yield `it is a ${ROLE_NAMES[role]} under ${formatBallot(my_ballot)}, but has promised ${formatBallot(promised)}`;
     }
   }),
   acrossNodes(

@@ -178,10 +178,7 @@ export class InvariantChecker {
       now[slot] = choice;
       if (choice === earlier) continue;
       if (earlier !== NONE)
-        violations.push([
-          "learned-stays",
-          `node ${id} has taken back its decision for slot ${slot}`,
-        ]);
+        violations.push(["learned-stays", `node ${id} has undone its decision for slot ${slot}`]);
       if (choice === NONE) continue;
       this.checkNew(id, slot, pvalues.valueOf(choice), scheduled, violations);
     }
@@ -196,7 +193,7 @@ export class InvariantChecker {
     violations: BrokenInvariant[],
   ): void {
     const describe = (reason: string) =>
-      `node ${id} takes ${formatValue(value)} as decided for slot ${slot}, though ${reason}`;
+      `node ${id} treats ${formatValue(value)} as decided for slot ${slot}, though ${reason}`;
     const first = this.learned.get(slot) ?? value;
     this.learned.set(slot, first);
     if (first !== value) {

@@ -17,9 +17,9 @@ const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 const FEW_ROUNDS = 8;
 
 const LEARNED_FEWER =
-  "If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.";
+  "If it is too low, check that Decided is broadcast, that CatchUp is sent and starts at the first gap, and that heartbeats resend undecided Accepts.";
 const LEARNED_MORE =
-  "If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting.";
+  "If it is too high, check that deciding needs nodes/2 + 1 distinct acceptors of one ballot, and that followers learn only from Decided.";
 
 /** This lab has no published runbook, so Assay supplies all rows. The more specific ones come first. */
 export const runbook: readonly RunbookRow[] = [
@@ -37,7 +37,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "ballot-rounds",
     where: "the round of promised or of my_ballot, by a few",
     culprit:
-      "A timer: check the constant of splitmix64, each reset_timer (Prepare, Accept and Heartbeat reset it, Decided doesn't), and t >= deadline.",
+      "Check the election timer: the splitmix64 constant, the test t >= deadline, and the resets (on Prepare, Accept and Heartbeat, but not Decided).",
     source: "assay",
     matches: (place) => {
       const difference = excess(place);
@@ -48,7 +48,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "promised",
     where: "a node's promised",
     culprit:
-      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
+      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it.",
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
     exception: tooManyElections("A round", ROUNDS),
@@ -66,7 +66,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "role",
     where: "a node's role",
     culprit:
-      "The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.",
+      "Check the enum values: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.",
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },
@@ -74,7 +74,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "my_ballot",
     where: "a node's my_ballot",
     culprit:
-      "The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.",
+      "The next round must be max(my_ballot.round, promised.round) + 1. Compare ballots by round, then by proposer.",
     source: "assay",
     matches: matchKinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
   },
@@ -83,7 +83,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "accepts_len, which is too high",
     condition: "it is too high",
     culprit:
-      "After an election, next_slot isn't 1 + the highest slot in merged. Or a leader that is cut off got the values: they go to the leader with the highest ballot, not the lowest id.",
+      "After an election, next_slot must be 1 + the highest slot in merged. Values must go to the leader with the highest ballot, not the lowest id, which may be cut off.",
     source: "assay",
     matches: (place) => place.kind === "nodes[].accepts_len" && excess(place) > 0,
   },
@@ -99,8 +99,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "accepts_len",
     where: "a node's accepts_len",
-    culprit:
-      "The fields before it are wrong, or the order of the fields: accepts come before learned.",
+    culprit: "Check the preceding fields and the field order: accepts come before learned.",
     source: "assay",
     matches: matchKinds("nodes[].accepts_len"),
   },
@@ -108,7 +107,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "slot",
     where: "the slot of an accept or of a learned value",
     culprit:
-      "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. If a slot below others is missing, its gap wasn't filled with a no-op.",
+      "The slots aren't sorted (Go maps), or are sorted as strings. If a slot is skipped, the gap wasn't filled with a no-op.",
     source: "assay",
     matches: matchKinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
@@ -122,8 +121,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "no-op",
     where: "a value_len that is not 0 where a no-op stands",
-    culprit:
-      "A no-op must be the empty value, not a text. Or this slot has a value where it should have a no-op.",
+    culprit: "This slot should hold a no-op, which is written as an empty value.",
     source: "assay",
     matches: (place) =>
       matchKinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
@@ -132,7 +130,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "accept-value",
     where: "the value of an accept",
-    culprit: "Recovery did not take the value of the highest accepted ballot.",
+    culprit: "Recovery didn't choose the value with the highest accepted ballot.",
     source: "assay",
     matches: matchKinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
   },
@@ -148,7 +146,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "learned-value",
     where: "a learned value",
     culprit:
-      "It was decided by less than a quorum of distinct acceptors of this ballot, or it was overwritten. A learned value never changes.",
+      "The value was decided without a quorum of distinct acceptors for one ballot, or it was overwritten after being learned.",
     source: "assay",
     matches: matchKinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
   },

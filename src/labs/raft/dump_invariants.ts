@@ -48,9 +48,10 @@ function firstCommittedNotIn(node: Node, log: readonly Entry[]): number | null {
 function* findUnorderedTerms({ current_term, log }: Node): Iterable<string> {
   let before = 0n;
   for (const [index, { term }] of log.entries()) {
-    if (term < before) yield `log[${index}], of term ${term}, comes after one of term ${before}`;
+    if (term < before)
+      yield `log[${index}] has term ${term}, but follows an entry of term ${before}`;
     if (term > current_term) {
-      yield `log[${index}] is of term ${term}, above current_term ${current_term}`;
+      yield `log[${index}] has term ${term}, above current_term ${current_term}`;
     }
     before = term;
   }
@@ -65,9 +66,9 @@ function* findInvalidVotes(nodes: readonly Node[]): Iterable<string> {
     } else if (current_term === 0n) {
       yield `node ${index}: it has voted for ${voted_for} in term 0`;
     } else if (candidate.current_term < current_term) {
-      yield `nodes ${index} and ${voted_for}: the vote is of term ${current_term}, and the candidate is in term ${candidate.current_term}`;
+      yield `nodes ${index} and ${voted_for}: the vote was cast in term ${current_term}, but the candidate is only in term ${candidate.current_term}`;
     } else if (candidate.current_term === current_term && candidate.voted_for !== voted_for) {
-      yield `nodes ${index} and ${voted_for}: the vote of term ${current_term} is for a node that has not voted for itself`;
+      yield `nodes ${index} and ${voted_for}: the vote in term ${current_term} went to a node that didn't vote for itself`;
     }
   }
 }
@@ -85,7 +86,7 @@ function* findLeadersWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
         current_term > term || (current_term === term && voted_for === BigInt(index)),
     ).length;
     if (supporters >= quorumOf(nodes)) continue;
-    yield `node ${index}: it leads term ${term}; ${supporters} of ${nodes.length} nodes have voted for it then or are in a later term`;
+    yield `node ${index}: it leads term ${term}, but only ${supporters} of ${nodes.length} nodes voted for it or reached a later term`;
   }
 }
 
@@ -95,9 +96,9 @@ function* findEntriesWithoutLeader(nodes: readonly Node[]): Iterable<string> {
   const highest = terms[quorumOf(nodes) - 1] ?? 0n;
   for (const [index, { log }] of nodes.entries()) {
     for (const [place, { term }] of log.entries()) {
-      if (term === 0n) yield `node ${index}: log[${place}] is of term 0`;
+      if (term === 0n) yield `node ${index}: log[${place}] has term 0`;
       else if (term > highest) {
-        yield `node ${index}: log[${place}] is of term ${term}; a quorum has only reached term ${highest}`;
+        yield `node ${index}: log[${place}] has term ${term}, but a quorum has only reached term ${highest}`;
       }
     }
   }
@@ -117,9 +118,9 @@ function* findLogMismatches(nodes: readonly Node[]): Iterable<string> {
       }
       const otherEntry = nodes[other.node]?.log[place];
       if (!isSame(otherEntry, entry)) {
-        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} is ${quoteDumpText(otherEntry?.payload ?? "")} and ${quoteDumpText(entry.payload)}`;
+        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} has both ${quoteDumpText(otherEntry?.payload ?? "")} and ${quoteDumpText(entry.payload)}`;
       } else if (other.before !== before) {
-        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} comes after different terms`;
+        yield `nodes ${other.node} and ${index}: log[${place}] of term ${entry.term} follows entries of different terms`;
       }
     }
   }
@@ -132,7 +133,7 @@ function* findIncompleteLeaders(nodes: readonly Node[]): Iterable<string> {
       if (other === index || node.current_term > leader.current_term) continue;
       const place = firstCommittedNotIn(node, leader.log);
       if (place === null) continue;
-      yield `nodes ${other} and ${index}: log[${place}] is committed, and the leader of term ${leader.current_term} does not have it`;
+      yield `nodes ${other} and ${index}: log[${place}] is committed, but the leader of term ${leader.current_term} doesn't have it`;
     }
   }
 }
@@ -144,7 +145,7 @@ function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   for (const [index, node] of nodes.entries()) {
     const place = firstCommittedNotIn(node, nodes[longest]?.log ?? []);
     if (place === null) continue;
-    yield `nodes ${index} and ${longest}: both have committed log[${place}], and it differs`;
+    yield `nodes ${index} and ${longest}: they committed different entries at log[${place}]`;
   }
 }
 
@@ -155,7 +156,7 @@ function* findCommitsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
     const last = node.log[length - 1];
     const holders = nodes.filter(({ log }) => isSame(log[length - 1], last)).length;
     if (holders >= quorumOf(nodes)) continue;
-    yield `node ${index}: it has committed log[${length - 1}], which ${holders} of ${nodes.length} nodes have`;
+    yield `node ${index}: it has committed log[${length - 1}], which is on ${holders} of ${nodes.length} nodes`;
   }
 }
 
@@ -167,7 +168,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     "A Candidate or Leader has voted for itself.",
     function* ({ role, voted_for }, index) {
       if (role === FOLLOWER || role >= ROLE_NAMES.length || voted_for === BigInt(index)) return;
-      yield `it is a ${ROLE_NAMES[role]}, and voted_for is ${voted_for}`;
+      yield `it is a ${ROLE_NAMES[role]}, but voted_for is ${voted_for}`;
     },
   ),
   acrossNodes(
@@ -222,7 +223,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     function* ({ log }) {
       for (const [index, { term, payload }] of log.entries()) {
         if (payload !== "" || log[index - 1]?.term !== term) continue;
-        yield `log[${index}] is a no-op, and comes after an entry of its term ${term}`;
+        yield `log[${index}] is a no-op, but isn't the first entry of term ${term}`;
       }
     },
   ),

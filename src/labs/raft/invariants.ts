@@ -132,7 +132,7 @@ export class InvariantChecker {
       if (before.voted_for !== NONE && voted_for !== before.voted_for) {
         violations.push([
           "one-vote-per-term",
-          `node ${node.id} has taken back its vote for node ${before.voted_for}, so it can vote twice in term ${current_term}`,
+          `node ${node.id} has withdrawn its vote for node ${before.voted_for}, so it can vote twice in term ${current_term}`,
         ]);
       }
       const led = before.role === LEADER && role === LEADER;
@@ -142,7 +142,7 @@ export class InvariantChecker {
       ) {
         violations.push([
           "leader-appends-only",
-          `node ${node.id} has dropped its entry ${this.logs.index(before.last_entry)} while it leads term ${current_term}`,
+          `node ${node.id} has dropped its entry ${this.logs.index(before.last_entry)} while leading term ${current_term}`,
         ]);
       }
     }

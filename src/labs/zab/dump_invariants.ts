@@ -36,7 +36,7 @@ function compare(a: Zxid, b: Zxid): number {
 }
 
 function formatZxid({ epoch, counter }: Zxid): string {
-  return `${epoch}:${counter}`;
+  return `${epoch}.${counter}`;
 }
 
 const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
@@ -75,7 +75,7 @@ function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   for (const [index, node] of nodes.entries()) {
     const place = firstDifference(node.history, history, committedLength(node) ?? 0);
     if (place === null) continue;
-    yield `nodes ${index} and ${longest.index}: both have committed history[${place}], and it differs`;
+    yield `nodes ${index} and ${longest.index}: they committed different transactions at history[${place}]`;
   }
 }
 
@@ -91,7 +91,7 @@ function* findCommitsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
     const zxid = formatZxid(last_committed);
     const held = holders.get(zxid) ?? 0;
     if (compare(last_committed, ZERO) === 0 || held >= quorumOf(nodes)) continue;
-    yield `node ${index}: it has committed ${zxid}, which ${held} of ${nodes.length} nodes have`;
+    yield `node ${index}: it has committed ${zxid}, which is on ${held} of ${nodes.length} nodes`;
   }
 }
 
@@ -101,7 +101,7 @@ function* findEpochsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const highest = accepted[quorumOf(nodes) - 1] ?? 0;
   for (const [index, { current_epoch }] of nodes.entries()) {
     if (current_epoch <= highest) continue;
-    yield `node ${index}: current_epoch is ${current_epoch}; the highest that a quorum has accepted is ${highest}`;
+    yield `node ${index}: current_epoch is ${current_epoch}, but a quorum has only accepted epoch ${highest}`;
   }
 }
 
@@ -119,7 +119,7 @@ function* findConflictingPayloads(nodes: readonly Node[]): Iterable<string> {
       const other = known.get(formatZxid(zxid));
       if (other === undefined) known.set(formatZxid(zxid), { payload, index });
       else if (other.payload !== payload) {
-        yield `nodes ${other.index} and ${index}: ${formatZxid(zxid)} is ${quoteDumpText(other.payload)} and ${quoteDumpText(payload)}`;
+        yield `nodes ${other.index} and ${index}: zxid ${formatZxid(zxid)} has both ${quoteDumpText(other.payload)} and ${quoteDumpText(payload)}`;
       }
     }
   }
@@ -131,7 +131,7 @@ function* findUnorderedZxids({ history }: Node): Iterable<string> {
     const successor = zxid.epoch === before.epoch ? before.counter + 1 : 1;
     if (compare(zxid, before) <= 0 || zxid.counter !== successor) {
       const after = index === 0 ? "comes first" : `comes after ${formatZxid(before)}`;
-      yield `history[${index}], ${formatZxid(zxid)}, ${after}`;
+      yield `history[${index}] (zxid ${formatZxid(zxid)}) ${after}`;
     }
     before = zxid;
   }
@@ -163,7 +163,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     function* ({ last_zxid, history }) {
       const last = history.at(-1)?.zxid ?? ZERO;
       if (compare(last, last_zxid) === 0) return;
-      yield `last_zxid is ${formatZxid(last_zxid)}, and its history ends with ${formatZxid(last)}`;
+      yield `last_zxid is ${formatZxid(last_zxid)}, but its history ends with ${formatZxid(last)}`;
     },
   ),
   perNode(
@@ -171,7 +171,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
     "last_zxid.epoch <= current_epoch.",
     function* ({ last_zxid, current_epoch }) {
       if (last_zxid.epoch <= current_epoch) return;
-      yield `last_zxid ${formatZxid(last_zxid)} is of an epoch above current_epoch ${current_epoch}`;
+      yield `last_zxid ${formatZxid(last_zxid)} has an epoch above current_epoch ${current_epoch}`;
     },
   ),
   perNodeById("committed-within-history", function* ({ last_committed, last_zxid }) {

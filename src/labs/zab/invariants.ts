@@ -102,7 +102,7 @@ export class InvariantChecker {
           histories.historyLength(id) === 1 ? "first" : `right after ${this.zxid(parent)}`;
         violations.push([
           "history-contiguous",
-          `node ${node.id} has transaction ${this.zxid(id)} ${place}, but each epoch counts 1, 2, 3 without a gap`,
+          `node ${node.id} has transaction ${this.zxid(id)} ${place}, but an epoch's counters must run 1, 2, 3, …`,
         ]);
       }
     }
@@ -114,7 +114,7 @@ export class InvariantChecker {
     if (histories.compare(end, node.last_committed) !== 0) {
       violations.push([
         "committed-prefixes-agree",
-        `node ${node.id} has committed ${this.zxid(node.last_committed)}, which it lacks`,
+        `node ${node.id} has committed ${this.zxid(node.last_committed)}, which isn't in its history`,
       ]);
       return;
     }
