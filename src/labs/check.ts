@@ -32,7 +32,7 @@ export function findLabIssues(lab: Lab): string[] {
 
 function findDuplicates(what: string, ids: readonly string[]): string[] {
   const twice = ids.filter((id, i) => ids.indexOf(id) < i);
-  return [...new Set(twice)].map((id) => `${what} ${id} is declared twice; expected it once`);
+  return [...new Set(twice)].map((id) => `${what} ${id} is declared twice`);
 }
 
 function findDuplicateIds(what: string, all: readonly { readonly id: string }[]): string[] {
@@ -51,7 +51,7 @@ function findParameterIssues(declaration: ParameterDeclarations): string[] {
     }
     if (RESERVED_PARAMETERS.has(name)) {
       parameterIssues.push(
-        `parameter ${name} has a name that endpoints, the web UI or the command line use`,
+        `parameter ${name} has a name reserved for the API, the web UI or the command line`,
       );
     }
     if (!/^--[a-z][a-z0-9-]*$/.test(flag)) {
@@ -79,13 +79,13 @@ function findParameterIssues(declaration: ParameterDeclarations): string[] {
 }
 
 function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string[] {
-  if (suites.length === 0) return ["it has no suite; expected at least one"];
+  if (suites.length === 0) return ["it has no suites"];
   const issues = suites.flatMap(({ id, version, scenarios, kills }) => {
     const isSearched = version !== UNGENERATED_SUITE.version;
     const suiteIssues = scenarios.length === 0 && isSearched ? [`suite ${id} has no scenario`] : [];
     for (const { id: scenario, sha256, digests_sha256, size_bytes } of scenarios) {
       if (!HASH.test(sha256) || size_bytes < 1) {
-        suiteIssues.push(`scenario ${scenario} of suite ${id} has no hash and size of a dump`);
+        suiteIssues.push(`scenario ${scenario} of suite ${id} lacks its dump's hash or size`);
       }
       // In a new lab, this hash is empty until `npm run suites` computes it.
       if (!HASH.test(digests_sha256) && digests_sha256 !== "") {
@@ -103,7 +103,7 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
       }
       if (rows.some((row) => row.length !== scenarios.length)) {
         suiteIssues.push(
-          `suite ${id} has a row for ${bug} that is not ${scenarios.length} long, a character for each scenario`,
+          `the rows for ${bug} in suite ${id} must have length ${scenarios.length}, one character per scenario`,
         );
       }
     }
@@ -128,9 +128,9 @@ function findScopeIssues({
   const column = columns.find(({ name }) => name === state);
   const issues =
     column === undefined
-      ? [`the state of its scope is ${state}, which is not a column`]
+      ? [`its scope's state column ${state} doesn't exist`]
       : (column.values ?? []).length === 0
-        ? [`the column ${state}, by which a node is coloured, has no values; expected all of them`]
+        ? [`the state column ${state} must list its values, which determine node colours`]
         : [];
   return [
     ...issues,
@@ -146,16 +146,16 @@ function findScopeIssues({
 function findEventIssues(kinds: readonly EventKind[]): string[] {
   const issues = kinds.flatMap(({ kind, members }) => {
     const fieldNames = ["kind", "tick", "node", ...members.map(({ name }) => name)];
-    return findDuplicates(`member of the event ${kind},`, fieldNames);
+    return findDuplicates(`the ${kind} event's field`, fieldNames);
   });
   const all = [...SHARED_EVENT_KINDS, ...kinds.map(({ kind }) => kind)];
-  return [...issues, ...findDuplicates("kind of event", all)];
+  return [...issues, ...findDuplicates("event kind", all)];
 }
 
 function findDumpInvariantIssues({ invariants, dump_invariants = [] }: Lab): string[] {
   const stated = new Map(invariants.map(({ id, statement }) => [id, statement]));
   return [
-    ...findDuplicateIds("invariant of a dump,", dump_invariants),
+    ...findDuplicateIds("dump invariant", dump_invariants),
     ...dump_invariants
       .filter(({ id, statement }) => (stated.get(id) ?? statement) !== statement)
       .map(
@@ -167,7 +167,9 @@ function findDumpInvariantIssues({ invariants, dump_invariants = [] }: Lab): str
 function findBugIssues({ bugs, runbook }: Lab): string[] {
   const rows = new Set(runbook.map(({ id }) => id));
   return bugs.flatMap(({ id, kind, variants, runbook: row }) => [
-    ...(kind === "transport" ? [`bug ${id} is of transport; expected protocol or encoding`] : []),
+    ...(kind === "transport"
+      ? [`bug ${id} has kind transport; expected protocol or encoding`]
+      : []),
     ...(variants < 1 ? [`bug ${id} has no variant`] : []),
     ...(row !== null && !rows.has(row) ? [`bug ${id} names the unknown runbook row ${row}`] : []),
   ]);

@@ -64,7 +64,7 @@ export function expandScenario(
 function conflictProblem(names: readonly string[], formatName: NameFormatter): Problem {
   const items = names.map((parameter) => ({
     parameter,
-    detail: `${formatName(parameter)} can't be combined with ${formatName("scenario")}; expected one or the other`,
+    detail: `${formatName(parameter)} can't be combined with ${formatName("scenario")}`,
   }));
   return new Problem("invalid-parameters", items);
 }
@@ -75,14 +75,15 @@ export function describeNames(lab: Pick<LabNames, "id" | "scenarios">, unknown: 
   const ranges = [...Map.groupBy(ids, (id) => id.replace(/\d+$/, "#")).values()].flatMap((group) =>
     group.length > 2 ? `${group[0]} .. ${group.at(-1)}` : group,
   );
-  const names = `one of ${ranges.join(", ")} (the cases of the built-in suites, as an exam's log names them)`;
+  const names = `one of ${ranges.join(", ")} (the case names in exam logs)`;
   const hint = suggestName(idInLab(lab, unknown), ids);
   return hint === "" ? names : `${names}; ${hint}`;
 }
 
 function suggestName(id: string, ids: readonly string[]): string {
   // Exams give such names to random scenarios and to those of a suite file.
-  if (/^x-[0-9a-f]{8}$/.test(id)) return "no suite has this scenario, so give its parameters";
+  if (/^x-[0-9a-f]{8}$/.test(id))
+    return "this scenario isn't in a built-in suite, so pass its parameters";
   // A single letter is a misspelt published scenario, not a part of "large".
   return didYouMean(id, id.length > 1 ? ids : ids.filter((other) => other !== LARGE), "");
 }

@@ -92,10 +92,10 @@ export function toExpectedWithHash(scenario: Scenario, dump: Uint8Array, sha256:
   // The suites only have hashes of final dumps.
   const { listed, published } = scenario.after === null ? scenario : NOT_LISTED;
   if (listed !== null && listed.sha256 !== sha256) {
-    const source = published === null ? "its suite's" : "the published";
+    const source = published === null ? "the stored" : "the published";
     throw new Problem("oracle-inconsistent", [
       {
-        detail: `scenario ${listed.id} of ${lab.id} was computed as ${sha256}; expected ${source} ${listed.sha256}`,
+        detail: `the computed hash of ${lab.id}/${listed.id} is ${sha256}; expected ${source} ${listed.sha256}`,
       },
     ]);
   }

@@ -46,6 +46,6 @@ export function findLabIn<T extends { readonly id: string }>(all: readonly T[], 
   const known = all.map((lab) => lab.id);
   const shown = JSON.stringify(id.slice(0, 80));
   throw new Problem("not-found", [
-    { parameter: "lab", detail: `there is no lab ${shown}; expected one of ${known.join(", ")}` },
+    { parameter: "lab", detail: `unknown lab ${shown}; expected one of ${known.join(", ")}` },
   ]);
 }

@@ -150,15 +150,15 @@ class ClusterNarrator implements Narrator {
       from: 0,
       until: this.stepsMade,
       nodes: [...this.rows.keys()],
-      title: "Nobody stands for election",
-      sentences: [`The run ends in tick ${last}, before an election timer runs out.`],
+      title: "No election starts",
+      sentences: [`The run ends in tick ${last}, before any election timer expires.`],
     };
   }
 }
 
 function episodeOfCut({ from, until, links }: Cut, steps: number, nodes: number): Episode {
   const isWhole = from === 0 && until === steps;
-  const when = isWhole ? "in the whole run" : `in ${describeStepRange("tick", from, until)}`;
+  const when = isWhole ? "during the run" : `in ${describeStepRange("tick", from, until)}`;
   const where = links.length === 1 ? "this link" : "these links";
   return {
     kind: "cut",

@@ -117,7 +117,7 @@ function checkLinks(
       if (id >= nodes) {
         problems.push({
           parameter,
-          detail: `${parameter}[${index}] names node ${id}; expected an id 0 .. ${nodes - 1} (nodes is ${nodes})`,
+          detail: `${parameter}[${index}] has node ${id}; expected an id 0 .. ${nodes - 1} (nodes is ${nodes})`,
         });
       }
     }

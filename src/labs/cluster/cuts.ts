@@ -172,10 +172,10 @@ function describeSides({ side, others, isBothWays }: Sides, nodes: number): stri
   const [[a, ...moreA], [b, ...moreB]] = [side, others];
   const isAll = side.length + others.length === nodes;
   if (!isBothWays) {
-    if (isAll && moreA.length === 0) return `nothing that node ${a} sends arrives`;
-    if (isAll && moreB.length === 0) return `nothing that is sent to node ${b} arrives`;
+    if (isAll && moreA.length === 0) return `all messages from node ${a} are lost`;
+    if (isAll && moreB.length === 0) return `all messages to node ${b} are lost`;
     if (moreA.length + moreB.length === 0) return `the link ${a} -> ${b} is cut`;
-    return `nothing that ${nounWithIds("node", side)} ${moreA.length === 0 ? "sends" : "send"} to ${nounWithIds("node", others)} arrives`;
+    return `all messages from ${nounWithIds("node", side)} to ${nounWithIds("node", others)} are lost`;
   }
   if (isAll && moreA.length === 0) return `node ${a} is cut off from all others`;
   if (isAll && moreB.length === 0) return `node ${b} is cut off from all others`;

@@ -93,21 +93,19 @@ class ElectionDescriber {
         ({ end, from, until }) => end === "run over" && until - from < ROUND_TRIP_TICKS,
       )
     ) {
-      return { kind: "run over", words: "the run ends before that" };
+      return { kind: "run over", words: "the run ends first" };
     }
     if (candidacies.every(({ lostRequests }) => lostRequests === nodes - 1)) {
       const isIsolated = candidacies.length === 1 && this.isIsolated(candidacies);
       return {
         kind: "requests",
-        words: isIsolated
-          ? `node ${first.node} is cut off`
-          : `all requests for a ${support} are lost`,
+        words: isIsolated ? `node ${first.node} is cut off` : `all ${support} requests are lost`,
       };
     }
     if (candidacies.every(({ refusals }) => nodes - refusals < majority)) {
       return candidacies.length > 1
         ? { kind: "split", words: `the ${support}s are split` }
-        : { kind: "refused", words: `too many refuse node ${first.node}` };
+        : { kind: "refused", words: `too many nodes reject node ${first.node}` };
     }
     const last = candidacies.findLast(({ reported }) => reported !== null);
     const learns = last?.reported != null && {
@@ -123,13 +121,13 @@ class ElectionDescriber {
     const { refusals, supporters } = first;
     // The refused votes would have completed a majority. The votes of the other nodes are unknown.
     if (candidacies.length === 1 && 1 + supporters.size + refusals >= majority) {
-      return { kind: "refused", words: `too many refuse node ${first.node}` };
+      return { kind: "refused", words: `too many nodes reject node ${first.node}` };
     }
     if (candidacies.some(({ lostRequests }) => lostRequests > 0)) {
-      return { kind: "requests", words: `requests for a ${support} are lost` };
+      return { kind: "requests", words: `${support} requests are lost` };
     }
     if (learns) return learns;
-    return { kind: "few", words: `too few ${support}s for node ${first.node}` };
+    return { kind: "few", words: `node ${first.node} gets too few ${support}s` };
   }
 
   episode({ number, candidacies, winner, failure }: Election): Episode {
@@ -141,7 +139,7 @@ class ElectionDescriber {
         from: Math.min(...candidacies.map(({ from }) => from)),
         until: endTickOf(candidacies),
         nodes: nodesOf(candidacies),
-        title: `${name}: nobody wins, ${failure?.words}`,
+        title: `${name}: no winner, because ${failure?.words}`,
         sentences: [describeStart(candidacies)],
       };
     }
@@ -157,7 +155,10 @@ class ElectionDescriber {
       until: until + 1,
       nodes: nodesOf(candidacies),
       title: `${name}: node ${node} is elected`,
-      sentences: [describeStart(together), `Node ${node} has ${has} in tick ${until}, and leads.`],
+      sentences: [
+        describeStart(together),
+        `Node ${node} has ${has} in tick ${until} and becomes leader.`,
+      ],
     };
   }
 
@@ -200,7 +201,7 @@ function describeStart(candidacies: readonly Candidacy[]): string {
   const { node, from } = candidacies.reduce((first, candidacy) =>
     candidacy.from < first.from ? candidacy : first,
   );
-  return `Node ${node}'s election timer runs out in tick ${from}.`;
+  return `Node ${node}'s election timer expires in tick ${from}.`;
 }
 
 function nodesOf(candidacies: readonly Candidacy[]): number[] {

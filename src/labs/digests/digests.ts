@@ -44,7 +44,7 @@ export async function* computeDigests(
       bytes: byteLimit,
       remedyAt: (step) => ({
         parameter: "until",
-        expected: `until at most ${step}, or a larger stride; ask for the rest separately`,
+        expected: `until <= ${step}, or a larger stride; request the rest separately`,
       }),
     },
   });

@@ -99,7 +99,7 @@ export async function checkStates(
     bytesOf: (run) => (stateKind === "digest" ? run.digestInput() : run.dump()),
     limit: {
       bytes: byteLimit,
-      remedyAt: () => ({ expected: "fewer hashes: send only those that were asked for" }),
+      remedyAt: () => ({ expected: "only the requested hashes" }),
     },
   });
   const checked: CheckedState[] = [];

@@ -97,6 +97,6 @@ function addToCut(
 
 /** Refuses a second cut, because a scenario can have only one. */
 function secondCutProblem({ words, from, until }: PlannedCut): Problem {
-  const detail = `${capitalise(words)} in ${describeStepRange("operation", from, until)}, and a run can have only one cut; undo that one first`;
+  const detail = `${capitalise(words)} in ${describeStepRange("operation", from, until)}. A run can have only one cut, so remove that one first`;
   return new Problem("invalid-parameters", [{ parameter: "cut", detail }]);
 }

@@ -88,7 +88,7 @@ export const events: readonly EventKind[] = [
     description: "The leader proposes an operation of the workload",
     begins: true,
     section: "Workload",
-    when: "after the last step of an iteration: committed is what propose has returned",
+    when: "after the last step of an iteration; committed is the result of propose",
     members: [
       { name: "operation", type: "text", description: "Put or Del" },
       { name: "key", type: "text", description: "The key" },

@@ -96,8 +96,8 @@ export const kv = defineLab({
   ],
   course: { fixes: "published-flags", may_break: [] },
   not_pinned: [
-    "Which replicas are cut off, and when the cut begins. The course only says that heal() comes at ops*3/4; cut and cut_from are our choice.",
-    "That heal() replays followers. Without it, the proposal of the same operation repairs the gap. Only --stop heal shows the state between the two.",
+    "Which replicas are cut off, and when the cut begins. The course only says that heal() comes at ops*3/4; Assay chose cut and cut_from.",
+    "That heal() replays followers. If it doesn't, the proposal that follows repairs the gap. Only --stop heal shows the state in between.",
     "Snapshots of the followers. Both published hashes are of replica 0.",
   ],
 });

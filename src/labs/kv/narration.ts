@@ -98,10 +98,10 @@ class KvNarrator implements Narrator {
     const why = committed
       ? connected === all
         ? `All ${all} replicas are connected and get each operation.`
-        : `${connected} of ${all} replicas are connected, a majority, and get each operation.`
+        : `${connected} of ${all} replicas are connected, so a majority gets each operation.`
       : cut.includes(0)
-        ? "The leader, replica 0, is cut off: no other replica gets its operations."
-        : `Only ${connected} of ${all} replicas are connected, and a majority is ${majority}.`;
+        ? "The leader, replica 0, is cut off, so no other replica gets its operations."
+        : `Only ${connected} of ${all} replicas are connected, but a majority needs ${majority}.`;
     this.emit({
       kind: "operations",
       from,
@@ -110,7 +110,7 @@ class KvNarrator implements Narrator {
       title: `${operations} ${committed ? `${are} committed` : end}`,
       sentences: [
         why,
-        `After the last one the leader has ${leader?.[LOG_LENGTH]} entries in its log, ${leader?.[COMMIT_INDEX]} of them committed.`,
+        `Afterwards, the leader's log has length ${leader?.[LOG_LENGTH]}, with ${leader?.[COMMIT_INDEX]} committed.`,
       ],
     });
     this.range = null;

@@ -18,7 +18,7 @@ export const scope: Scope = {
       description: "Whether it is cut off from the others",
     },
     { name: "log_length", type: "integer", description: "Entries in its log" },
-    { name: "commit_index", type: "integer", description: "The entries that it has applied" },
+    { name: "commit_index", type: "integer", description: "Entries that it has applied" },
     { name: "live_keys", type: "integer", description: "Keys that have a value" },
   ],
 };

@@ -1,7 +1,7 @@
 /** Thrown in the middle of a mutant's step when its fuel is used up: it would never end, or take too long. */
 export class OutOfFuel extends Error {
   constructor() {
-    super("the mutant has used up its work");
+    super("the mutant exceeded its work limit");
     this.name = "OutOfFuel";
   }
 }

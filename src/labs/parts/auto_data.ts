@@ -26,4 +26,4 @@ export function listAutoLines(data: Partial<AutoSuiteData> = {}): string[] {
 export const AUTO = "auto";
 
 /** The error of a route that can only list or compare fixed scenarios. */
-export const AUTO_NEEDS_PROGRAM = `the suite ${AUTO} adapts to a program, so only assay exam and the current post_dumps.sh can run it; here, use basic or thorough`;
+export const AUTO_NEEDS_PROGRAM = `the ${AUTO} suite adapts to your program, so it needs assay exam or the current post_dumps.sh; use basic or thorough here`;

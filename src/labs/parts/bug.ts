@@ -167,6 +167,6 @@ export interface Misreading {
 /** Finds a misreading by its id. Throws an Error if the lab doesn't have it. */
 export function misreadingOf<T extends Misreading>(all: readonly T[], id: string): T {
   const match = all.find((bug) => bug.id === id);
-  if (match === undefined) throw new Error(`there is no misreading ${id}`);
+  if (match === undefined) throw new Error(`unknown misreading ${id}`);
   return match;
 }

@@ -16,7 +16,7 @@ export function dumpInvariant<D>(
 /** Finds the lab's invariant that a dump invariant checks too. */
 export function findInvariant(invariants: readonly Invariant[], id: string): Invariant {
   const match = invariants.find((invariant) => invariant.id === id);
-  if (match === undefined) throw new Error(`there is no invariant ${id}`);
+  if (match === undefined) throw new Error(`unknown invariant ${id}`);
   return match;
 }
 

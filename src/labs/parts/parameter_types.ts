@@ -130,7 +130,7 @@ export function tuples<const Name extends string>(
     name: size === 1 ? "u32 list" : `list of (${names.join(", ")})`,
     expected:
       `a list ${shape} of decimal integers 0 .. ${maximum}` +
-      `${size > 1 ? `, its length a multiple of ${size}` : ""}, of 1 .. ${maxGroups} ${unit}`,
+      ` (1 .. ${maxGroups} ${unit}${size > 1 ? ` of ${size}` : ""})`,
     pattern: "^[0-9]+(,[0-9]+)*$",
     members: names,
     excess(text) {

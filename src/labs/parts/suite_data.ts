@@ -88,7 +88,7 @@ export function suitesOf(
       earlier: Object.entries(thorough.earlier ?? {}).map(([version, size]) => {
         return { version, size: known.length + small.length + size };
       }),
-      title: `The scenarios of ${known.length === 0 ? "" : "published and "}catalogue, and more that were chosen to detect mutations of the simulation`,
+      title: `The ${known.length === 0 ? "" : "published and "}catalogue scenarios, plus others chosen to detect mutations of the simulation`,
       scenarios: all,
     },
     0,
@@ -102,7 +102,7 @@ export function suitesOf(
     {
       id: "published",
       version: "1",
-      title: "The scenarios of the lab's own runbook, with the hashes published there",
+      title: "The course's scenarios, with their published hashes",
       scenarios: known,
     },
     0,
@@ -119,7 +119,8 @@ function basicSuiteOf({ version, kills, ambiguous, mutation, ...data }: BasicSui
   return {
     ...definition,
     version,
-    title: "Scenarios with only the published flags, chosen to detect bugs by the final hash",
+    title:
+      "Scenarios that use only the published flags, chosen so that the final hash reveals bugs",
     is_published: false,
     kills: sliceKills(kills, 0, definition.scenarios.length),
     ambiguous: ambiguous === "" ? [] : ambiguous.split(" "),

@@ -57,12 +57,11 @@ export const events: readonly EventKind[] = [
       {
         name: "next_slot",
         type: "integer",
-        description:
-          "The first slot for a new value. The leader proposes again for all slots below",
+        description: "The first slot for a new value. The leader re-proposes all lower slots",
       },
     ],
     words: (event) =>
-      `node ${event.node} leads under ${ballotOf(event)}, new values from slot ${event["next_slot"]} on`,
+      `node ${event.node} leads under ${ballotOf(event)}; new values start at slot ${event["next_slot"]}`,
     mark: ({ round }) => ({
       isFilled: true,
       isElection: true,
@@ -74,7 +73,7 @@ export const events: readonly EventKind[] = [
     kind: "deposed",
     description: "A leader or candidate learns of a higher ballot and becomes a follower",
     section: "Node state",
-    when: "in obey and on a Nack, if a Leader or Candidate becomes a Follower. The ballot is b of obey or p of the Nack",
+    when: "in obey and on a Nack, if a Leader or Candidate becomes a Follower. The ballot is obey's b or the Nack's p",
     members: [
       { name: "round", type: "integer", description: "The round of that ballot" },
       { name: "by", type: "integer", description: "The proposer of that ballot" },
@@ -88,7 +87,7 @@ export const events: readonly EventKind[] = [
   },
   {
     kind: "filled",
-    description: "A new leader proposes a no-op for a slot for which no promise has a value",
+    description: "A new leader proposes a no-op for a slot that has no value in any promise",
     section: "Node state",
     when: "in win, step 3, before the no-op is proposed",
     members: [{ name: "slot", type: "integer", description: "The slot" }],

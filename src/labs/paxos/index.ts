@@ -31,7 +31,7 @@ const scenarios = publishedScenarios(
     E: [351, "674e62d809248ac99401054c195d29b0e2eed6ccc78ec45e96da8aaf69c36096"],
     F: [2257, "7d80176abad54e533b2f4174e84f58432a000255fbb2ecbbb1dd915cb6bb6ab5"],
   },
-  { D: ", whose first election would come later" },
+  { D: ", stopped before its first election" },
 );
 
 export const paxos = defineLab({

@@ -116,13 +116,13 @@ export const MESSAGES: readonly MessageShape<MessageContext>[] = [
   },
   {
     name: "CatchUp",
-    says: "asks for the decisions from slot {first_unlearned} on",
+    says: "asks for the decisions starting at slot {first_unlearned}",
     section: "CatchUp{s}",
     contents: [["first_unlearned", NUMBER]],
   },
   {
     name: "Nack",
-    says: "has promised ballot {promised}, so it refuses ballot {ballot}",
+    says: "has promised ballot {promised}, so it rejects ballot {ballot}",
     section: "Nack{b, p}",
     contents: [
       ["ballot", BALLOT],

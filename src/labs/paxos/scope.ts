@@ -17,7 +17,7 @@ export const hidden: readonly ScopeColumn[] = [
   ),
   textColumn("undecided", "For a leader: its first few undecided proposals, as slot:acceptors"),
   integerColumn("next_slot", "For a leader: the slot of the next new value"),
-  integerColumn("waiting", "Values of the cluster that wait for a leader"),
+  integerColumn("waiting", "Values waiting for a leader, across the cluster"),
 ];
 
 /** Show at most this many slots. A leader may have thousands of undecided ones. */

@@ -61,7 +61,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "RequestVoteReply",
-    says: "{granted?grants|refuses} its vote in term {term}",
+    says: "{granted?grants|denies} its vote in term {term}",
     section: "RequestVoteReply{term, granted}",
     contents: [
       ["term", NUMBER],
@@ -70,7 +70,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "AppendEntries",
-    says: "leads term {term} and {entries?passes on its log after index {prev.index}|has no new entries}",
+    says: "leads term {term} and {entries?sends the entries after index {prev.index}|has no new entries}",
     section: "AppendEntries{term, prev_index, prev_term, entries, commit}",
     contents: [
       ["term", NUMBER],
@@ -81,7 +81,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "AppendReply",
-    says: "{ok?confirms the log up to entry {match}|refuses the entries}",
+    says: "{ok?confirms the log up to entry {match}|rejects the entries}",
     section: "AppendReply{term, ok, match, n}",
     contents: [
       ["term", NUMBER],

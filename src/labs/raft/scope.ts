@@ -28,7 +28,7 @@ export const hidden: readonly ScopeColumn[] = [
     "For a leader: how many entries each peer certainly has, as peer:entries",
   ),
   flagColumn("tail_seen", "For a leader: whether a follower has entries beyond those it was sent"),
-  integerColumn("waiting", "Commands of the cluster that wait for a leader"),
+  integerColumn("waiting", "Commands waiting for a leader, across the cluster"),
 ];
 
 export function hiddenRowOf(node: Node, waiting: number): readonly ScopeValue[] {

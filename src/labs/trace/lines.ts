@@ -76,7 +76,7 @@ function* describeSteps(
   // Each line needs the states after its step and before it. Without a stride, the latter is already known.
   const statesPerLine = stride === 1 ? 1 : 2;
   const reported = Math.ceil((until - from) / stride);
-  checkLimit("states to look at", statesPerLine * reported * nodes, maxStates, from);
+  checkLimit("node states", statesPerLine * reported * nodes, maxStates, from);
   if (!selection.changes) {
     // The number of rows is known before the run.
     const rows = reported * nodes;
@@ -147,7 +147,7 @@ function checkLimit(what: string, count: number, limit: number, step: number): v
   throw new Problem("work-limit-exceeded", [
     {
       parameter: "until",
-      detail: `the trace has more than ${limit} ${what} (the limit was reached at step ${step}); expected a smaller range, or a larger stride`,
+      detail: `the trace exceeds the limit of ${limit} ${what} at step ${step}; use a smaller range or a larger stride`,
     },
   ]);
 }

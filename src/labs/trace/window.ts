@@ -71,7 +71,7 @@ function tooLarge(from: number, until: number, limit: string): Problem {
   return new Problem("work-limit-exceeded", [
     {
       parameter: "until",
-      detail: `the window from ${from} until ${until} has more than ${limit}; expected a smaller one`,
+      detail: `the window from ${from} until ${until} has more than ${limit}; use a smaller window`,
     },
   ]);
 }

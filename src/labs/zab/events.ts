@@ -19,7 +19,7 @@ export const events: readonly EventKind[] = [
 
 export const timers = clusterTimers(
   "election_deadline",
-  "when t >= election_deadline, whatever the role, before anything is done",
+  "when t >= election_deadline, whatever the role, before any other action",
   "by a Leader, in step 2, when t >= heartbeat_due, before anything is sent",
 );
 

@@ -129,7 +129,7 @@ function describeStart(searches: readonly Search[]): string[] {
   if (nodes.length === 0) return [];
   const looks = nodes.length === 1 ? "looks" : "look";
   return [
-    `${capitalise(nounWithIdsOrCount("node", nodes))} ${looks} for a leader from tick ${first} on.`,
+    `${capitalise(nounWithIdsOrCount("node", nodes))} ${looks} for a leader, starting in tick ${first}.`,
   ];
 }
 
